@@ -39,17 +39,15 @@ test('a database that an older connection blocks crashes its node with the reaso
   expect(await inPage(page, async (lab) => (await lab.get('k', { via: 'n2' })).siblings)).toEqual(['v']);
 });
 
-/** A minute passes in two seconds. */
+/** The minute that an open may take passes in two seconds. Other limits stay: a busy machine would run into them first. */
 const IMPATIENT =
-  '{ const wait = self.setTimeout; self.setTimeout = (run, ms) => wait(run, ms < 10_000 ? ms : ms / 30); }';
+  '{ const wait = self.setTimeout; self.setTimeout = (run, ms) => wait(run, ms === 60_000 ? 2000 : ms); }';
 
-test('databases that never open are said, node by node, and a Simulation is offered', async ({ page }) => {
+test('databases that never open are said, and a Simulation is offered', async ({ page }) => {
   const broken = await serveWithFirstLine(`IDBFactory.prototype.databases = () => new Promise(() => {}); ${IMPATIENT}`);
   try {
     await page.goto(broken.address);
-    await expect(page.getByText('The browser did not open the database in time.').first()).toBeVisible({
-      timeout: 40_000,
-    });
+    await expect(page.getByText('The browser did not open the database in time.').first()).toBeVisible();
     await page.getByRole('button', { name: 'Run as Simulation' }).click();
     await expect(liveNodes(page)).toHaveCount(5);
   } finally {
