@@ -1,7 +1,8 @@
 // Byte codecs shared by the protocol's records and the engine's keys.
 
 const encoder = new TextEncoder();
-const strictDecoder = new TextDecoder('utf-8', { fatal: true });
+/** A text that begins with U+FEFF keeps it: here that is a character like any other, and no mark of a file. */
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 // TextEncoder takes most of a microsecond to be called, whatever the length.
 const SHORT_TEXT = 256;

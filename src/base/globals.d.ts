@@ -4,7 +4,7 @@ declare class TextEncoder {
 }
 declare class TextDecoder {
   readonly encoding: string;
-  constructor(label?: string, options?: { fatal?: boolean });
+  constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean });
   decode(bytes: Uint8Array): string;
 }
 declare function structuredClone<T>(value: T): T;

@@ -14,6 +14,7 @@ describe('rule 1: keys and values', () => {
   it.each([
     ['text', 'string'],
     ['', 'string'],
+    ['\ufeffname,price', 'string'],
     [30, 'json'],
     [null, 'json'],
     [{ a: [1, 'b', false] }, 'json'],

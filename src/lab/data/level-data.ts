@@ -76,7 +76,7 @@ function shownText(bytes: Uint8Array): string | undefined {
 
 function jsonIn(text: string): { readonly value: PlainValue } | undefined {
   try {
-    const { value, lost } = parseJson(text);
+    const { value, lost } = parseJson(text.replace(/^\ufeff/, ''));
     return lost === undefined ? { value: value as PlainValue } : undefined;
   } catch {
     return undefined;
