@@ -8,9 +8,9 @@ import { takeConductor } from './ready-conductor';
 
 /** Rejects with a Fault when a node's storage refuses; then no worker is left behind. */
 export async function openWorkerConductor(options: OpenOptions, feed: (part: Feed) => void): Promise<ConductorPort> {
-  const { remote, died, terminate } = takeConductor();
+  const { remote, watched, terminate } = takeConductor();
   const answer = async <T>(told: Promise<Told<T>>): Promise<T> => {
-    const outcome = await Promise.race([told, died]);
+    const outcome = await watched(told);
     if (outcome.ok) return outcome.value;
     throw new Fault(outcome.code, outcome.sentence);
   };

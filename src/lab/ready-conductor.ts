@@ -4,11 +4,11 @@ import type { Remote } from 'comlink';
 import { wrap } from 'comlink';
 import { Fault } from '../base/fault';
 import type { ConductorWorker } from './conductor.worker';
+import { type Watched, watchWorker } from './worker-watch';
 
 export interface StartedConductor {
   readonly remote: Remote<ConductorWorker>;
-  /** Rejects when the worker fails. */
-  readonly died: Promise<never>;
+  readonly watched: Watched;
   terminate(): void;
 }
 
@@ -31,15 +31,13 @@ export function takeConductor(): StartedConductor {
 
 function startConductor(): StartedConductor {
   const worker = new Worker(new URL('./conductor.worker.ts', import.meta.url), { type: 'module', name: 'conductor' });
-  const died = new Promise<never>((_, reject) => {
-    worker.onerror = (event) =>
-      reject(
-        new Fault(
-          'conductor-died',
-          `The conductor's worker failed: ${event.message || 'it could not be loaded'}. Reload the page.`,
-        ),
-      );
-  });
-  died.catch(() => undefined);
-  return { remote: wrap<ConductorWorker>(worker), died, terminate: () => worker.terminate() };
+  const watched = watchWorker(
+    worker,
+    (message) =>
+      new Fault(
+        'conductor-died',
+        `The conductor's worker failed: ${message || 'it could not be loaded'}. Reload the page.`,
+      ),
+  );
+  return { remote: wrap<ConductorWorker>(worker), watched, terminate: () => worker.terminate() };
 }

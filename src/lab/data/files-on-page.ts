@@ -2,6 +2,7 @@
 import { type Remote, wrap } from 'comlink';
 import { Fault } from '../../base/fault';
 import type { Lab } from '../lab-api';
+import { type Watched, watchWorker } from '../worker-watch';
 import type { Choice, Reading } from './data-file';
 import type { FilesService, OpenedFile, Told } from './files.worker';
 import { disksOf, type KeysForm } from './keys-out';
@@ -10,24 +11,24 @@ import type { FileContent } from './what-file';
 interface Reader {
   readonly worker: Worker;
   readonly files: Remote<FilesService>;
-  readonly failed: Promise<never>;
+  readonly watched: Watched;
 }
 
 let reader: Reader | undefined;
 
 function newReader(): Reader {
   const worker = new Worker(new URL('./files.worker.ts', import.meta.url), { type: 'module', name: 'files' });
-  const failed = new Promise<never>((_resolve, reject) => {
-    worker.onerror = ({ message }) =>
-      reject(new Fault('reading-failed', `reading it has failed: ${message || 'a part of the page did not arrive'}`));
-  });
-  failed.catch(() => undefined); // told to whoever waits, and to nobody else
-  return { worker, files: wrap<FilesService>(worker), failed };
+  const watched = watchWorker(
+    worker,
+    (message) =>
+      new Fault('reading-failed', `reading it has failed: ${message || 'a part of the page did not arrive'}`),
+  );
+  return { worker, files: wrap<FilesService>(worker), watched };
 }
 
 async function ask<T>(work: (files: Remote<FilesService>) => Promise<Told<T>>): Promise<T> {
   reader ??= newReader();
-  const told = await Promise.race([work(reader.files), reader.failed]);
+  const told = await reader.watched(work(reader.files));
   if ('why' in told) throw new Fault(told.code, told.why);
   return told.value;
 }
