@@ -114,6 +114,9 @@ export class CallLine {
     const value = await this.ask(async (port) => {
       try {
         return await this.#runOn(port, run);
+      } catch (thrown) {
+        await this.#catchUp().catch(() => undefined); // a closed lab tells nothing more
+        throw thrown;
       } finally {
         this.#runs--;
         if (this.#runs === 0) this.#giveRest();
@@ -167,6 +170,16 @@ export class CallLine {
       if (answer.value === false) continue;
       if (programs.active) await this.#turn(port);
       return answer;
+    }
+  }
+
+  /** Whoever was answered in a run that has failed gets the answer, not the failure. */
+  async #catchUp(): Promise<void> {
+    const { port, programs, now } = this.#ports;
+    try {
+      await this.progress.reached((await port().call('state')).part);
+    } finally {
+      programs.wake(now());
     }
   }
 

@@ -34,6 +34,7 @@ export type CallName =
   | 'pause'
   | 'setSpeed'
   | 'exportDisk'
+  | 'state'
   | 'hash'
   | 'sessions';
 

@@ -2,7 +2,6 @@
 import { Fault } from '../base/fault';
 import { type LabTime, type NodeId, type RequestId, requestId } from '../base/ids';
 import type { Command, LoggedCommand } from '../cluster/conductor/command';
-import type { LabEvent } from '../trace/event';
 import { type LoadResult, resultOf } from '../trace/load-figures';
 import { isUnderWay } from '../trace/loads';
 import type { ClusterView } from '../trace/views';
@@ -69,13 +68,9 @@ export class Loads {
     return this.#open.has(load);
   }
 
-  take(events: readonly LabEvent[]): void {
-    if (this.#open.size === 0) return;
-    for (const event of events) {
-      if (event.kind !== 'LoadEnded') continue;
-      this.#open.get(event.load)?.resolve();
-      this.#open.delete(event.load);
-    }
+  end(load: RequestId): void {
+    this.#open.get(load)?.resolve();
+    this.#open.delete(load);
   }
 
   /** Nobody will tell of their end any more. */

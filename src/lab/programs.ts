@@ -1,11 +1,9 @@
 // Programs of clients with a name, beside each other. Each goes on when an answer or a moment of lab time has come for which
 // it waits. Until they are through with it the clock stands still, so that one seed gives one trace, however fast or slow
 // the machine; while the lab plays, they go on as the answers come.
-import { append } from '../base/append';
 import type { LabTime } from '../base/ids';
 import type { RequestCommand } from '../cluster/conductor/command';
 import type { Moments } from '../cluster/conductor/conductor-api';
-import type { FedReply } from './conductor-port';
 import type { Operations } from './operations';
 
 interface Sleeper {
@@ -18,8 +16,8 @@ export class Programs {
   readonly #operations: Operations;
   /** In the order of their times. */
   #sleepers: Sleeper[] = [];
-  /** Answers that have come, and that no program knows of yet. */
-  #held: FedReply[] = [];
+  /** Each tells of an answer that has come, and that no program knows of yet. */
+  #held: (() => void)[] = [];
   /** Asked while something else moves the clock. */
   #asked: RequestCommand[] = [];
   /** There is a client with a name. */
@@ -56,15 +54,15 @@ export class Programs {
     return asked;
   }
 
-  hold(replies: readonly FedReply[]): void {
-    append(this.#held, replies);
+  hold(tell: () => void): void {
+    this.#held.push(tell);
   }
 
   /** Programs go on: first with the answers, in the order of the trace, then those that have slept until `now`. */
   wake(now: LabTime): void {
     const held = this.#held;
     this.#held = [];
-    for (const reply of held) this.#operations.take(reply);
+    for (const tell of held) tell();
     while ((this.#sleepers[0]?.at ?? Number.POSITIVE_INFINITY) <= now) this.#sleepers.shift()?.resolve();
   }
 

@@ -352,6 +352,7 @@ export class RingLab implements ObservableLab {
     const port = this.openPort();
     this.current = { ...this.current, phase: 'closed', problem, pace: 0 };
     await port.close();
+    this.programs.wake(this.current.now);
     this.operations.abandon(closedFault());
     this.loads.abandon(closedFault());
     this.programs.abandon(closedFault());
@@ -439,19 +440,24 @@ export class RingLab implements ObservableLab {
   private take({ part, events, replies, status: state }: Feed): void {
     const status = { ...state, executor: this.executor };
     this.trace.append(events);
-    this.loads.take(events);
     this.nodes.take(events);
     this.ringAdvice.take(events);
     if (this.config.mergeFunction !== undefined) adviseOnMerges(this.warnings, events);
     const changed = JSON.stringify(status) !== JSON.stringify(this.current);
     if (this.current.phase !== 'closed') this.current = status;
-    this.programs.hold(replies);
-    // Programs go on when the run that is under way has stopped for them. Nothing stops a lab that plays.
-    if (!this.programs.active || (status.transport === 'playing' && !this.line.isRunning))
-      this.programs.wake(status.now);
+    for (const event of events) if (event.kind === 'LoadEnded') this.programs.hold(() => this.loads.end(event.load));
+    for (const reply of replies) this.programs.hold(() => this.operations.take(reply));
+    if (!this.holdsAnswers(status)) this.programs.wake(status.now);
     if (events.length > 0) this.listeners.tell('events', events);
     if (changed) this.listeners.tell('status', this.current);
     this.line.progress.advance(part);
+  }
+
+  // Callers go on when the run that is under way has stopped: which answers share a part of the feed depends on the machine.
+  // Nothing stops a lab that plays.
+  private holdsAnswers({ transport }: LabStatus): boolean {
+    if (this.programs.active) return transport !== 'playing' || this.line.isRunning;
+    return transport === 'on-demand' && this.line.isRunning;
   }
 }
 

@@ -9,7 +9,7 @@ import type { ExecutorName } from './lab-api';
 import { RingLab } from './ring-lab';
 import { runScript } from './script';
 import { meddleWithWrites } from './testing/by-hand';
-import { threePrograms } from './testing/programs';
+import { manyCallers, threePrograms } from './testing/programs';
 import { playRandomChanges } from './testing/random-changes';
 import { randomScript } from './testing/random-script';
 
@@ -51,9 +51,10 @@ async function run(
   return { hash, trace, violations };
 }
 
-/** Programs, then a run of the clock beside which they go on. */
+/** Callers without a name, programs, then a run of the clock beside which they go on. */
 const runPrograms = (executor: ExecutorName, seed: number): Promise<Run> =>
   run(executor, `twins-programs-${seed}`, {}, seed, async (lab) => {
+    await manyCallers(lab);
     await threePrograms(lab);
     const more = threePrograms(lab);
     await lab.runFor(200);

@@ -20,3 +20,14 @@ export async function threePrograms(lab: Lab): Promise<void> {
   };
   await Promise.all([edit('phone', 'n1', 40), edit('laptop', 'n5', 70), trouble()]);
 }
+
+/** Twenty functions without a client's name, each of which reads and writes its key three times. */
+export async function manyCallers(lab: Lab): Promise<void> {
+  const count = async (key: string): Promise<void> => {
+    for (let i = 0; i < 3; i++) {
+      const { context } = await lab.get(key);
+      await lab.put(key, i, context === undefined ? {} : { context });
+    }
+  };
+  await Promise.all(Array.from({ length: 20 }, (_, i) => count(`key ${i}`)));
+}

@@ -1,0 +1,71 @@
+// Functions of a program that await the lab beside each other, without clients of their own.
+import { describe, expect, it } from 'vitest';
+import { realClock } from '../cluster/wall-clock';
+import { settingsFrom } from '../protocol/settings';
+import { ConductorService } from './conductor-service';
+import { inProcess } from './in-process';
+import { RingLab } from './ring-lab';
+import { manyCallers } from './testing/programs';
+
+/** On a machine on which so much time passes between two looks at its clock. */
+function labAt(msALook: number): Promise<RingLab> {
+  let looks = 0;
+  const clock = { ...realClock, nowMs: () => msALook * looks++ };
+  const cluster = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } as const;
+  return RingLab.open({ name: 'lab', cluster }, (options, feed) =>
+    ConductorService.open(options, feed, { executorFor: (_cluster, _name, diskOf) => inProcess(diskOf), clock }),
+  );
+}
+
+const [FAST, SLOW] = [0, 1000];
+
+const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
+  'that read and write': manyCallers,
+  'beside a run of the clock': (lab) => Promise.all([manyCallers(lab), lab.runFor(500)]),
+  'that go on after loads': (lab) =>
+    Promise.all(
+      [100, 300, 500].map(async (durationMs) => {
+        await lab.load({ clients: 2, durationMs });
+        await lab.put(`after ${durationMs}`, lab.now());
+      }),
+    ),
+};
+
+describe('callers beside each other', () => {
+  it.each(Object.entries(PROGRAMS))('%s leave one trace on a fast machine and on a slow one', async (_, program) => {
+    const hashes: string[] = [];
+    for (const speed of [FAST, SLOW]) {
+      const lab = await labAt(speed);
+      await program(lab);
+      hashes.push(await lab.traceHash());
+      await lab.close();
+    }
+    expect(hashes[1]).toBe(hashes[0]);
+  });
+
+  it('stay together, and do not come to wait for one another in a row', async () => {
+    const lab = await labAt(SLOW);
+    await manyCallers(lab);
+    expect(new Set(lab.commandLog().map(({ at }) => at)).size).toBe(6);
+    await lab.close();
+  });
+
+  it.each([FAST, SLOW])('get their answers although one of them waits for a paused node (%i)', async (speed) => {
+    const lab = await labAt(speed);
+    await lab.pauseNode('n1');
+    expect(await Promise.allSettled([lab.put('a', 1, { via: 'n1' }), lab.put('b', 2, { via: 'n2' })])).toMatchObject([
+      { reason: { code: 'paused' } },
+      { value: { outcome: 'ok' } },
+    ]);
+    await lab.close();
+  });
+
+  it('get the answers that had come when the lab is closed in the middle of a run', async () => {
+    const lab = await labAt(SLOW);
+    lab.on('status', ({ now }) => void (now > 1_000_000 && lab.close()));
+    expect(await Promise.allSettled([lab.put('a', 1), lab.runFor(60_000)])).toMatchObject([
+      { value: { outcome: 'ok' } },
+      { reason: { code: 'closed' } },
+    ]);
+  });
+});
