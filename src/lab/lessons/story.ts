@@ -14,7 +14,7 @@ export async function storyOf(text: string): Promise<Story> {
     () => new Fault('teller-died', 'The lesson could not be prepared: reload the page.'),
   );
   try {
-    const told = await watched(wrap<Teller>(worker).tell(text));
+    const told = await watched<Awaited<ReturnType<Teller['tell']>>>(wrap<Teller>(worker).tell(text));
     if (told.ok) return told.value;
     throw new Fault(told.code, told.sentence);
   } finally {
