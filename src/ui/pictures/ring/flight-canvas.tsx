@@ -37,6 +37,7 @@ export function FlightCanvas(props: FlightCanvasProps) {
     const sights = sightsAt(view.messages, {
       at,
       lingerUs,
+      selected: props.selected,
       steps: reducedMotion.matches,
       cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
     });

@@ -73,3 +73,22 @@ describe('where a message is', () => {
     expect(sights.map((sight) => sight.flight.id)).toEqual(['recent']);
   });
 });
+
+describe('of a thousand messages on one link', () => {
+  const many = Array.from({ length: 1000 }, (_, i) => ({
+    ...flight(),
+    id: messageId(`n1>n2#${i}`),
+    sentAt: labTime(10 * i),
+    due: labTime(10 * i + 10_000),
+  }));
+  const back = { ...flight(), id: messageId('n2>n1#1'), from: nodeId('n2'), to: nodeId('n1') };
+  const lost = { ...ended(9000, 'cut'), id: messageId('n1>n2#lost') };
+  const messages = { inFlight: new Map([...many, back].map((one) => [one.id, one])), ended: [lost] };
+
+  it('those that fit are drawn; they hide no loss, no other link and not the selected one', () => {
+    const ids = sightsAt(messages, { ...at(11_500), selected: 'n1>n2#777' }).map((sight) => sight.flight.id);
+    expect(ids).toEqual(expect.arrayContaining([back.id, lost.id, 'n1>n2#777']));
+    expect(ids.length).toBeGreaterThan(10);
+    expect(ids.length).toBeLessThan(20);
+  });
+});

@@ -19,10 +19,17 @@ export interface SightOptions {
   readonly steps: boolean;
   /** Since when the way from one node to another is cut; undefined when it is open. */
   readonly cutSince: (from: string, to: string) => number | undefined;
+  /** This message is there however many others are. */
+  readonly selected?: string | undefined;
 }
 
 /** A message that is lost when it is sent is drawn on its way for as long as this at most. */
 const LONGEST_GHOST_US = 500_000;
+/** With no more, all are drawn. */
+const MOST_SIGHTS = 200;
+/** About as many marks as fit on a link. */
+const PLACES_A_LINK = 12;
+const PHASES: readonly FlightSight['phase'][] = ['flying', 'arrived', 'lost'];
 
 export function sightsAt(messages: MessagesView, options: SightOptions): FlightSight[] {
   const sights: FlightSight[] = [];
@@ -38,7 +45,22 @@ export function sightsAt(messages: MessagesView, options: SightOptions): FlightS
     const sight = sightOf(flight, options);
     if (sight !== undefined) sights.push(sight);
   }
-  return sights;
+  return sights.length > MOST_SIGHTS ? uncovered(sights, options.selected) : sights;
+}
+
+/** Of messages that lie over each other on a link, one. */
+function uncovered(sights: readonly FlightSight[], selected: string | undefined): FlightSight[] {
+  const taken = new Set<number>();
+  const numbers = new Map<string, number>();
+  const numberOf = (node: string): number => numbers.get(node) ?? numbers.set(node, numbers.size).size - 1;
+  return sights.filter(({ flight, along, phase }) => {
+    const link = numberOf(flight.from) * 2 * sights.length + numberOf(flight.to);
+    const place = link * (PLACES_A_LINK + 1) + Math.floor(along * PLACES_A_LINK);
+    const mark = place * PHASES.length + PHASES.indexOf(phase);
+    const isFree = !taken.has(mark);
+    taken.add(mark);
+    return isFree || flight.id === selected;
+  });
 }
 
 export function sightOf(flight: MessageFlight, options: SightOptions): FlightSight | undefined {

@@ -5,6 +5,7 @@ import type { Layer } from '../canvas';
 import { drawLostMarks, drawShape, MESSAGE_LOOKS, type Shape } from '../message-looks';
 import { nodeFill, type Theme } from '../use-theme';
 import { cutText } from './cut-stretches';
+import { drawCrowds, nameCrowds } from './draw-crowds';
 import { drawLabels, drawTicks } from './draw-timeline-frame';
 import { withoutRepeats } from './repeats';
 import { AXIS, FAULTS, laneY, type TimelineLayout } from './timeline-layout';
@@ -57,6 +58,7 @@ export function drawTimeline(
     if (drawn.item.request === look.selectedRequest || drawn.item === look.hovered)
       drawSpan(context, drawn, look, true);
   drawCuts(context, scene, look);
+  nameCrowds(context, scene.crowds, look);
   drawReloads(context, scene, look);
   coverTheUnknown(context, look);
   dimTheFuture(context, look);
@@ -76,7 +78,8 @@ function drawGround(context: Context, scene: TimelineScene, look: TimelineLook):
     look,
   );
   drawDowntimes(context, scene, look);
-  for (const drawn of scene.spans) drawSpan(context, drawn, look, false);
+  drawCrowds(context, scene.crowds, look);
+  for (const drawn of [...scene.joined, ...scene.spans]) drawSpan(context, drawn, look, false);
 }
 
 function drawMessages(context: Context, scene: TimelineScene, look: TimelineLook, alpha: number): void {
@@ -175,6 +178,7 @@ function drawCuts(context: Context, { cuts }: TimelineScene, { theme, layout, sc
 const RELOADED = 'page opened again';
 
 function drawReloads(context: Context, { reloads }: TimelineScene, { theme, layout }: TimelineLook): void {
+  if (reloads.length === 0) return; // to set a font has the browser work out the page's styles
   const size = 11 * theme.scale;
   context.font = `500 ${size}px ${theme.sans}`;
   context.textBaseline = 'top';

@@ -9,7 +9,9 @@ import {
 } from '../../../trace/timeline-tracks';
 import { lossReach } from '../loss-reach';
 import { MESSAGE_LOOKS } from '../message-looks';
+import { type Crowd, crowdsOf } from './crowds';
 import { type CutStretch, cutStretches } from './cut-stretches';
+import { type JoinedSpans, joinedSpans } from './joined-spans';
 import { FAULTS, laneY, type TimelineLayout } from './timeline-layout';
 import { type TimeWindow, xOf } from './timeline-scale';
 
@@ -33,7 +35,10 @@ export interface DrawnBar<Item> {
 
 export interface TimelineScene {
   readonly arrows: readonly DrawnArrow[];
+  readonly crowds: readonly Crowd[];
   readonly spans: readonly DrawnBar<Span>[];
+  /** Bars of several requests, each with its first. */
+  readonly joined: readonly DrawnBar<Span>[];
   readonly downtimes: readonly DrawnBar<Downtime>[];
   readonly cuts: readonly DrawnBar<CutStretch>[];
   /** Where the page was opened again, in px. */
@@ -46,23 +51,40 @@ export interface SceneMoment {
   readonly scroll: number;
   /** Nothing later has happened yet as far as the picture knows. */
   readonly knownUntil: number;
+  /** These are drawn singly also in a crowd. */
+  readonly selectedRequest?: string | undefined;
+  readonly selectedMessage?: string | undefined;
 }
 
 const SPAN_ABOVE_LANE = 0.3;
 
+const usPerPxOf = ({ window, layout }: SceneMoment): number =>
+  (window.to - window.from) / (layout.plot.right - layout.plot.left);
+
 export function sceneOf(tracks: TimelineTracks, moment: SceneMoment): TimelineScene {
-  return { arrows: arrowsOf(tracks, moment), ...barsOf(tracks, moment) };
+  return { ...messagesOf(tracks, moment), ...barsOf(tracks, moment) };
 }
 
-function arrowsOf(tracks: TimelineTracks, { window, layout, scroll, knownUntil }: SceneMoment): readonly DrawnArrow[] {
-  const from = window.from - tracks.longestFlightUs;
+function messagesOf(tracks: TimelineTracks, moment: SceneMoment): Pick<TimelineScene, 'arrows' | 'crowds'> {
+  const { window, knownUntil, selectedRequest, selectedMessage } = moment;
+  const [from, to] = [window.from - tracks.longestFlightUs, Math.min(window.to, knownUntil + 1)];
+  const gossip: Arrow[] = [];
+  const others: Arrow[] = [];
+  const selected: Arrow[] = [];
+  for (const arrow of startingBetween(tracks.arrows, ({ sentAt }) => sentAt, from, to)) {
+    if (Math.max(arrow.due, arrow.endedAt ?? 0) < window.from) continue;
+    (arrow.type === 'Gossip' ? gossip : others).push(arrow);
+    if (arrow.id === selectedMessage || (selectedRequest !== undefined && arrow.request === selectedRequest))
+      selected.push(arrow);
+  }
+  const { crowds, single } = crowdsOf(others, usPerPxOf(moment), knownUntil);
+  const hidden = selected.filter((arrow) => !single.includes(arrow) && !gossip.includes(arrow));
+  return { crowds, arrows: arrowsOf([...gossip, ...single, ...hidden], moment) };
+}
+
+function arrowsOf(shown: readonly Arrow[], { window, layout, scroll, knownUntil }: SceneMoment): readonly DrawnArrow[] {
   const arrows: DrawnArrow[] = [];
-  for (const arrow of startingBetween(
-    tracks.arrows,
-    (each) => each.sentAt,
-    from,
-    Math.min(window.to, knownUntil + 1),
-  )) {
+  for (const arrow of shown) {
     const y1 = laneY(layout, arrow.from, scroll);
     const receiver = laneY(layout, arrow.to, scroll);
     if (y1 === undefined || receiver === undefined) continue;
@@ -88,10 +110,8 @@ function arrowsOf(tracks: TimelineTracks, { window, layout, scroll, knownUntil }
   return arrows;
 }
 
-function barsOf(
-  tracks: TimelineTracks,
-  { window, layout, scroll, knownUntil }: SceneMoment,
-): Omit<TimelineScene, 'arrows'> {
+function barsOf(tracks: TimelineTracks, moment: SceneMoment): Omit<TimelineScene, 'arrows' | 'crowds'> {
+  const { window, layout, scroll, knownUntil, selectedRequest } = moment;
   const until = Math.min(window.to, knownUntil);
   const bar = <Item>(
     item: Item,
@@ -106,12 +126,13 @@ function barsOf(
     const clampedFrom = Math.max(start, window.from);
     return [{ item, x1: xOf(clampedFrom, window, layout.plot), x2: xOf(to, window, layout.plot), y: y - lift }];
   };
+  const inSight = tracks.spansBetween(window.from, until).filter(({ to = until }) => to >= window.from);
+  const requests = joinedSpans(inSight, usPerPxOf(moment), selectedRequest);
+  const barOf = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
+    bar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
   return {
-    spans: tracks
-      .spansBetween(window.from, until)
-      .flatMap((span) =>
-        bar(span, span.node === 'lab' ? FAULTS : span.node, span.from, span.to, layout.laneHeight * SPAN_ABOVE_LANE),
-      ),
+    spans: requests.filter(({ count }) => count === 1).flatMap(barOf),
+    joined: requests.filter(({ count }) => count > 1).flatMap(barOf),
     downtimes: tracks.downtimes.flatMap((down) => bar(down, down.node, down.from, down.to, 0)),
     cuts: cutStretches(tracks.cuts, window.from, until).flatMap((stretch) =>
       bar(stretch, FAULTS, stretch.from, stretch.to, 0),

@@ -36,7 +36,7 @@ interface Drawn {
 }
 
 const NOTHING: Drawn = {
-  scene: { arrows: [], spans: [], downtimes: [], cuts: [], reloads: [] },
+  scene: { arrows: [], crowds: [], spans: [], joined: [], downtimes: [], cuts: [], reloads: [] },
   madeOf: [],
   window: { from: 0, to: 1 },
   time: -1,
@@ -79,9 +79,11 @@ export function useTimelineDrawing(parts: DrawingParts): TimelineDrawing {
       return;
     const known = lab.now();
     const knownUntil = live ? Math.min(time, known) : known;
-    const madeOf = [globalThis.devicePixelRatio, window.from, window.to, knownUntil, tracks.seen, layout, scroll];
+    const apart = isCrowded(drawn.current.scene) ? [selectedRequest, selectedMessage] : [];
+    const madeOf = [devicePixelRatio, window.from, window.to, knownUntil, tracks.seen, layout, scroll, ...apart];
+    const moment = { window, layout, scroll, knownUntil, selectedRequest, selectedMessage };
     const isNew = !isSame(madeOf, drawn.current.madeOf);
-    const scene = isNew ? sceneOf(tracks, { window, layout, scroll, knownUntil }) : drawn.current.scene;
+    const scene = isNew ? sceneOf(tracks, moment) : drawn.current.scene;
     drawn.current = { scene, madeOf, window, time, seen: tracks.seen };
     const context = beginDrawing(canvas.current, layout.width, layout.height);
     if (context === undefined) return;
@@ -107,16 +109,19 @@ export function useTimelineDrawing(parts: DrawingParts): TimelineDrawing {
     if (isNew && stands) again.current = setTimeout(redraw, CALM_MS);
   };
   const redraw = () => draw(frameClock.now(), true);
-  // Every other frame is enough for what only slides by.
+  // Every other frame is enough for what only slides by; a crowd that grows is counted when the view is renewed.
   const skip = useRef(false);
   useFrame((time) => {
     skip.current = !skip.current;
-    if (!skip.current) draw(time, false);
+    if (!skip.current && !(live && drawn.current.scene.crowds.length > 0)) draw(time, false);
   });
   // Hovering, selection, size and theme change the picture while time stands still.
   useEffect(redraw);
   return { drawn, redraw };
 }
+
+/** Only such a scene depends on what is selected. */
+const isCrowded = ({ crowds, joined }: TimelineScene): boolean => crowds.length + joined.length > 0;
 
 /** What has happened since the last drawing shows no more than the time that has passed. */
 function looksTheSame(drawn: Drawn, next: Omit<Drawn, 'scene' | 'madeOf'>, { plot }: TimelineLayout): boolean {

@@ -1,0 +1,78 @@
+// The timeline of a real load, in the middle of which a node is cut off, and of one put long after it.
+import { beforeAll, describe, expect, it } from 'vitest';
+import { nodeId } from '../../../base/ids';
+import { create } from '../../../lab/node-lab';
+import { TimelineTracks } from '../../../trace/timeline-tracks';
+import { layoutTimeline } from './timeline-layout';
+import { xOf } from './timeline-scale';
+import { type SceneMoment, sceneOf, type TimelineScene } from './timeline-scene';
+
+const layout = layoutTimeline(1000, 200, ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), true, 1);
+const window = { from: 0, to: 8_000_000 };
+const CUT_AT = 500_000;
+const tracks = new TimelineTracks();
+const scene = (moment: Partial<SceneMoment> = {}) =>
+  sceneOf(tracks, { window, layout, scroll: 0, knownUntil: window.to, ...moment });
+const singles = ({ arrows }: TimelineScene) => arrows.flatMap(({ arrow, muted }) => (muted ? [] : arrow));
+const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
+
+beforeAll(async () => {
+  const lab = await create({ consistency: 'cp' });
+  await lab.startLoad({ clients: 50, durationMs: 1500 });
+  await lab.runFor(CUT_AT / 1000);
+  await lab.partition([['n1']]);
+  await lab.runFor(1000);
+  await lab.heal();
+  await lab.runFor(5000);
+  await lab.put('alone', 1);
+  tracks.catchUp(lab.trace);
+  await lab.close();
+});
+
+describe('a crowded timeline', () => {
+  it.each(['n1', 'n3'])('has each message of %s once, in a column or singly, and each loss', (node) => {
+    const columns = scene().crowds.flatMap((crowd) => crowd.columns.filter((column) => column.node === node));
+    const single = new Set(singles(scene()));
+    const rest = tracks.arrows.filter((arrow) => arrow.from === node && arrow.type !== 'Gossip' && !single.has(arrow));
+    const lost = rest.filter((arrow) => arrow.lost !== undefined);
+    expect(lost.length).toBeGreaterThan(0);
+    expect(single.size).toBeLessThan(200);
+    expect(sum(columns.map((column) => column.sent))).toBe(rest.length);
+    expect(sum(columns.map((column) => column.lost))).toBe(lost.length);
+  });
+
+  it('tells of no loss before it has happened', () => {
+    expect(scene({ knownUntil: CUT_AT - 1 }).crowds.map(({ lost }) => lost)).toEqual([0]);
+  });
+
+  it('draws singly a request beside the crowd, and one in it that is selected', () => {
+    const selectedRequest = tracks.spans[100]?.request;
+    const shown = scene({ selectedRequest });
+    for (const request of ['r1', selectedRequest]) {
+      const isOfIt = (one: { request: unknown }) => one.request === request;
+      expect(singles(shown).filter(isOfIt)).toEqual(tracks.arrows.filter(isOfIt));
+      expect(shown.spans.filter(({ item }) => isOfIt(item))).toHaveLength(1);
+    }
+  });
+
+  it('has each request under a bar of its own outcome', () => {
+    const { spans, joined } = scene();
+    const bars = [...spans, ...joined];
+    const x = (at = 0) => xOf(at, window, layout.plot);
+    const bare = tracks.spans.filter(
+      ({ node, outcome, from, to }) =>
+        !bars.some(
+          ({ item, x1, x2 }) => item.node === node && item.outcome === outcome && x1 <= x(from) && x2 >= x(to),
+        ),
+    );
+    expect(bare).toEqual([]);
+    expect(bars.length).toBeLessThan(tracks.spans.length / 10);
+    expect(bars.some(({ item }) => item.outcome === 'failed')).toBe(true);
+  });
+
+  it('is single messages for who zooms in', () => {
+    const near = scene({ window: { from: 100_000, to: 130_000 } });
+    expect([near.crowds, near.joined]).toEqual([[], []]);
+    expect(singles(near).length).toBeGreaterThan(100);
+  });
+});

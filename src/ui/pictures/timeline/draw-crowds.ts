@@ -1,0 +1,68 @@
+// Draws crowds of messages: on each lane columns as high as its node has sent, with what was lost at their foot.
+import { nodeFill, type Theme } from '../use-theme';
+import { type Crowd, crowdText } from './crowds';
+import { laneY, type TimelineLayout } from './timeline-layout';
+import { type TimeWindow, xOf } from './timeline-scale';
+
+interface CrowdLook {
+  readonly layout: TimelineLayout;
+  readonly window: TimeWindow;
+  readonly scroll: number;
+  readonly theme: Theme;
+  readonly indexOf: (node: string) => number;
+}
+
+/** Shares of a lane's height: the bars of requests have the room above. */
+const FOOT = 0.48;
+const HIGHEST = 0.62;
+/** Pale, so that what is lost stands out also on the lane of a red node. */
+const SENT_ALPHA = 0.45;
+
+export function drawCrowds(context: CanvasRenderingContext2D, crowds: readonly Crowd[], look: CrowdLook): void {
+  const { layout, window, scroll, theme, indexOf } = look;
+  const most = crowds.flatMap(({ columns }) => columns).reduce((max, { sent }) => Math.max(max, sent), 1);
+  const heightOf = (count: number): number => Math.ceil((count / most) * HIGHEST * layout.laneHeight);
+  for (const crowd of crowds) {
+    for (const { node, from, sent, lost } of crowd.columns) {
+      const y = laneY(layout, node, scroll);
+      if (y === undefined || y < 0 || y > layout.height) continue;
+      const x = Math.round(xOf(from, window, layout.plot));
+      const width = Math.round(xOf(from + crowd.columnUs, window, layout.plot)) - x - 1;
+      const foot = Math.round(y + FOOT * layout.laneHeight);
+      context.globalAlpha = SENT_ALPHA;
+      context.fillStyle = nodeFill(theme, indexOf(node));
+      context.fillRect(x, foot - heightOf(sent), width, heightOf(sent));
+      if (lost === 0) continue;
+      context.globalAlpha = 1;
+      context.fillStyle = theme.bad;
+      context.fillRect(x, foot - heightOf(lost), width, heightOf(lost));
+    }
+  }
+  context.globalAlpha = 1;
+}
+
+/** Above the lanes, as far as there is room before the next one. */
+export function nameCrowds(
+  context: CanvasRenderingContext2D,
+  crowds: readonly Crowd[],
+  { layout, window, theme }: CrowdLook,
+): void {
+  const size = 11 * theme.scale;
+  for (const [i, crowd] of crowds.entries()) {
+    context.font = `500 ${size}px ${theme.sans}`;
+    const x = Math.max(layout.plot.left, xOf(crowd.from, window, layout.plot));
+    const room = xOf(crowds[i + 1]?.from ?? window.to, window, layout.plot) - x;
+    const wordings = [
+      `${crowdText(crowd)} · columns count what each node sent · zoom in to see each`,
+      crowdText(crowd),
+    ];
+    const text = wordings.find((one) => context.measureText(one).width + 8 < room);
+    if (text === undefined) continue;
+    context.fillStyle = theme.bg;
+    context.fillRect(x, 0, context.measureText(text).width + 4, size + 1);
+    context.textBaseline = 'top';
+    context.textAlign = 'left';
+    context.fillStyle = theme.ink2;
+    context.fillText(text, x, 1);
+  }
+}
