@@ -15,8 +15,8 @@ import type {
   Progress,
 } from './conductor-port';
 
-/** Events on their way to the façade; above this the run waits for it. */
-const MAX_UNFED_EVENTS = 20_000;
+/** Events on their way to the façade; above this the run waits for it. A page takes so many in between two frames. */
+const MAX_UNFED_EVENTS = 1000;
 
 export class ConductorService implements ConductorPort {
   private readonly conductor: Conductor;
@@ -24,6 +24,8 @@ export class ConductorService implements ConductorPort {
   private events: LabEvent[] = [];
   private replies: FedReply[] = [];
   private part: Progress = 0;
+  /** Events that were fed, and that the façade has not taken yet. */
+  private underWay = 0;
   private scheduled = false;
   private delivered: Promise<void> = Promise.resolve();
 
@@ -77,12 +79,14 @@ export class ConductorService implements ConductorPort {
       this.scheduled = true;
       void this.ports.clock.breathe().then(() => this.flush());
     }
-    return this.events.length > MAX_UNFED_EVENTS ? this.flushed() : undefined;
+    return this.events.length > 0 && this.underWay + this.events.length > MAX_UNFED_EVENTS ? this.flushed() : undefined;
   }
 
+  /** Until all but the newest part is taken: the run goes on while the façade works on that one. */
   private flushed(): Promise<void> {
+    const before = this.delivered;
     this.flush();
-    return this.delivered;
+    return before;
   }
 
   private flush(): void {
@@ -91,6 +95,10 @@ export class ConductorService implements ConductorPort {
     this.events = [];
     this.replies = [];
     this.part += 1;
-    this.delivered = Promise.resolve(this.feed({ part: this.part, events, replies, status: this.conductor.state() }));
+    const fed = this.feed({ part: this.part, events, replies, status: this.conductor.state() });
+    this.underWay += events.length;
+    this.delivered = Promise.resolve(fed).finally(() => {
+      this.underWay -= events.length;
+    });
   }
 }

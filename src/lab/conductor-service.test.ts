@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { labTime } from '../base/ids';
+import { realClock } from '../cluster/wall-clock';
+import { settingsFrom } from '../protocol/settings';
+import { ConductorService } from './conductor-service';
+import { inProcess } from './in-process';
+
+it('a run waits for a page that does not take its events, and goes on when it does', async () => {
+  let take = (): void => {};
+  const taken = new Promise<void>((resolve) => {
+    take = resolve;
+  });
+  let fed = 0;
+  const service = await ConductorService.open(
+    { name: 'lab', cluster: { settings: settingsFrom({}), seed: 1, executor: 'in-process' } },
+    ({ events }) => {
+      fed += events.length;
+      return taken;
+    },
+    { executorFor: (_cluster, _name, diskOf) => inProcess(diskOf), clock: { ...realClock, nowMs: () => 0 } },
+  );
+  const ran = service.call('runUntil', labTime(200_000_000));
+  for (let turns = 0; turns < 1000; turns++) await realClock.breathe(); // a lab second takes one
+  expect(fed).toBeLessThan(1500);
+  take();
+  await ran;
+  expect(fed).toBeGreaterThan(5000);
+  await service.close();
+});
