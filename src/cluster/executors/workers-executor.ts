@@ -15,7 +15,7 @@ import type { WallClock } from '../wall-clock';
 import type { Executor } from '../wire/executor';
 import type { FoundDisk } from '../wire/found-disk';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
-import { isHello, nodeResource } from '../wire/worker-messages';
+import { channelsOf, isHello, nodeResource } from '../wire/worker-messages';
 import { NodeWorker } from './node-worker';
 import type { SpareWorkers } from './spare-workers';
 
@@ -52,7 +52,7 @@ export class WorkersExecutor implements Executor {
   }
 
   async start(specs: readonly StartSpec[]): Promise<readonly StartReport[]> {
-    const failures = await Promise.all(specs.map(({ node }) => this.#listen(node)));
+    const failures = await Promise.all(specs.map((spec) => this.#listen(spec)));
     return Promise.all(specs.map((spec, i) => this.#start(spec, failures[i])));
   }
 
@@ -133,14 +133,15 @@ export class WorkersExecutor implements Executor {
   }
 
   // Undefined once the node hears its channel; else why it does not.
-  async #listen(node: NodeId): Promise<unknown> {
+  async #listen({ node, settings }: StartSpec): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} is started while it does not run`);
-    const channelName = nodeResource(this.#options.lab, node);
+    const founders = settings.nodes.map(({ id }) => id);
+    const names = channelsOf(this.#options.lab, node, founders);
     const worker = this.#options.spares?.take(node) ?? new NodeWorker(node);
     this.#workers.set(node, worker);
-    const hello = this.#hello(channelName);
+    const hello = this.#hello(names.channel);
     try {
-      await Promise.all([worker.ask({ kind: 'Listen', channel: channelName }, 'Listening'), hello.heard]);
+      await Promise.all([worker.ask({ kind: 'Listen', ...names }, 'Listening'), hello.heard]);
       return undefined;
     } catch (thrown) {
       return thrown;

@@ -1,11 +1,11 @@
-// A node's ends of the network: it listens on its own BroadcastChannel and posts on those of others. What arrives and is
+// A node's ends of the network: its own BroadcastChannel, and those that it shares with one other node. What arrives and is
 // not the cluster's is counted, never handled.
 import type { NodeId } from '../../base/ids';
 import { batchFrom } from '../wire/batch-check';
 import type { Batch } from '../wire/envelope';
 import type { ForeignTraffic } from '../wire/grant';
 import { FIRST_SENDER } from '../wire/source';
-import { type Hello, nodeResource } from '../wire/worker-messages';
+import { type ChannelNames, type Hello, nodeResource } from '../wire/worker-messages';
 
 export type OpenChannel = (name: string) => BroadcastChannel;
 
@@ -13,27 +13,37 @@ const MAX_DETAIL = 200;
 
 export class NodeChannels {
   readonly #own: BroadcastChannel;
+  readonly #pairs: ReadonlyMap<string, BroadcastChannel>;
   readonly #open: OpenChannel;
   #foreign: ForeignTraffic | undefined;
 
-  constructor(name: string, open: OpenChannel, onBatch: (batch: Batch) => void) {
+  constructor({ channel: own, pairs }: ChannelNames, open: OpenChannel, onBatch: (batch: Batch) => void) {
+    const listenOn = (name: string): BroadcastChannel => {
+      const channel = open(name);
+      channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
+        const batch = batchFrom(data);
+        if (typeof batch === 'string') this.countForeign(batch);
+        else onBatch(batch);
+      });
+      channel.addEventListener('messageerror', () => this.countForeign('the message cannot be read'));
+      return channel;
+    };
     this.#open = open;
-    this.#own = open(name);
-    this.#own.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-      const batch = batchFrom(data);
-      if (typeof batch === 'string') this.countForeign(batch);
-      else onBatch(batch);
-    });
-    this.#own.addEventListener('messageerror', () => this.countForeign('the message cannot be read'));
-    const hello: Hello = { hello: name };
+    this.#pairs = new Map([...pairs].map(([other, name]) => [other, listenOn(name)]));
+    this.#own = listenOn(own); // last: who hears the hello knows that all are connected
+    const hello: Hello = { hello: own };
     this.#own.postMessage(hello);
   }
 
-  /** An open channel is delivered to even if nobody listens on it: so the others' are open only while a batch is posted. */
+  /**
+   * An open channel is delivered to even if nobody listens on it: so another node's own is open only while a batch is posted.
+   * That costs more than the posting; a pair's stays open.
+   */
   post(lab: string, batch: Batch): void {
-    const channel = this.#open(nodeResource(lab, batch.to));
+    const pair = this.#pairs.get(batch.to);
+    const channel = pair ?? this.#open(nodeResource(lab, batch.to));
     channel.postMessage(batch);
-    channel.close();
+    if (pair === undefined) channel.close();
   }
 
   countForeign(detail: string): void {

@@ -21,7 +21,9 @@ it('a node whose messages do not arrive says so in the end, and does not run wit
   onTestFinished(() => {
     for (const channel of channels) channel.close();
   });
-  expect(await service.answer({ kind: 'Listen', channel: nodeResource(lab, n1) })).toEqual({ kind: 'Listening' });
+  expect(await service.answer({ kind: 'Listen', channel: nodeResource(lab, n1), pairs: new Map() })).toEqual({
+    kind: 'Listening',
+  });
   const spec = startSpec(n1, settings, seed);
   expect(await service.answer({ kind: 'Start', spec, lab })).toMatchObject({ report: { failure: undefined } });
   const until = { window: 2, from: labTime(0), until: labTime(10), maxEvents: undefined, logged: 0, commands: [] };

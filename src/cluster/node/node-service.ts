@@ -39,7 +39,7 @@ export class NodeService {
     try {
       switch (question.kind) {
         case 'Listen':
-          this.#channels = new NodeChannels(question.channel, this.#openChannel, (batch) => this.#take(batch));
+          this.#channels = new NodeChannels(question, this.#openChannel, (batch) => this.#take(batch));
           return { kind: 'Listening' };
         case 'Start':
           return await this.#start(question.spec, question.lab);

@@ -13,10 +13,7 @@ interface NodeSchema extends DBSchema {
 }
 
 export type NodeDatabase = IDBPDatabase<NodeSchema>;
-/** A transaction over all stores that may write. */
-export type NodeTransaction = IDBPTransaction<NodeSchema, StoreNames<NodeSchema>[], 'readwrite'>;
-
-/** One that only reads. */
+/** A transaction over all stores that only reads. */
 export type NodeReading = IDBPTransaction<NodeSchema, StoreNames<NodeSchema>[], 'readonly'>;
 
 /** What happens to a connection besides its own requests. */

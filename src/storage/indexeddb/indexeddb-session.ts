@@ -1,8 +1,8 @@
 // One open connection to a node's database: requests in, Faults out, acknowledgements only on a transaction's `complete`.
+import { unwrap } from 'idb';
 import { assert } from '../../base/assert';
 import type { Fault } from '../../base/fault';
 import {
-  DISK_FULL,
   type DiskSession,
   type DiskWrite,
   FILE_STORES,
@@ -11,7 +11,7 @@ import {
   ownBytes,
   type StoredFile,
 } from '../disk';
-import type { NodeDatabase, NodeReading, NodeTransaction } from './database';
+import type { NodeDatabase, NodeReading } from './database';
 import { diskTrouble, isQuotaError, troubleOf } from './disk-trouble';
 
 const STORES = ['meta', ...FILE_STORES] as const;
@@ -54,31 +54,11 @@ export class IndexedDbSession implements DiskSession {
     }
     await this.request(async () => {
       this.reading = undefined;
-      const transaction = this.database.transaction(STORES, 'readwrite', {
-        durability: this.durability,
-      });
-      const aborted = new Promise((resolve) => transaction.addEventListener('abort', resolve));
-      let hasRoom = true;
       try {
-        // What becomes of the requests, `done` tells for all of them together; that there was no room, sometimes only the request.
-        for (const write of writes) {
-          requestWrite(transaction, write).catch((thrown) => {
-            if (isQuotaError(thrown)) hasRoom = false;
-          });
-        }
-        transaction.commit();
+        await transact(unwrap(this.database), writes, this.durability);
       } catch (thrown) {
-        transaction.abort();
-        void transaction.done.catch(() => undefined);
+        if (isQuotaError(thrown)) this.spendTransaction();
         throw thrown;
-      }
-      try {
-        await transaction.done;
-      } catch (thrown) {
-        if (hasRoom && !isQuotaError(thrown)) throw thrown;
-        await aborted; // `done` answers before that
-        this.spendTransaction();
-        throw diskTrouble(DISK_FULL, thrown);
       }
     });
   }
@@ -137,7 +117,31 @@ function requestChunks(
   return chunks.get([file, first]).then((only) => (only === undefined ? [] : [only]));
 }
 
-function requestWrite(transaction: NodeTransaction, write: DiskWrite): Promise<unknown> {
+// Without idb's wrappers: a promise and two listeners for each request cost a small transaction as much as its requests.
+function transact(
+  database: IDBDatabase,
+  writes: readonly DiskWrite[],
+  durability: IDBTransactionDurability,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const transaction = database.transaction(STORES, 'readwrite', { durability });
+    try {
+      const requests = writes.map((write) => requestWrite(transaction, write));
+      transaction.oncomplete = () => resolve();
+      // That there was no room, sometimes only a request tells.
+      transaction.onabort = () => {
+        const errors = requests.map((request) => (request.readyState === 'done' ? request.error : null));
+        reject(errors.find(isQuotaError) ?? transaction.error ?? new DOMException('It was aborted.', 'AbortError'));
+      };
+      transaction.commit();
+    } catch (thrown) {
+      transaction.abort();
+      throw thrown;
+    }
+  });
+}
+
+function requestWrite(transaction: IDBTransaction, write: DiskWrite): IDBRequest {
   if (write.kind === 'PutMeta') return transaction.objectStore('meta').put(ownBytes(write.value), write.name);
   const store = transaction.objectStore(write.store);
   // An array sorts after every number, so this range ends behind the file's last chunk.
