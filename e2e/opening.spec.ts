@@ -1,10 +1,10 @@
 // Ways to open the page that cannot work, or not wholly: it says what is wrong and what to do, and never waits for ever.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
+import { firstScripts } from '../scripts/bench/first-scripts';
 import { dist } from '../scripts/build.mjs';
 import { browserLaunchOptions } from '../scripts/find-browser.mjs';
 import { liveNodes, operations, putByHand } from './support/lab-page';
@@ -55,17 +55,9 @@ test.afterAll(() => {
 });
 
 test('what a browser must fetch before five live nodes are drawn stays small', () => {
-  const page = readFileSync(join(dist, 'index.html'), 'utf8');
-  const files = Array.from(
-    page.matchAll(/<(?:script|link rel="modulepreload")[^>]*"\.\/assets\/(.+?\.js)"/g),
-    ([, file]) => file,
-  );
-  const ofWorkers = readdirSync(join(dist, 'assets')).filter((file) =>
-    /^(conductor\.worker|open-in-worker|node\.worker)-.*\.js$/.test(file),
-  );
-  expect([files.length, ofWorkers.length]).toEqual([4, 3]);
-  const sizes = [...files, ...ofWorkers].map((file) => gzipSync(readFileSync(join(dist, 'assets', `${file}`))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(370_000);
+  const { ofPage, ofWorkers, gzippedBytes } = firstScripts(dist);
+  expect([ofPage.length, ofWorkers.length]).toEqual([4, 3]);
+  expect(gzippedBytes).toBeLessThan(370_000);
 });
 
 test('an address below the root that leads nowhere opens the page', async ({ page, baseURL }) => {

@@ -2,6 +2,7 @@
 import type { Page } from 'playwright';
 import { createAndPut, openPage } from '../page-opening';
 import type { limits } from './limits-page';
+import { loadOnPage } from './load-on-page';
 import type { Point, Series } from './series';
 
 declare global {
@@ -10,10 +11,6 @@ declare global {
   }
 }
 
-/** Lab time of a load: some thousand operations, whoever asks. */
-const loadMs = (clients: number): number => Math.min(4000, Math.max(1000, 60_000 / clients));
-/** Until the compiler of every worker has seen enough: the first 5,000 requests go at half the speed of those after 50,000. */
-const WARM_UP_MS = 2000;
 const FRAME_SECONDS = 4;
 /** Of an operation with N = 3, R = W = 2: three there and three back, less what the coordinator does itself. */
 const MESSAGES_AN_OPERATION = 4;
@@ -26,10 +23,11 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
     bare.push({ n, value: await page.evaluate((count) => window.limits.bareWorkers(count), n) });
   const messages = await page.evaluate(() => window.limits.channelMessages(200_000));
   const records = await page.evaluate(() => window.limits.databaseRecords(200_000));
+  const windows = await page.evaluate(() => window.limits.bareWindows(400));
   const opening = await openPage(page, address);
   const created: Point[] = [];
   for (const { n, value } of bare) created.push({ n, value: (await createAndPut(page, n)) / 1000, limit: value });
-  const limit = Math.min(messages / MESSAGES_AN_OPERATION, records);
+  const operations = Math.min(messages / MESSAGES_AN_OPERATION, records);
   return [
     {
       name: 'page opened, a put answered',
@@ -49,65 +47,9 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
       limitName: 'bare workers',
       goal: { n: 64, value: 3 },
     },
-    ...(await load(page, 'workers', 10_000, limit)),
-    ...(await load(page, 'in-process', 10_000, undefined)),
+    ...(await loadOnPage(page, 'workers', { operations, windows })),
+    ...(await loadOnPage(page, 'in-process')),
     await frameWork(page),
-  ];
-}
-
-/** Operations a second of the wall clock, and how the page fares meanwhile. */
-async function load(
-  page: Page,
-  executor: 'workers' | 'in-process',
-  wanted: number,
-  limit: number | undefined,
-): Promise<readonly Series[]> {
-  const runs: { readonly n: number; readonly perSecond: number; readonly worstFrameMs: number }[] = [];
-  for (const clients of [1, 64, 512]) {
-    const run = await page.evaluate(
-      async ([count, how, durationMs, warmUpMs]) => {
-        await window.ringside?.create({}, { executor: how });
-        const lab = window.ringside;
-        if (lab === undefined) throw new Error('the page has no cluster');
-        await lab.load({ clients: 512, durationMs: warmUpMs, trace: 'counts' });
-        const frames: number[] = [];
-        let last = performance.now();
-        let isOver = false;
-        const tick = (now: number): void => {
-          frames.push(now - last);
-          last = now;
-          if (!isOver) requestAnimationFrame(tick);
-        };
-        requestAnimationFrame(tick);
-        const started = performance.now();
-        const { requests } = await lab.load({ clients: count, durationMs, trace: 'counts' });
-        const seconds = (performance.now() - started) / 1000;
-        isOver = true;
-        return { perSecond: requests / seconds, worstFrameMs: Math.max(...frames) };
-      },
-      [clients, executor, loadMs(clients), WARM_UP_MS] as const,
-    );
-    runs.push({ n: clients, ...run });
-  }
-  const name = executor === 'workers' ? 'five workers' : 'a simulation in the page';
-  return [
-    {
-      name: `quorum operations, ${name}`,
-      unit: 'a second',
-      per: 'clients',
-      better: 'more',
-      points: runs.map(({ n, perSecond }) => ({ n, value: perSecond, ...(limit === undefined ? {} : { limit }) })),
-      ...(limit === undefined ? {} : { limitName: 'BroadcastChannel in batches, or IndexedDB' }),
-      goal: { n: 512, value: wanted },
-    },
-    {
-      name: `longest frame under that load, ${name}`,
-      unit: 'ms',
-      per: 'clients',
-      better: 'less',
-      points: runs.map(({ n, worstFrameMs }) => ({ n, value: worstFrameMs })),
-      goal: { n: 512, value: 100 },
-    },
   ];
 }
 

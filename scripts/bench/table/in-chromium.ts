@@ -7,6 +7,7 @@ import { build } from 'vite';
 import { serve } from '../../../src/cli/serve.mjs';
 import { browserLaunchOptions } from '../../find-browser.mjs';
 import { root } from '../../install.mjs';
+import { firstScripts } from '../first-scripts';
 import { measureInBrowser } from './in-browser';
 import type { Series } from './series';
 
@@ -24,7 +25,7 @@ export async function inChromium(): Promise<readonly Series[]> {
     const context = await chromium.launchPersistentContext(profile, browserLaunchOptions());
     try {
       const [address = '', limitsAddress = ''] = servers.map(({ port }) => `http://localhost:${port}/`);
-      return await measureInBrowser(await context.newPage(), address, limitsAddress);
+      return [weightOf(page), ...(await measureInBrowser(await context.newPage(), address, limitsAddress))];
     } finally {
       await context.close();
       for (const { close } of servers) close();
@@ -34,3 +35,12 @@ export async function inChromium(): Promise<readonly Series[]> {
     rmSync(profile, { recursive: true, force: true });
   }
 }
+
+const weightOf = (folder: string): Series => ({
+  name: 'scripts before the first live picture',
+  unit: 'kB gzipped',
+  per: 'nodes',
+  better: 'less',
+  points: [{ n: 5, value: firstScripts(folder).gzippedBytes / 1000 }],
+  goal: { n: 5, value: 150 },
+});

@@ -14,7 +14,25 @@ const ECHO = `onmessage = ({ data }) => {
   postMessage('listening');
 };`;
 
-const newWorker = (): Worker => new Worker(URL.createObjectURL(new Blob([ECHO], { type: 'text/javascript' })));
+/** All that the browser does for a busy node in one window: a strict transaction, then a post to each of the others. */
+const BARE_NODE = `const bytes = new Uint8Array(4096);
+let database, channels;
+onmessage = ({ data }) => {
+  if (database === undefined) {
+    channels = data.pairs.map((name) => Object.assign(new BroadcastChannel(name), { onmessage: (event) => event.data }));
+    const opened = indexedDB.open(data.name, 1);
+    opened.onupgradeneeded = () => opened.result.createObjectStore('log');
+    opened.onsuccess = () => { database = opened.result; postMessage('open'); };
+    return;
+  }
+  const transaction = database.transaction('log', 'readwrite', { durability: 'strict' });
+  transaction.objectStore('log').put(bytes, data);
+  transaction.oncomplete = () => { for (const channel of channels) channel.postMessage(bytes); postMessage('ran'); };
+  transaction.commit();
+};`;
+
+const newWorker = (program = ECHO): Worker =>
+  new Worker(URL.createObjectURL(new Blob([program], { type: 'text/javascript' })));
 
 const answerOf = (worker: Worker, question: unknown): Promise<unknown> =>
   new Promise((resolve) => {
@@ -25,7 +43,7 @@ const answerOf = (worker: Worker, question: unknown): Promise<unknown> =>
 /** Seconds until so many workers have answered. */
 async function bareWorkers(count: number): Promise<number> {
   const started = performance.now();
-  const workers = Array.from({ length: count }, newWorker);
+  const workers = Array.from({ length: count }, () => newWorker());
   await Promise.all(workers.map((worker) => answerOf(worker, 'hello')));
   const seconds = (performance.now() - started) / 1000;
   for (const worker of workers) worker.terminate();
@@ -77,5 +95,22 @@ async function databaseRecords(count: number): Promise<number> {
   return count / seconds;
 }
 
-export const limits = { bareWorkers, channelMessages, databaseRecords };
+/** Windows a second of five workers that do nothing else. */
+async function bareWindows(count: number): Promise<number> {
+  const names = ['a', 'b', 'c', 'd', 'e'];
+  const start = async (name: string): Promise<Worker> => {
+    const worker = newWorker(BARE_NODE);
+    const pairs = names.filter((other) => other !== name).map((other) => [name, other].sort().join());
+    await answerOf(worker, { name, pairs });
+    return worker;
+  };
+  const workers = await Promise.all(names.map(start));
+  const started = performance.now();
+  for (let done = 0; done < count; done++) await Promise.all(workers.map((worker) => answerOf(worker, done)));
+  const seconds = (performance.now() - started) / 1000;
+  for (const worker of workers) worker.terminate();
+  return count / seconds;
+}
+
+export const limits = { bareWorkers, bareWindows, channelMessages, databaseRecords };
 Object.assign(window, { limits });

@@ -5,6 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../install.mjs';
+import { engine } from './engine';
 import { inChromium } from './in-chromium';
 import { plotsPage } from './plots';
 import { type Series, tableText } from './series';
@@ -23,7 +24,7 @@ function inNode(program: string): readonly Series[] {
 }
 
 const before = loadavg()[0] ?? 0;
-const series = [...(await inChromium()), ...inNode('in-process.ts'), ...inNode('load-in-node.ts')];
+const series = [...(await inChromium()), ...(await engine()), ...inNode('in-process.ts'), ...inNode('load-in-node.ts')];
 const [processor] = cpus();
 const machine = `${cpus().length} cores (${processor?.model ?? 'unknown'}), Node ${process.version}; before it began, ${before.toFixed(1)} other jobs wanted a core.`;
 mkdirSync(OUT, { recursive: true });

@@ -1,0 +1,113 @@
+// Load on the built page: operations a second of the wall clock, and how the page fares meanwhile.
+import type { Page } from 'playwright';
+import type { ExecutorName } from '../../../src/lab/lab-api';
+import type { Series } from './series';
+
+/** What the browser does at best in a second. */
+export interface LoadLimits {
+  readonly operations: number;
+  readonly windows: number;
+}
+
+interface Run {
+  readonly n: number;
+  readonly operations: number;
+  readonly windows: number;
+  readonly frames: number;
+  readonly worstFrameMs: number;
+}
+
+/** Lab time of a load: some thousand operations, whoever asks. */
+const loadMs = (clients: number): number => Math.min(4000, Math.max(1000, 60_000 / clients));
+/** Until the compiler of every worker has seen enough: the first 5,000 requests go at half the speed of those after 50,000. */
+const WARM_UP_MS = 2000;
+/** The least latency of the usual links. */
+const WINDOW_MS = 5;
+
+export async function loadOnPage(page: Page, executor: ExecutorName, limits?: LoadLimits): Promise<readonly Series[]> {
+  const where = executor === 'workers' ? 'five workers' : 'a simulation in the page';
+  const counted = await runsOf(page, executor, 'counts', [1, 64, 512]);
+  const told = await runsOf(page, executor, 'all', [10, 64, 512]);
+  const operations = wanted(10_000, seriesOf(`quorum operations, counted, ${where}`, counted, 'operations'));
+  const windows = seriesOf('windows of lab time under that load', counted, 'windows');
+  const framesOf = (runs: readonly Run[], load: string): Series[] => [
+    wanted(30, seriesOf(`frames, ${load}, ${where}`, runs, 'frames')),
+    { ...wanted(100, seriesOf(`longest frame, ${load}, ${where}`, runs, 'worstFrameMs')), unit: 'ms', better: 'less' },
+  ];
+  return [
+    ...(limits === undefined
+      ? [operations]
+      : [
+          beside(limits.operations, 'BroadcastChannel in batches, or IndexedDB', operations),
+          beside(limits.windows, 'bare windows', windows),
+        ]),
+    ...framesOf(counted, 'counted'),
+    seriesOf(`quorum operations, told in full, ${where}`, told, 'operations'),
+    ...framesOf(told, 'told in full'),
+  ];
+}
+
+const seriesOf = (name: string, runs: readonly Run[], figure: keyof Run): Series => ({
+  name,
+  unit: 'a second',
+  per: 'clients',
+  better: 'more',
+  points: runs.map((run) => ({ n: run.n, value: run[figure] })),
+});
+
+const wanted = (value: number, series: Series): Series => ({ ...series, goal: { n: 512, value } });
+
+const beside = (limit: number, limitName: string, series: Series): Series => ({
+  ...series,
+  limitName,
+  points: series.points.map((point) => ({ ...point, limit })),
+});
+
+async function runsOf(
+  page: Page,
+  executor: ExecutorName,
+  trace: Plan['trace'],
+  counts: readonly number[],
+): Promise<Run[]> {
+  const runs: Run[] = [];
+  for (const n of counts) {
+    const plan = { executor, trace, clients: n, durationMs: loadMs(n), warmUpMs: WARM_UP_MS };
+    const { requests, seconds, frames } = await page.evaluate(runInPage, plan);
+    runs.push({
+      n,
+      operations: requests / seconds,
+      windows: plan.durationMs / WINDOW_MS / seconds,
+      frames: frames.length / seconds,
+      worstFrameMs: Math.max(...frames),
+    });
+  }
+  return runs;
+}
+
+interface Plan {
+  readonly executor: ExecutorName;
+  readonly trace: 'all' | 'counts';
+  readonly clients: number;
+  readonly durationMs: number;
+  readonly warmUpMs: number;
+}
+
+/** A load that is told goes as the page's form sends it: into a new cluster that plays. */
+async function runInPage({ executor, warmUpMs, ...load }: Plan) {
+  const lab = await window.ringside?.create({}, { executor });
+  if (lab === undefined) throw new Error('the page has no cluster');
+  await (load.trace === 'all' ? lab.play() : lab.load({ clients: 512, durationMs: warmUpMs, trace: 'counts' }));
+  const frames: number[] = [];
+  const started = performance.now();
+  let last = started;
+  let isOver = false;
+  const tick = (now: number): void => {
+    frames.push(now - last);
+    last = now;
+    if (!isOver) requestAnimationFrame(tick);
+  };
+  requestAnimationFrame(tick);
+  const { requests } = await lab.load(load);
+  isOver = true;
+  return { requests, seconds: (performance.now() - started) / 1000, frames };
+}
