@@ -21,7 +21,13 @@ const [FAST, SLOW] = [0, 1000];
 
 const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
   'that read and write': manyCallers,
-  'beside a run of the clock': (lab) => Promise.all([manyCallers(lab), lab.runFor(500)]),
+  'beside a run of the clock': (lab) => Promise.all([manyCallers(lab), lab.runFor(2500)]),
+  'in a paused lab': async (lab) => {
+    await lab.pause();
+    void lab.put('a', 1).then(() => lab.put('b', lab.now()));
+    await lab.runFor(500);
+    await lab.runFor(500);
+  },
   'that go on after loads': (lab) =>
     Promise.all(
       [100, 300, 500].map(async (durationMs) => {
@@ -60,9 +66,26 @@ describe('callers beside each other', () => {
     await lab.close();
   });
 
+  it.each([500, 3_600_000])('are answered before a run of %i ms beside them ends', async (ms) => {
+    const lab = await labAt(FAST);
+    const save = async (depth: number): Promise<unknown> => (depth === 0 ? lab.put('a', 1) : save(depth - 1));
+    expect(await Promise.race([save(10), lab.runFor(ms)])).toMatchObject({ outcome: 'ok' });
+    expect(lab.now()).toBeLessThanOrEqual(1_000_000);
+    await lab.close();
+  });
+
+  it('are answered when a lab is paused while somebody waits for it to be idle', async () => {
+    const lab = await labAt(FAST); // its wall clock stands, so to play moves nothing
+    await lab.play();
+    const asked = Promise.all([lab.client('phone').put('a', 1), lab.load({ clients: 2, durationMs: 5000 })]);
+    await Promise.all([lab.whenIdle(), lab.pause()]);
+    expect(await Promise.race([asked, realClock.breathe()])).toMatchObject([{ outcome: 'ok' }, { refused: 0 }]);
+    await lab.close();
+  });
+
   it('get the answers that had come when the lab is closed in the middle of a run', async () => {
     const lab = await labAt(SLOW);
-    lab.on('status', ({ now }) => void (now > 1_000_000 && lab.close()));
+    lab.on('status', ({ now }) => void (now > 100_000 && lab.close()));
     expect(await Promise.allSettled([lab.put('a', 1), lab.runFor(60_000)])).toMatchObject([
       { value: { outcome: 'ok' } },
       { reason: { code: 'closed' } },

@@ -1,7 +1,7 @@
 // Calls reach the conductor one after the other, in the order in which they were made. Those that move the clock stop at
 // every moment for which a client's program waits (programs.ts), let it go on, and go on themselves.
 import { Fault } from '../base/fault';
-import type { LabTime, RequestId } from '../base/ids';
+import { type LabTime, labTime, type RequestId } from '../base/ids';
 import type { Command, LoggedCommand, RequestCommand } from '../cluster/conductor/command';
 import type { Moments } from '../cluster/conductor/conductor-api';
 import { KnownLinks } from '../cluster/conductor/known-links';
@@ -10,6 +10,8 @@ import type { Answer, CallName, ConductorPort } from './conductor-port';
 import type { Operations } from './operations';
 import type { Programs } from './programs';
 import { Progressed } from './progressed';
+
+const SECOND_US = 1_000_000;
 
 type Work = (port: ConductorPort) => Promise<Answer<CallName>>;
 type RunName = 'runUntil' | 'runUntilDone' | 'runUntilIdle';
@@ -22,6 +24,8 @@ export interface LinePorts {
   readonly port: () => ConductorPort;
   readonly now: () => LabTime;
   readonly isOnDemand: () => boolean;
+  /** Somebody waits for an answer that is told only when the clock stops. */
+  readonly hasHeldCallers: () => boolean;
   readonly clock: Pick<WallClock, 'breathe'>;
   readonly operations: Operations;
   readonly programs: Programs;
@@ -77,6 +81,7 @@ export class CallLine {
     await this.#last;
     const { value, part } = await work(this.#ports.port());
     await this.progress.reached(part);
+    if (!this.isRunning) this.#ports.programs.wake(this.#ports.now());
     return value;
   }
 
@@ -109,7 +114,20 @@ export class CallLine {
     return Promise.resolve();
   }
 
-  async run<Name extends RunName>(run: Run<Name>): Promise<Arrival<Name>> {
+  /** Lets time pass. Callers without a name get their answers meanwhile, at each whole second of lab time and at the end. */
+  pass<Name extends RunName>(run: Run<Name>): Promise<Arrival<Name>> {
+    const { hasHeldCallers, now, programs, clock } = this.#ports;
+    return this.#run(async (port, moments) => {
+      if (moments !== undefined || !hasHeldCallers()) return run(port, moments);
+      const answer = await run(port, { answered: [], at: labTime((Math.floor(now() / SECOND_US) + 1) * SECOND_US) });
+      await this.progress.reached(answer.part);
+      programs.wake(now());
+      await clock.breathe(); // they go as far as they can, before the clock does and before whoever waits for it
+      return answer;
+    });
+  }
+
+  async #run<Name extends RunName>(run: Run<Name>): Promise<Arrival<Name>> {
     this.#runs++;
     const value = await this.ask(async (port) => {
       try {
@@ -132,7 +150,7 @@ export class CallLine {
       return;
     }
     const awaited = new Set([request]);
-    const ran = this.run((port, moments) => {
+    const ran = this.#run((port, moments) => {
       if (this.#awaited === awaited) this.#awaited = undefined;
       return port.call('runUntilDone', [...awaited], 'closed', moments);
     });

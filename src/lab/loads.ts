@@ -64,6 +64,10 @@ export class Loads {
       if (command.kind === 'Load') this.#begun = Math.max(this.#begun, Number(/\d+$/.exec(command.plan.load)?.[0]));
   }
 
+  get someOpen(): boolean {
+    return this.#open.size > 0;
+  }
+
   isOpen(load: RequestId): boolean {
     return this.#open.has(load);
   }

@@ -37,6 +37,10 @@ export class Operations {
     return [...this.open].flatMap(([request, { byName }]) => (byName ? [request] : []));
   }
 
+  get someOpen(): boolean {
+    return this.open.size > 0;
+  }
+
   isOpen(request: RequestId): boolean {
     return this.open.has(request);
   }

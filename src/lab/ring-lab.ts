@@ -131,6 +131,7 @@ export class RingLab implements ObservableLab {
       port: () => this.openPort(),
       now: this.now,
       isOnDemand: () => this.current.transport === 'on-demand',
+      hasHeldCallers: () => this.current.transport !== 'playing' && (this.operations.someOpen || this.loads.someOpen),
       clock,
       operations: this.operations,
       programs: this.programs,
@@ -294,7 +295,7 @@ export class RingLab implements ObservableLab {
   async runFor(labMs: number): Promise<void> {
     const us = usFromMs(runLengthMs(labMs));
     let end: LabTime | undefined;
-    await this.line.run((port, moments) => {
+    await this.line.pass((port, moments) => {
       end ??= later(this.current.now, us);
       return port.call('runUntil', end, moments);
     });
@@ -307,7 +308,7 @@ export class RingLab implements ObservableLab {
       return port.call('runUntilIdle', limit, moments);
     };
     const isPlaying = this.current.transport === 'playing';
-    const left = isPlaying ? await this.line.aside(untilIdle) : await this.line.run(untilIdle);
+    const left = isPlaying ? await this.line.aside(untilIdle) : await this.line.pass(untilIdle);
     if (left === false || left.length === 0) return;
     const more = left.length > MOST_TOLD ? `; and ${left.length - MOST_TOLD} more` : '';
     this.warnings.say(`whenIdle gave up after two minutes of lab time: ${left.slice(0, MOST_TOLD).join('; ')}${more}.`);
@@ -457,7 +458,7 @@ export class RingLab implements ObservableLab {
   // Nothing stops a lab that plays.
   private holdsAnswers({ transport }: LabStatus): boolean {
     if (this.programs.active) return transport !== 'playing' || this.line.isRunning;
-    return transport === 'on-demand' && this.line.isRunning;
+    return transport !== 'playing' && this.line.isRunning;
   }
 }
 
