@@ -52,7 +52,7 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
           {pace}, {spanText(result.ms)} of {spanText((endOf(load) - startedAt) / 1000)}
         </span>
       </div>
-      <dl className="grid grid-cols-4 gap-2">
+      <dl className="grid grid-cols-4 items-end gap-2">
         <Figure name="ok a second" value={numberText(shown.perSecond)} />
         <Figure name="p50" value={msText(shown.p50Ms)} />
         <Figure name="p95" value={msText(shown.p95Ms)} />

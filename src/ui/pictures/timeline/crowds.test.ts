@@ -76,3 +76,16 @@ describe('a crowded timeline', () => {
     expect(singles(near).length).toBeGreaterThan(100);
   });
 });
+
+it('a burst of requests is seen on its way, and from near each of them', async () => {
+  const lab = await create();
+  await Promise.all(Array.from({ length: 600 }, (_, i) => lab.put(`key ${i}`, i)));
+  const burst = new TimelineTracks();
+  burst.catchUp(lab.trace);
+  await lab.close();
+  const between = (from: number, to: number) =>
+    sceneOf(burst, { window: { from, to }, layout, scroll: 0, knownUntil: 6000 });
+  expect(singles(between(5000, 50_000))).toHaveLength(1200);
+  expect(singles(between(0, 10_000))).toHaveLength(1200);
+  expect(between(0, 10_000).spans).toHaveLength(600);
+});

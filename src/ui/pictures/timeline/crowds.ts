@@ -1,6 +1,7 @@
 // Where there are too many messages to tell one from another, the timeline shows how many each node has sent.
 import type { NodeId } from '../../../base/ids';
 import type { Arrow } from '../../../trace/timeline-tracks';
+import type { TimeWindow } from './timeline-scale';
 
 /** What one node has sent in one column's time. */
 interface Column {
@@ -27,20 +28,28 @@ const SMALLEST_CROWD = 50;
 /** So much room without a message ends a crowd. */
 const GAP_PX = 12;
 const NARROWEST_COLUMN_PX = 3;
+const NEAR_US = 20_000;
+
+/** Who zooms in so far wants each message and each request, however many there are. */
+export const isNear = ({ from, to }: TimeWindow): boolean => to - from <= NEAR_US;
 
 /** Each arrow is in one crowd, or single. REQUIRES: they are in the order of their sending. */
 export function crowdsOf(
   arrows: readonly Arrow[],
+  window: TimeWindow,
   usPerPx: number,
   knownUntil: number,
 ): { readonly crowds: readonly Crowd[]; readonly single: readonly Arrow[] } {
-  if (arrows.length <= MOST_SINGLE) return { crowds: [], single: arrows };
+  if (arrows.length <= MOST_SINGLE || isNear(window)) return { crowds: [], single: arrows };
   // A power of two: columns keep their messages while the window slides and stretches.
   const columnUs = 2 ** Math.ceil(Math.log2(NARROWEST_COLUMN_PX * usPerPx));
   const runs = runsOf(arrows, GAP_PX * usPerPx);
+  // Of what was all sent before the window no column would be in sight.
+  const isCrowd = (run: readonly Arrow[]): boolean =>
+    run.length >= SMALLEST_CROWD && (run.at(-1)?.sentAt ?? 0) >= window.from;
   return {
-    crowds: runs.filter((run) => run.length >= SMALLEST_CROWD).map((run) => crowdOf(run, columnUs, knownUntil)),
-    single: runs.filter((run) => run.length < SMALLEST_CROWD).flat(),
+    crowds: runs.filter(isCrowd).map((run) => crowdOf(run, columnUs, knownUntil)),
+    single: runs.filter((run) => !isCrowd(run)).flat(),
   };
 }
 

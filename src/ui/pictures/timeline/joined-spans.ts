@@ -13,7 +13,7 @@ const MOST_APART = 300;
 /** What went wrong lies on top. */
 const OUTCOMES: readonly Span['outcome'][] = ['ok', 'running', 'unknown', 'failed'];
 
-const alone = (first: Span): JoinedSpans => ({ first, to: first.to ?? Number.POSITIVE_INFINITY, count: 1 });
+export const alone = (first: Span): JoinedSpans => ({ first, to: first.to ?? Number.POSITIVE_INFINITY, count: 1 });
 
 /** Closer than `gapUs` they touch; the `selected` one stays apart. REQUIRES: they are in the order of their beginnings. */
 export function joinedSpans(spans: readonly Span[], gapUs: number, selected: string | undefined): JoinedSpans[] {

@@ -9,9 +9,9 @@ import {
 } from '../../../trace/timeline-tracks';
 import { lossReach } from '../loss-reach';
 import { MESSAGE_LOOKS } from '../message-looks';
-import { type Crowd, crowdsOf } from './crowds';
+import { type Crowd, crowdsOf, isNear } from './crowds';
 import { type CutStretch, cutStretches } from './cut-stretches';
-import { type JoinedSpans, joinedSpans } from './joined-spans';
+import { alone, type JoinedSpans, joinedSpans } from './joined-spans';
 import { FAULTS, laneY, type TimelineLayout } from './timeline-layout';
 import { type TimeWindow, xOf } from './timeline-scale';
 
@@ -77,7 +77,7 @@ function messagesOf(tracks: TimelineTracks, moment: SceneMoment): Pick<TimelineS
     if (arrow.id === selectedMessage || (selectedRequest !== undefined && arrow.request === selectedRequest))
       selected.push(arrow);
   }
-  const { crowds, single } = crowdsOf(others, usPerPxOf(moment), knownUntil);
+  const { crowds, single } = crowdsOf(others, window, usPerPxOf(moment), knownUntil);
   const hidden = selected.filter((arrow) => !single.includes(arrow) && !gossip.includes(arrow));
   return { crowds, arrows: arrowsOf([...gossip, ...single, ...hidden], moment) };
 }
@@ -127,7 +127,7 @@ function barsOf(tracks: TimelineTracks, moment: SceneMoment): Omit<TimelineScene
     return [{ item, x1: xOf(clampedFrom, window, layout.plot), x2: xOf(to, window, layout.plot), y: y - lift }];
   };
   const inSight = tracks.spansBetween(window.from, until).filter(({ to = until }) => to >= window.from);
-  const requests = joinedSpans(inSight, usPerPxOf(moment), selectedRequest);
+  const requests = isNear(window) ? inSight.map(alone) : joinedSpans(inSight, usPerPxOf(moment), selectedRequest);
   const barOf = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
     bar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
   return {
