@@ -61,15 +61,20 @@ export function relinked(versions: ReadonlyMap<string, VersionNode>): Map<string
   );
 }
 
-/** Makes room for one version below `most`: the oldest that no node holds go first, then the oldest. */
-export function makeRoom(
+export type Holding = Pick<HolderView, 'holds'>;
+
+export const heldBy = (holders: ReadonlyMap<NodeId, Holding>): ReadonlySet<string> =>
+  new Set([...holders.values()].flatMap(({ holds }) => holds));
+
+/** Leaves `most` versions: the oldest that no node holds go first, then the oldest. */
+export function keepAtMost(
   versions: Map<string, VersionNode>,
-  holders: ReadonlyMap<NodeId, HolderView>,
+  holders: ReadonlyMap<NodeId, Holding>,
   most: number,
 ): void {
-  const above = versions.size + 1 - most;
+  const above = versions.size - most;
   if (above <= 0) return;
-  const held = new Set([...holders.values()].flatMap((holder) => holder.holds));
+  const held = heldBy(holders);
   const ids = [...versions.keys()];
   const byNeed = [...ids.filter((id) => !held.has(id)), ...ids.filter((id) => held.has(id))];
   for (const id of byNeed.slice(0, above)) versions.delete(id);

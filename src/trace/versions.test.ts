@@ -99,6 +99,18 @@ describe('the version graph', () => {
     expect([versions.get('k5')?.versions.size, versions.get('k5')?.seen]).toEqual([20, 30]);
   });
 
+  it('keeps as few of those that were not minted in the trace, and all that a node holds', () => {
+    const trace = new TraceBuilder();
+    for (let i = 1; i < 500; i++) mint(trace, `k${i}`, 'n1:1');
+    for (let i = 1; i <= 300; i++)
+      trace.by(i === 1 ? 'n2' : 'n1', stored('cart', `n1:${i}`, [sibling(`n1:${i}`, 'v')]));
+    const ids = [...(cart(trace)?.versions.keys() ?? [])];
+    expect([ids.length, ids[0], ids.at(-1)]).toEqual([20, 'n1:1', 'n1:300']);
+    const many = Array.from({ length: 30 }, (_, i) => sibling(`n3:${i + 1}`, 'v'));
+    trace.by('n3', stored('cart', 'n3:30', many));
+    expect(cart(trace)?.versions.size).toBe(32);
+  });
+
   it('keeps 10,000 keys, and a node’s count goes down with a key that is forgotten', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i < MAX_KEYS; i++) trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')]));

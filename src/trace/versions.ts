@@ -9,8 +9,10 @@ import { noteOf } from './key-notes';
 import type { Projection } from './projection';
 import {
   falseSiblings,
+  type Holding,
+  heldBy,
+  keepAtMost,
   MAX_VERSIONS,
-  makeRoom,
   mostVersions,
   parentsOf,
   relinked,
@@ -41,7 +43,7 @@ export const versionsProjection: Projection<VersionsState> = {
         );
         return;
       case 'VersionStored':
-        setBounded(state, event.key, stored(keyOf(state, event.key), event, event.node as NodeId), MAX_KEYS);
+        setBounded(state, event.key, stored(keyOf(state, event.key), event, mostVersions(state.size)), MAX_KEYS);
         return;
       case 'TombstoneReaped':
         drop(state, event.key, event.node as NodeId);
@@ -140,14 +142,14 @@ function minted(view: KeyView, event: EventOf<'VersionMinted'>, { recent }: Requ
     client: recent.get(request)?.client,
   };
   const versions = new Map(view.versions);
-  makeRoom(versions, view.holders, most);
+  keepAtMost(versions, view.holders, most - 1);
   versions.set(id, version);
   return { ...view, seen, versions };
 }
 
-function stored(view: KeyView, event: EventOf<'VersionStored'>, node: NodeId): KeyView {
-  const known = withUnminted(view, event);
+function stored(view: KeyView, event: EventOf<'VersionStored'>, most: number): KeyView {
   const holds = event.siblings.map((sibling) => versionId(sibling.dot));
+  const known = withUnminted(view, event, { holds }, most);
   const [other] = known.holders.values();
   const holder: HolderView = {
     clock: sharing(event.clock, other?.clock),
@@ -157,13 +159,17 @@ function stored(view: KeyView, event: EventOf<'VersionStored'>, node: NodeId): K
     cause: event.cause,
     since: event.at,
   };
-  return { ...known, holders: new Map(known.holders).set(node, holder) };
+  return { ...known, holders: new Map(known.holders).set(event.node as NodeId, holder) };
 }
 
-// A disk may hold versions from before the trace. At the bound only mints enter: what is unknown there was pushed out.
-function withUnminted(view: KeyView, event: EventOf<'VersionStored'>): KeyView {
+// A disk may hold versions from before the trace, or of a load that is only counted. They push out what nobody holds. Where more
+// is held than any key keeps, only mints enter: what is unknown there was pushed out.
+function withUnminted(view: KeyView, event: EventOf<'VersionStored'>, holding: Holding, most: number): KeyView {
   const unknown = event.siblings.filter((sibling) => !view.versions.has(versionId(sibling.dot)));
-  if (unknown.length === 0 || view.versions.size + unknown.length > MAX_VERSIONS) return view;
+  if (unknown.length === 0) return view;
+  const holders = new Map<NodeId, Holding>(view.holders).set(event.node as NodeId, holding);
+  const held = heldBy(holders).size;
+  if (held > MAX_VERSIONS) return view;
   const versions = new Map(view.versions);
   let seen = view.seen;
   for (const sibling of unknown) {
@@ -171,6 +177,7 @@ function withUnminted(view: KeyView, event: EventOf<'VersionStored'>): KeyView {
     const version = unmintedVersion(sibling, event, `D${seen}`);
     versions.set(version.id, version);
   }
+  keepAtMost(versions, holders, Math.max(most, held));
   const touched = [...versions.values()].some((version) => unknown.some((one) => covers(version.context, one.dot)));
   return { ...view, seen, versions: touched ? relinked(versions) : versions };
 }
