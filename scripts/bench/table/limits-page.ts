@@ -7,11 +7,12 @@ const RECORD_BYTES = 116;
 const ECHO = `onmessage = ({ data }) => {
   if (data.listen === undefined) { postMessage(data); return; }
   let left = data.count;
-  new BroadcastChannel(data.listen).onmessage = ({ data: batch }) => {
+  const channel = new BroadcastChannel(data.listen);
+  channel.onmessage = ({ data: batch }) => {
     left -= batch.length;
     if (left <= 0) postMessage('all');
   };
-  postMessage('listening');
+  channel.postMessage('listening');
 };`;
 
 /** All that the browser does for a busy node in one window: a strict transaction, then a post to each of the others. */
@@ -54,8 +55,12 @@ async function bareWorkers(count: number): Promise<number> {
 async function channelMessages(count: number): Promise<number> {
   const worker = newWorker();
   const name = `bench ${count}`;
-  await answerOf(worker, { listen: name, count });
   const channel = new BroadcastChannel(name);
+  // Only a message on the channel proves that the worker is connected to it: what is posted before is lost.
+  await new Promise((heard) => {
+    channel.onmessage = heard;
+    worker.postMessage({ listen: name, count });
+  });
   const batch = Array.from({ length: BATCH }, (_, i) => ({
     id: `n1>n2#${i}`,
     due: i,
