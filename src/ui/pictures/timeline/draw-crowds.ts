@@ -4,7 +4,7 @@ import { type Crowd, crowdText } from './crowds';
 import { laneY, type TimelineLayout } from './timeline-layout';
 import { type TimeWindow, xOf } from './timeline-scale';
 
-interface CrowdLook {
+export interface CrowdLook {
   readonly layout: TimelineLayout;
   readonly window: TimeWindow;
   readonly scroll: number;

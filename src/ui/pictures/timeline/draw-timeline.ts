@@ -5,19 +5,14 @@ import type { Layer } from '../canvas';
 import { drawLostMarks, drawShape, MESSAGE_LOOKS, type Shape } from '../message-looks';
 import { nodeFill, type Theme } from '../use-theme';
 import { cutText } from './cut-stretches';
-import { drawCrowds, nameCrowds } from './draw-crowds';
+import { type CrowdLook, drawCrowds, nameCrowds } from './draw-crowds';
 import { drawLabels, drawTicks } from './draw-timeline-frame';
 import { withoutRepeats } from './repeats';
-import { AXIS, FAULTS, laneY, type TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xOf } from './timeline-scale';
+import { AXIS, FAULTS, laneY } from './timeline-layout';
+import { xOf } from './timeline-scale';
 import type { DrawnArrow, TimelineScene } from './timeline-scene';
 
-export interface TimelineLook {
-  readonly layout: TimelineLayout;
-  readonly window: TimeWindow;
-  readonly scroll: number;
-  readonly theme: Theme;
-  readonly indexOf: (node: string) => number;
+export interface TimelineLook extends CrowdLook {
   /** Later than this is dimmed: the past is shown. */
   readonly dimAfter: number | undefined;
   /** Of what happened earlier the page knows nothing. */
