@@ -21,6 +21,15 @@ import { adoptRingIfNewer } from './ring-adoption';
 import type { ClaimRing, PromiseRing } from './ring-messages';
 import type { Claim } from './ring-state';
 
+/** The longest mean wait between two elections of one candidate, in gossip intervals. */
+const MAX_BACKOFF_INTERVALS = 16;
+
+/**
+ * True if an election may take longer than a gossip interval, so that it must not be restarted eagerly. Only clusters
+ * with datacenters count, because saved runs of other clusters must replay to the same trace.
+ */
+const hasSlowElections = ({ ring }: Core): boolean => ring.datacenters.size > 0;
+
 /** Starts or continues an election if this node should be the candidate. Called every gossip interval. */
 export function tickElection(core: Core): void {
   if (!shouldBeCandidate(core)) return;
@@ -28,8 +37,12 @@ export function tickElection(core: Core): void {
   if (ringMemory.claim?.isOutbid === true) ringMemory.claim = undefined;
   const { claim } = ringMemory;
   if (claim !== undefined) requestPromises(core, claim);
-  else if (core.ringMemory.highestTerm === 0 || core.random.chance(0.5)) beginClaim(core); // random backoff between competing candidates
+  else if (ringMemory.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
 }
+
+// Competing candidates wait for a random time. It has to grow beyond a round trip, or they outbid each other forever.
+const backoffIntervals = (core: Core): number =>
+  hasSlowElections(core) ? Math.min(2 ** Math.max(1, core.ringMemory.claimCount), MAX_BACKOFF_INTERVALS) : 2;
 
 function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringMemory } = core;
@@ -54,6 +67,7 @@ function beginClaim(core: Core): void {
     isOutbid: false,
   };
   ringMemory.claim = claim;
+  ringMemory.claimCount++;
   ringMemory.writing = undefined;
   ringMemory.promised = claim.term;
   ringMemory.promisedTo = self;
@@ -129,7 +143,8 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
     return;
   }
   if (!granted) {
-    if (term < claim.term) return;
+    // Nearby voters reject the old configuration as soon as they have promised this claim, before distant ones respond.
+    if (term < claim.term || (promise.rejectsRing === true && hasSlowElections(core))) return;
     ringMemory.highestTerm = Math.max(ringMemory.highestTerm, term);
     ringMemory.claim = undefined;
     return;

@@ -72,6 +72,7 @@ function adopt(core: Core, ring: RingConfiguration): void {
   ringMemory.promisedTo = ring.claimant;
   ringMemory.promisedLife = undefined;
   ringMemory.claim = undefined;
+  ringMemory.claimCount = 0;
   ringMemory.contact = undefined;
   ringMemory.followers.clear();
   ringMemory.voteless.clear();
@@ -117,7 +118,7 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
     if (ring.claimant !== core.self) {
       const { lives } = core.ringMemory;
       const rejection = { term: promised, granted: false, life: core.incarnation, lives, ring: configuration };
-      send(core, ring.claimant, { kind: 'PromiseRing', ...rejection });
+      send(core, ring.claimant, { kind: 'PromiseRing', rejectsRing: true, ...rejection });
     }
   } else if (isNewerRing(ring, configuration)) adoptRingIfNewer(core, ring, from);
   else if (isNewerRing(configuration, ring)) send(core, from, { kind: 'AdoptRing', ring: configuration });

@@ -60,6 +60,8 @@ export interface PromiseRing {
   readonly term: number;
   /** True if the promise was made to the receiver. */
   readonly granted: boolean;
+  /** True if this rejects the receiver's configuration and is not a response to its claim. */
+  readonly rejectsRing?: boolean;
   /** True if the sender has lost its disk. Its promise then counts only in a unanimous election. */
   readonly voteless?: boolean;
   /** The sender's incarnation. A later one may have lost the promise with its disk. */

@@ -81,6 +81,8 @@ export interface NodeRingState {
   /** Claimant: invalid changes, each with the ring version at which it was first seen. */
   readonly pendingRejections: Map<string, RingVersion>;
   claim: Claim | undefined;
+  /** The number of elections that this node has started since it last adopted a configuration. */
+  claimCount: number;
   /** The highest competing term seen. The next election must exceed it. */
   highestTerm: number;
   /** The reason in the most recent RingChangeWaits event. */
@@ -153,6 +155,7 @@ export function recoverRingState(
     received: new Map(),
     pendingRejections: new Map(),
     claim: undefined,
+    claimCount: 0,
     highestTerm: 0,
     lastTracedReason: undefined,
   };
