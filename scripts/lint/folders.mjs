@@ -29,6 +29,7 @@ export const FOLDERS = {
       'probe',
       'random',
       'sha256',
+      'text-hasher',
       'space-amplification',
       'trace-limits',
     ],

@@ -1,9 +1,9 @@
 // A growable byte buffer that writes LevelDB's number formats: little-endian fixed widths and varints (leveldb
 // util/coding.h).
 import { encodeUint8Array, encodingLength } from 'uint8-varint';
-import { isShortAscii, utf8, utf8Length } from './bytes';
+import { isAscii, utf8, utf8Into, utf8Length } from './bytes';
 
-/** Up to this length, a loop copies bytes faster than `set`. */
+/** Up to this length, a loop copies faster than `set` or a TextEncoder. */
 const SHORT_BYTES = 32;
 /** `restart` releases buffers larger than this. */
 const MAX_KEPT_BYTES = 512 * 1024;
@@ -88,9 +88,10 @@ export class ByteWriter {
 
   /** Writes UTF-8 text without a length prefix. */
   characters(text: string): this {
-    if (!isShortAscii(text)) return this.raw(utf8(text));
+    if (!isAscii(text)) return this.raw(utf8(text));
     this.reserve(text.length);
-    for (let i = 0; i < text.length; i++) this.bytes[this.used++] = text.charCodeAt(i);
+    if (text.length > SHORT_BYTES) this.used += utf8Into(text, this.bytes.subarray(this.used));
+    else for (let i = 0; i < text.length; i++) this.bytes[this.used++] = text.charCodeAt(i);
     return this;
   }
 

@@ -20,16 +20,15 @@ export function utf8(text: string): Uint8Array {
 
 /** How many bytes a text has in UTF-8. */
 export function utf8Length(text: string): number {
-  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return encoder.encode(text).length;
-  return text.length;
+  return isAscii(text) ? text.length : encoder.encode(text).length;
 }
 
-/** True if the text is ASCII and short enough to encode in a loop. */
-export function isShortAscii(text: string): boolean {
-  if (text.length > SHORT_TEXT) return false;
-  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return false;
-  return true;
-}
+const NON_ASCII = /[\u0080-\uffff]/;
+
+export const isAscii = (text: string): boolean => !NON_ASCII.test(text);
+
+/** Encodes into existing bytes, which avoids an allocation. REQUIRES: the text fits. */
+export const utf8Into = (text: string, bytes: Uint8Array): number => encoder.encodeInto(text, bytes).written;
 
 /** Throws a TypeError on bytes that are not UTF-8. */
 export const textOf = (bytes: Uint8Array): string => strictDecoder.decode(bytes);

@@ -5,6 +5,7 @@ export function dropOldest<K>(
   collection: { readonly size: number; keys(): Iterable<K>; delete(key: K): boolean },
   limit: number,
 ): void {
+  if (collection.size <= limit) return; // an iterator would first skip every deleted entry
   for (const oldest of collection.keys()) {
     if (collection.size <= limit) return;
     collection.delete(oldest);

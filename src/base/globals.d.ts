@@ -1,6 +1,7 @@
 // The few web-standard globals that exist in Node, browsers and workers alike and that the DOM-free folders use.
 declare class TextEncoder {
   encode(text: string): Uint8Array;
+  encodeInto(text: string, bytes: Uint8Array): { written: number };
 }
 declare class TextDecoder {
   readonly encoding: string;

@@ -44,7 +44,7 @@ function purgedByFormerOwner({ events, settings }: Run, history: KeyHistory): (d
     event.kind === 'TombstoneReaped' &&
     event.because === 'grace-only' &&
     event.key === history.key &&
-    !history.primaries.includes(event.node)
+    history.primaries.every((node) => node !== event.node)
       ? event.dots
       : [],
   );

@@ -84,7 +84,8 @@ export class PendingOperations {
 /**
  * Clones the value. In-process nodes and the command log share the original, so callers must not be able to mutate it.
  */
-const cloneValue = (value: Value): PlainValue => structuredClone(plainOf(value));
+const cloneValue = (value: Value): PlainValue =>
+  value.type === 'string' ? value.text : structuredClone(plainOf(value));
 
 /** Returns the values for the client, or undefined if the request failed. */
 const plainSiblings = ({ siblings, merged }: ClientReply): PlainValue[] | undefined =>

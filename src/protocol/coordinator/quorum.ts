@@ -288,7 +288,15 @@ export function respondToRequest(core: Core, request: CoordinatedRequest, outcom
   request.reason = reason ?? (outcome === 'ok' ? undefined : quorumFailureMessage(request));
   request.merged = mergeForResponse(core, request);
   if (request.origin === undefined && !isMetricsOnly(request.request)) {
-    const response = { ...request, siblings: request.result?.siblings };
+    const { merged, context, result } = request;
+    const response = {
+      request: request.request,
+      outcome,
+      reason: request.reason,
+      siblings: result?.siblings,
+      merged,
+      context,
+    };
     trace(core, responseEvent(request, response, countTowardsQuorum(request), request.needed));
   }
   report(core, request, false);

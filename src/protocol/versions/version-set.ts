@@ -135,7 +135,7 @@ const survivors = (from: VersionSet, other: VersionSet): readonly Sibling[] =>
   from.siblings.filter((sibling) => survives(sibling, other));
 
 const survives = (sibling: Sibling, other: VersionSet): boolean =>
-  holds(other, sibling) || !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot);
+  !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot);
 
 function holds(set: VersionSet, sibling: Sibling): boolean {
   for (const one of set.siblings) if (sameSibling(one, sibling)) return true;

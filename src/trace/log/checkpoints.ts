@@ -1,5 +1,6 @@
 // Snapshots of the view state along the trace, so that seeking replays from the nearest one instead of from the start.
-import { copyState, type FoldState, initialState, weightOf } from '../projections/cluster-fold';
+import type { LabEvent } from '../events/event';
+import { applyEvent, copyState, type FoldState, initialState, weightOf } from '../projections/cluster-fold';
 
 /** The view state after the first `index` events. */
 export interface Checkpoint {
@@ -54,10 +55,13 @@ export class Checkpoints {
     }
   }
 
-  /** Moves the base forward after old events were dropped. */
-  rebase(base: Checkpoint): void {
-    this.base = base;
-    this.keepOnly((index) => index > base.index);
+  /** Moves the base forward to `target`, so that the events before it can be dropped. */
+  rebase(target: number, eventAt: (index: number) => LabEvent): void {
+    const start = this.nearest(target);
+    const state = copyState(start.state);
+    for (let index = start.index; index < target; index++) applyEvent(state, eventAt(index));
+    this.base = { index: target, state };
+    this.keepOnly((index) => index > target);
   }
 
   private thin(): void {

@@ -42,12 +42,6 @@ export class Cursor {
     return this.view;
   }
 
-  /** Hands over the state at `target` as a checkpoint. The cursor must not be used afterwards. */
-  intoCheckpoint(target: number): Checkpoint {
-    this.moveTo(target);
-    return { index: target, state: this.state };
-  }
-
   private moveTo(target: number): void {
     const start = this.startFor(target);
     const restored = target < this.index || start.index > this.index;

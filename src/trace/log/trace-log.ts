@@ -76,13 +76,15 @@ export class TraceLog {
     if (events.length === 0) return;
     let lastAt = this.lastAt;
     for (const event of events) {
-      assert(event.at >= lastAt, `the trace must be in time order: ${event.kind} at ${event.at} after ${lastAt}`);
+      // The guard avoids formatting the message for every event.
+      if (event.at < lastAt)
+        assert(false, `the trace must be in time order: ${event.kind} at ${event.at} after ${lastAt}`);
       lastAt = event.at;
       this.kept.push(event);
     }
-    if (this.length - Math.max(this.live.position, this.lookahead.position) > this.limits.unfolded)
-      this.lookahead.viewAt(this.length);
     this.trim();
+    if (this.length - Math.max(this.first, this.live.position, this.lookahead.position) > this.limits.unfolded)
+      this.lookahead.viewAt(this.length);
     for (const listener of this.listeners) listener(events);
   }
 
@@ -185,7 +187,7 @@ export class TraceLog {
     if (above <= 0) return;
     const quarter = Math.max(1, Math.floor(this.limits.events / 4));
     const dropped = Math.ceil(above / quarter) * quarter;
-    this.checkpoints.rebase(this.cursor().intoCheckpoint(this.first + dropped));
+    this.checkpoints.rebase(this.first + dropped, (index) => this.kept[index - this.first] as LabEvent);
     this.droppedAt = this.kept[dropped - 1]?.at;
     this.kept = this.kept.slice(dropped);
     this.first += dropped;

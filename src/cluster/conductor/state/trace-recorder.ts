@@ -1,15 +1,12 @@
 // Records the trace: stamps the conductor's own events, buffers events until they are collected, and maintains the
 // running hash.
-import { sha256 } from '@noble/hashes/sha2.js';
 import { assert } from '../../../base/assert';
-import { hexOf, utf8 } from '../../../base/bytes';
 import type { LabTime } from '../../../base/ids';
+import { type TextHasher, textHasher } from '../../../base/text-hasher';
 import { type EventBody, LAB, type LabEvent, type NetworkEvent, stampEvent } from '../../wire/lab-event';
 
 /** Hashing a thousand lines at a time costs half of hashing each. */
 const HASH_BATCH = 1000;
-
-type Sha = ReturnType<typeof sha256.create>;
 
 export class TraceRecorder {
   /** Recorded and not yet taken. */
@@ -19,13 +16,13 @@ export class TraceRecorder {
   #labSeq = 0;
   #foreignSeq = 0;
   /** Undefined when no hash is wanted. */
-  readonly #sha: Sha | undefined;
+  readonly #sha: TextHasher | undefined;
 
   constructor(
     hashing: boolean,
     private readonly maxUnhashed = HASH_BATCH,
   ) {
-    this.#sha = hashing ? sha256.create() : undefined;
+    this.#sha = hashing ? textHasher() : undefined;
   }
 
   record(event: LabEvent): void {
@@ -56,14 +53,14 @@ export class TraceRecorder {
   hash(): string {
     assert(this.#sha !== undefined, 'trace hashing must be enabled');
     this.#hash(this.#sha);
-    return hexOf(this.#sha.clone().digest());
+    return this.#sha.hex();
   }
 
-  #hash(sha: Sha): void {
+  #hash(sha: TextHasher): void {
     for (let start = 0; start < this.#unhashed.length; start += HASH_BATCH) {
       let lines = '';
       for (const event of this.#unhashed.slice(start, start + HASH_BATCH)) lines += `${JSON.stringify(event)}\n`;
-      sha.update(utf8(lines));
+      sha.update(lines);
     }
     this.#unhashed = [];
   }
