@@ -89,16 +89,14 @@ async function comparePages(): Promise<void> {
   const limits = mkdtempSync(join(tmpdir(), 'ringside-bench-'));
   try {
     await buildLimitsPage(limits);
-    await compare('The default load on five workers; bare workers only commit and post messages in each window', {
+    const bare = (work: () => Promise<number>) => () =>
+      timeInBrowser(limits, (page, address) => page.goto(address), work);
+    // The default load has 1,720 windows with commits. Together they have 3,600 commits and 17,600 message batches.
+    await compare('The default load on five workers, and bare workers that do slightly less I/O and nothing else', {
       base: () => defaultLoad(checkouts.base),
       current: () => defaultLoad(checkouts.current),
-      'bare workers': () =>
-        timeInBrowser(
-          limits,
-          (page, address) => page.goto(address),
-          // The default load has 2,000 windows of 5 ms, and about two nodes commit in each.
-          () => window.limits.bareWindows(2000, 2),
-        ),
+      'commits only': bare(() => window.limits.bareWindows(1720, { writers: 2, peers: 0, bytes: 200 })),
+      'with messages': bare(() => window.limits.bareWindows(1720, { writers: 2, peers: 2, bytes: 200 })),
     });
   } finally {
     rmSync(limits, { recursive: true, force: true });

@@ -15,9 +15,11 @@ const ECHO = `onmessage = ({ data }) => {
   channel.postMessage('listening');
 };`;
 
-/** The minimum browser work for a busy node in one time window: a strict transaction if it writes, then a message to each peer. */
-const BARE_NODE = `const bytes = new Uint8Array(4096);
-let database, channels;
+/**
+ * The minimum browser work for a node in one time window. If it writes, one strict transaction stores a log chunk, the
+ * log's length and the watermark. It then sends a message to each of `peers` peers.
+ */
+const BARE_NODE = `let database, channels;
 onmessage = ({ data }) => {
   if (database === undefined) {
     channels = data.pairs.map((name) => Object.assign(new BroadcastChannel(name), { onmessage: (event) => event.data }));
@@ -26,10 +28,15 @@ onmessage = ({ data }) => {
     opened.onsuccess = () => { database = opened.result; postMessage('open'); };
     return;
   }
-  const finish = () => { for (const channel of channels) channel.postMessage(bytes); postMessage('ran'); };
+  const bytes = new Uint8Array(data.bytes);
+  const finish = () => {
+    for (const channel of channels.slice(0, data.peers)) channel.postMessage(bytes);
+    postMessage('ran');
+  };
   if (!data.writes) { finish(); return; }
   const transaction = database.transaction('log', 'readwrite', { durability: 'strict' });
   transaction.objectStore('log').put(bytes, data.window);
+  for (const name of ['length', 'watermark']) transaction.objectStore('log').put(new Uint8Array(8), name);
   transaction.oncomplete = finish;
   transaction.commit();
 };`;
@@ -102,8 +109,11 @@ async function databaseRecords(count: number): Promise<number> {
   return count / seconds;
 }
 
-/** Returns the time windows per second that five workers reach with no protocol work, when `writers` of them commit in each. */
-async function bareWindows(count: number, writers = 5): Promise<number> {
+/**
+ * Returns the time windows per second that five workers reach with no protocol work. In each window, `writers` of them
+ * commit `bytes`, and each sends as many bytes to `peers` others. The defaults describe a saturated cluster.
+ */
+async function bareWindows(count: number, { writers = 5, peers = 4, bytes = 4096 } = {}): Promise<number> {
   const names = ['a', 'b', 'c', 'd', 'e'];
   const start = async (name: string): Promise<Worker> => {
     const worker = newWorker(BARE_NODE);
@@ -115,7 +125,9 @@ async function bareWindows(count: number, writers = 5): Promise<number> {
   const started = performance.now();
   for (let window = 0; window < count; window++)
     await Promise.all(
-      workers.map((worker, i) => callWorker(worker, { window, writes: (window + i) % workers.length < writers })),
+      workers.map((worker, i) =>
+        callWorker(worker, { window, peers, bytes, writes: (window + i) % workers.length < writers }),
+      ),
     );
   const seconds = (performance.now() - started) / 1000;
   for (const worker of workers) worker.terminate();
