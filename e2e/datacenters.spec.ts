@@ -26,6 +26,7 @@ test('local_quorum survives an isolated datacenter, and each_quorum does not', a
   await w.selectOption('each_quorum');
   await click(page, 'Put');
   await expect(operations(page).first()).toContainText(/unknown.*W=each_quorum/);
+  await expect(page.locator('[data-ring-client]')).toContainText('unknown · 2 of 4');
   await click(page, 'Heal datacenter west');
   await expect(page.locator('[data-side]')).toHaveCount(0);
 

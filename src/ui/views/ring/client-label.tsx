@@ -20,6 +20,10 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   outdated: 'var(--ink-2)',
 };
 
+/** Drops the quorum's name before it truncates, so that `unknown · 1 of W=2` keeps its numbers. */
+const fitResponse = (response: string, room: number): string =>
+  fitText(textWidth(response) > room ? response.replace(/ of [RW]=(?=\d+$)/, ' of ') : response, room);
+
 export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: ClientLabelProps) {
   const { name, node, request, response, tone } = client;
   const room = CLIENT_SIZE.width - 12;
@@ -50,7 +54,7 @@ export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: 
           {fitText(request, room)}
         </text>
         <text x="6" y="39.5" fill={COLOURS[tone]}>
-          {fitText(response, room)}
+          {fitResponse(response, room)}
         </text>
       </g>
     </g>
