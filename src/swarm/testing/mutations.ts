@@ -111,8 +111,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'loses what the other side has not seen in a merge',
     file: 'protocol/versions/version-set.ts',
-    from: 'holds(other, sibling) || !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot)',
-    to: 'holds(other, sibling) || holdsDot(other, sibling.dot)',
+    from: '!covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot)',
+    to: 'holdsDot(other, sibling.dot)',
     kind: 'expression',
     config: LOSES_DATA,
   },
