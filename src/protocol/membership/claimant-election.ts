@@ -12,7 +12,7 @@ import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
-import { isNewerRing, type RingConfiguration } from '../ring/configuration';
+import { isNewerRing, leavingNodeOf, type RingConfiguration } from '../ring/configuration';
 import { hasChanges, isClaimant, writeEpoch } from './claimant';
 import { electorates, isMember, otherMembers, saveRing } from './current-ring';
 import { recordIncarnation } from './gossip';
@@ -25,8 +25,8 @@ import type { Claim } from './ring-state';
 const MAX_BACKOFF_INTERVALS = 16;
 
 /**
- * True if an election may take longer than a gossip interval, so that it must not be restarted eagerly. Only clusters
- * with datacenters count, because saved runs of other clusters must replay to the same trace.
+ * Enables the safeguards for elections that outlast a gossip interval. Clusters without datacenters do not use them,
+ * because their saved runs must replay to the same trace.
  */
 const hasSlowElections = ({ ring }: Core): boolean => ring.datacenters.size > 0;
 
@@ -51,10 +51,19 @@ function shouldBeCandidate(core: Core): boolean {
   if (!voting) return true; // regain the vote now, before a majority can lose theirs
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
+    if (hasSlowElections(core) && isBlockedByLostCandidate(core)) return true;
     if (isHealthy(core, promisedTo)) return false;
   } else if (!hasChanges(core) || configuration.claimant === self || isHealthy(core, configuration.claimant))
     return false;
   return [...ring.nodes, ...otherMembers(core)].find((node) => isHealthy(core, node)) === self;
+}
+
+// True if a promise keeps this node from adopting a newer ring, and its candidate is down or removed from that ring.
+// The node cannot defer to the first live member, because the two rings may disagree on which member that is.
+function isBlockedByLostCandidate(core: Core): boolean {
+  const { rejectedRing, promisedTo } = core.ringMemory;
+  if (rejectedRing === undefined) return false;
+  return !isHealthy(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
 }
 
 function beginClaim(core: Core): void {

@@ -73,6 +73,7 @@ function adopt(core: Core, ring: RingConfiguration): void {
   ringMemory.promisedLife = undefined;
   ringMemory.claim = undefined;
   ringMemory.claimCount = 0;
+  ringMemory.rejectedRing = undefined;
   ringMemory.contact = undefined;
   ringMemory.followers.clear();
   ringMemory.voteless.clear();
@@ -114,6 +115,7 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
     return;
   }
   if (isNewerRing(ring, configuration) && voting && ring.term < promised) {
+    core.ringMemory.rejectedRing = ring;
     // The candidate for the promised term may never win, so notify the claimant that it needs a higher term.
     if (ring.claimant !== core.self) {
       const { lives } = core.ringMemory;

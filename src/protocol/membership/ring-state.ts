@@ -83,6 +83,8 @@ export interface NodeRingState {
   claim: Claim | undefined;
   /** The number of elections that this node has started since it last adopted a configuration. */
   claimCount: number;
+  /** The last newer configuration that this node rejected because it has promised a higher term. */
+  rejectedRing: RingConfiguration | undefined;
   /** The highest competing term seen. The next election must exceed it. */
   highestTerm: number;
   /** The reason in the most recent RingChangeWaits event. */
@@ -156,6 +158,7 @@ export function recoverRingState(
     pendingRejections: new Map(),
     claim: undefined,
     claimCount: 0,
+    rejectedRing: undefined,
     highestTerm: 0,
     lastTracedReason: undefined,
   };
