@@ -52,16 +52,6 @@ describe('rule 28: resurrection', () => {
     expect(violationMessages(back({}), resurrection)).toHaveLength(1);
   });
 
-  it('allows a value whose tombstone a former owner purged under grace-only (swarm seed 4269)', () => {
-    const purgedBy = (name: string, because: 'grace-only' | 'confirmed') =>
-      deleted('ok', { tombstoneReap: because })
-        .by('n3', stored('k', 'n1:1', [A]))
-        .by(name, { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because });
-    expect(violationMessages(purgedBy('n4', 'grace-only'), resurrection)).toEqual([]);
-    expect(violationMessages(purgedBy('n2', 'grace-only'), resurrection)).toHaveLength(1);
-    expect(violationMessages(purgedBy('n4', 'confirmed'), resurrection)).toHaveLength(1);
-  });
-
   it('allows a resurrected value as a sibling of the purging node’s next version, but not of a descendant', () => {
     const back = (settings: object) => {
       const reaped = { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'grace-only' } as const;

@@ -1,9 +1,10 @@
 // Checks that deleted values stay deleted (rule 28): once the cluster is healed and idle, no home replica holds a
-// version covered by an acknowledged delete. Resurrections that `grace-only` permits are exempt.
+// version covered by an acknowledged delete. Resurrections that `grace-only` permits are exempt
+// (resurrected-values.ts).
 import type { RequestId } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, SiblingSummary } from '../../trace/events/event';
-import { deletedByPurged, type KeyHistory } from '../trace-model/key-history';
+import type { KeyHistory } from '../trace-model/key-history';
 import { findResurrections } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
@@ -24,7 +25,6 @@ export function resurrection(run: Run): readonly Violation[] {
         const deletion = sibling.value === undefined ? undefined : deletionOf(sibling, deletions);
         if (held === undefined || deletion === undefined) return [];
         if (exempt.has(versionKey(sibling.dot, history.key))) return [];
-        if (purgedByFormerOwner(run, history)(sibling.dot)) return [];
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
         return [{ at: held.since, node, key: history.key, sentence }];
       });
@@ -34,22 +34,6 @@ export function resurrection(run: Run): readonly Violation[] {
 
 const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>
   new Set(findResurrections(events).flatMap(({ key, dots }) => dots.map((dot) => versionKey(dot, key))));
-
-/**
- * Returns a predicate for versions whose tombstone a former owner purged under `grace-only`, possibly before it could
- * hand the key off. The new owner then keeps the value without ever learning of the delete.
- */
-function purgedByFormerOwner({ events, settings }: Run, history: KeyHistory): (dot: Dot) => boolean {
-  const reaped = events.flatMap((event) =>
-    event.kind === 'TombstoneReaped' &&
-    event.because === 'grace-only' &&
-    event.key === history.key &&
-    history.primaries.every((node) => node !== event.node)
-      ? event.dots
-      : [],
-  );
-  return deletedByPurged(settings, { ...history, reaped });
-}
 
 const versionKey = (dot: Dot, key: string): string => `${versionId(dot)} ${key}`;
 
