@@ -51,7 +51,7 @@ function shouldBeCandidate(core: Core): boolean {
   if (!voting) return true; // regain the vote now, before a majority can lose theirs
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
-    if (hasSlowElections(core) && isBlockedByLostCandidate(core)) return true;
+    if (hasSlowElections(core) && isBlockedByFailedCandidate(core)) return true;
     if (isHealthy(core, promisedTo)) return false;
   } else if (!hasChanges(core) || configuration.claimant === self || isHealthy(core, configuration.claimant))
     return false;
@@ -60,7 +60,7 @@ function shouldBeCandidate(core: Core): boolean {
 
 // True if a promise keeps this node from adopting a newer ring, and its candidate is down or removed from that ring.
 // The node cannot defer to the first live member, because the two rings may disagree on which member that is.
-function isBlockedByLostCandidate(core: Core): boolean {
+function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo } = core.ringMemory;
   if (rejectedRing === undefined) return false;
   return !isHealthy(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
