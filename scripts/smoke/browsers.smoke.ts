@@ -1,6 +1,9 @@
 // The main flows of the built page in Chromium, Firefox and WebKitGTK. Selectors use data attributes, never wording.
 
-import { readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TeacherClient } from '../../src/classroom/client/teacher-client';
 import { lessonWith, OPEN_CART, pollWithId } from '../../src/classroom/testing/states';
@@ -10,11 +13,37 @@ import { create } from '../../src/lab/node-lab';
 import { decodeRunLink } from '../../src/lab/runs/run-link';
 import type { SettingsInput } from '../../src/protocol/settings';
 import { findKind } from '../browsers/browser-kinds.mjs';
-import { startPlainBrowser } from '../browsers/plain-browser.mjs';
-import { findWebKit, startWebKit } from '../browsers/webkit-gtk';
+import { type PlainBrowser, spawnBrowser, startPlainBrowser } from '../browsers/plain-browser.mjs';
 import { ensureBuild } from '../build.mjs';
 import { shellOf } from '../find-browser.mjs';
 import { type Launch, openRemotePage, type RemotePage } from './remote-page';
+
+const XVFB = '/usr/bin/Xvfb';
+
+/** The path of WebKitGTK's MiniBrowser, or undefined if it or Xvfb is missing. */
+function findWebKit(): string | undefined {
+  if (!existsSync(XVFB)) return undefined;
+  return ['/usr/libexec', '/usr/lib', ...readdirSync('/usr/lib').map((name) => join('/usr/lib', name))]
+    .map((folder) => join(folder, 'webkit2gtk-4.1', 'MiniBrowser'))
+    .find((path) => existsSync(path));
+}
+
+/** Starts MiniBrowser on a virtual display, because it has no headless mode. */
+async function startWebKit(path: string, profile: string, address: string): Promise<PlainBrowser> {
+  // Xvfb prints a free display number, and exits when its last client does.
+  const xvfb = execa(XVFB, ['-displayfd', '1', '-terminate', '-nolisten', 'tcp', '-screen', '0', '1440x960x24']);
+  const display = await Promise.race([once(xvfb.stdout, 'data'), xvfb]);
+  return spawnBrowser(path, ['--geometry=1440x960', address], {
+    DISPLAY: `:${String(display).trim()}`,
+    GDK_BACKEND: 'x11',
+    NO_AT_BRIDGE: '1',
+    DBUS_SESSION_BUS_ADDRESS: 'disabled:',
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1', // software OpenGL is slow
+    XDG_CACHE_HOME: join(profile, 'cache'),
+    XDG_CONFIG_HOME: join(profile, 'config'),
+    XDG_DATA_HOME: join(profile, 'data'),
+  });
+}
 
 function launcherOf(name: 'chromium' | 'firefox', words: readonly string[]): Launch | undefined {
   const kind = findKind(name);

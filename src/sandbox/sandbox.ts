@@ -2,7 +2,6 @@
 // bytes instead of time, and each run gets a fresh runtime, so results are the same on every machine.
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { lazyLoad } from '../base/lazy-load';
-import { isolationOf } from './isolation';
 
 /** QuickJS calls the interrupt handler after this many function calls and loop iterations. */
 const STEPS_PER_INTERRUPT = 10_000;
@@ -202,5 +201,36 @@ function thrownOf(dumped: unknown): SandboxError {
     name: String(name ?? 'Error'),
     message: String(message),
     line: line === undefined ? undefined : Number(line),
+  };
+}
+
+/** Runs a task, then resets the module. The task need not dispose of its handles, and must not keep any. */
+type Isolate = <T>(task: () => T) => T;
+
+/**
+ * A trap, an abort or a host stack overflow unwinds WebAssembly without any clean-up, which leaves the C heap and the
+ * stack pointer corrupt. Merges are synchronous and cannot wait for a new instance, so every task ends by restoring
+ * both. REQUIRES: `engine` has not been used.
+ */
+function isolationOf(engine: QuickJSWASMModule): Isolate {
+  // biome-ignore lint/complexity/useLiteralKeys: the Emscripten module is a protected field
+  const emscripten = engine['module'];
+  // The heap is last in memory and still empty: all state lies below the first allocation and the allocator's header after it.
+  const end = emscripten._malloc(1) + 1024;
+  const snapshot = emscripten.HEAPU8.slice(0, end);
+  return <T>(task: () => T): T => {
+    let outcome!: { readonly value: T } | { readonly error: unknown };
+    const _task = (): void => {
+      try {
+        outcome = { value: task() };
+      } catch (error) {
+        outcome = { error };
+      }
+    };
+    // This build does not export stackSave and stackRestore, but cwrap uses them around any call that passes a string.
+    Object.assign(emscripten, { _task }).cwrap('task', null, ['string'])('');
+    emscripten.HEAPU8.set(snapshot);
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
   };
 }

@@ -6,7 +6,26 @@ import { REJECTIONS } from '../classroom/wire/rejections';
 import { renderCart } from './cart-view';
 import { element, setText } from './dom';
 import { renderLesson } from './lesson-view';
-import { savedToken, saveToken } from './saved-token';
+
+const STORAGE_KEY = 'ringside.student-token';
+
+/** Remembers the student's token, so that a reloaded or reopened page rejoins the class. */
+function savedToken(): string | undefined {
+  try {
+    return localStorage.getItem(STORAGE_KEY) ?? undefined;
+  } catch {
+    return undefined; // storage is blocked
+  }
+}
+
+function saveToken(token: string | undefined): void {
+  try {
+    if (token === undefined) localStorage.removeItem(STORAGE_KEY);
+    else localStorage.setItem(STORAGE_KEY, token);
+  } catch {
+    // Storage is blocked, so the token lasts only until the page closes.
+  }
+}
 
 const input = (id: string): HTMLInputElement => element(id);
 

@@ -1,12 +1,36 @@
 // Runs the task encoded in the URL and streams progress to the harness, so that it knows which writes were acknowledged
 // before a kill.
+
+import type { RingsideGlobal } from '../../../src/lab/api/lab-api';
 import type { WriterMessage, WriterSpec } from '../../../src/storage/indexeddb/testing/kill-writer';
 import { terminateRounds } from '../../../src/storage/indexeddb/testing/terminate-rounds';
 import { CHANGES, type ChangeName, type ClusterSnapshot, putAll, takeSnapshot } from './lab-changes';
-import { openLab } from './lab-frame';
 import { visitLab } from './lab-visit';
 import { RemoteEngine } from './remote-engine';
 import type { MessageBatch, PageMessage, PageTask } from './task';
+
+/** Only catches hangs; a busy machine can be ten times slower. */
+const TIMEOUT_MS = 600_000;
+const POLL_INTERVAL_MS = 20;
+
+/**
+ * Loads the built page in an iframe, for browsers without an automation driver. Waits for the page's lab to open.
+ * Throws with the page's alert text if startup fails.
+ */
+async function openLab(): Promise<RingsideGlobal> {
+  const frame = document.createElement('iframe');
+  Object.assign(frame, { src: './lab/index.html', width: 1440, height: 900 });
+  document.body.append(frame);
+  const endMs = performance.now() + TIMEOUT_MS;
+  while (performance.now() < endMs) {
+    const lab = frame.contentWindow?.ringside;
+    if (lab !== undefined) return lab;
+    const alertText = frame.contentDocument?.querySelector('[role=alert]')?.textContent;
+    if (alertText) throw new Error(`the page has no lab: ${alertText}`);
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+  }
+  throw new Error(`the page has no lab after ${TIMEOUT_MS} ms`);
+}
 
 const { token, task }: PageTask = JSON.parse(decodeURIComponent(location.hash.slice(1)));
 

@@ -2,14 +2,23 @@
 // commands.
 
 import { shrinkFailingList } from '../../base/delta-debugging';
-import { addTime } from '../../base/ids';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
+import { addTime, type LabTime, labTime, type NodeId, requestId, usFromMs } from '../../base/ids';
+import { pick, type RandomStream, randomStream } from '../../base/random';
+import type { Command, Link, LoggedCommand } from '../../cluster/conductor/commands/command';
 import { replaySync } from '../../lab/runs/replay-sync';
 import type { Run } from '../../lab/runs/run-file';
 import type { Settings } from '../../protocol/settings';
+import { valueFrom } from '../../protocol/value';
 import { type Anomaly, findAnomaly, type Occurrence } from './anomalies';
-import { generateScenario, KEY } from './random-scenario';
 
+const CLIENTS = ['phone', 'laptop'];
+const KEY = 'cart:alice';
+const VALUES = ['pen', 'ink', 'cup', 'tea', 'jam', 'hat', 'map', 'key', 'bag', 'box'];
+
+const MAX_COMMANDS = 24;
+/** Most gaps between commands are short; occasional long ones let the cluster settle. */
+const SHORT_MS = 12;
+const LONG_MS = 1500;
 /** Time kept after the anomaly, to show late responses and repairs. */
 const AFTERMATH_US = 20_000;
 
@@ -35,3 +44,54 @@ export function searchSeed(anomaly: Anomaly, settings: Settings, seed: number): 
     shown: { key: KEY, request },
   };
 }
+
+interface Scenario {
+  readonly commands: readonly LoggedCommand[];
+  readonly until: LabTime;
+}
+
+/** Generates a short random scenario from a seed: two clients use one key, with faults in between. */
+function generateScenario(seed: number, settings: Settings): Scenario {
+  const random = randomStream(seed, 'story');
+  const nodes = settings.nodes.map(({ id }) => id as NodeId);
+  const commands: LoggedCommand[] = [];
+  let at = labTime(0);
+  for (let left = random.integer(4, MAX_COMMANDS); left > 0; left--) {
+    at = addTime(at, usFromMs(random.integer(1, random.chance(0.15) ? LONG_MS : SHORT_MS)));
+    const command = random.chance(0.75) ? randomRequest(random, nodes, commands.length) : randomFault(random, nodes);
+    commands.push({ at, command });
+  }
+  return { commands, until: addTime(at, usFromMs(2 * settings.requestTimeoutMs)) };
+}
+
+function randomRequest(random: RandomStream, nodes: readonly NodeId[], number: number): Command {
+  const fields = { request: requestId(`r${number + 1}`), key: KEY, client: pick(random, CLIENTS) };
+  const via = pick(random, nodes);
+  if (random.chance(0.5)) return { kind: 'Request', request: { ...fields, op: 'get' }, via };
+  const value = valueFrom(`${pick(random, VALUES)} ${number + 1}`);
+  return { kind: 'Request', request: { ...fields, op: 'put', value, context: 'known' }, via };
+}
+
+function randomFault(random: RandomStream, nodes: readonly NodeId[]): Command {
+  const node = pick(random, nodes);
+  switch (random.integer(0, 4)) {
+    case 0:
+      return { kind: 'Kill', node };
+    case 1:
+      return { kind: 'Start', node };
+    case 2:
+      return { kind: 'Heal', links: linksAround(nodes, nodes) };
+    case 3:
+      return { kind: 'Cut', links: linksAround(nodes, [node]) };
+    default:
+      return { kind: 'Cut', links: linksAround(nodes, random.sample(nodes, Math.floor(nodes.length / 2))) };
+  }
+}
+
+/** Returns both directions of every link between `some` and the rest, or all links if `some` is every node. */
+const linksAround = (nodes: readonly NodeId[], some: readonly NodeId[]): Link[] =>
+  nodes
+    .flatMap((from) => nodes.map((to) => ({ from, to })))
+    .filter(
+      ({ from, to }) => from !== to && (some.length === nodes.length || some.includes(from) !== some.includes(to)),
+    );

@@ -11,9 +11,10 @@ import type { RingChange } from '../../protocol/ring/configuration';
 import { rangesOf } from '../../protocol/ring/ranges';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { Settings } from '../../protocol/settings';
-import { summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
+import { type Sibling, summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
 import type { Disk } from '../../storage/disk/disk';
 import type { Engine } from '../../storage/engine/engine';
+import { readContents } from '../../storage/engine/engine-contents';
 import { prefixBounds } from '../../storage/format/key-range';
 import {
   MAX_INSPECTED_KEYS,
@@ -21,11 +22,13 @@ import {
   type NodeRecords,
   type NodeResultOf,
   type NodeTree,
+  type RecordSummary,
   type ReplicaSummary,
+  type StorageContents,
 } from '../wire/inspection';
-import { inspectStorage } from './inspect-storage';
 import { openNodeEngine } from './node-engine';
 
+const MAX_LISTED_SIBLINGS = 4;
 /** The most data that is read to build Merkle trees. */
 const MAX_SCANNED_MIB = 16;
 const SCAN_BATCH = 64;
@@ -150,4 +153,31 @@ function describeTree(tree: MerkleTree): NodeTree {
     tree.list(bucket).map(({ key, digest }) => [key, hashText(digest)] as const);
   const buckets = tree.keys > MAX_INSPECTED_KEYS ? undefined : Array.from({ length: 2 ** tree.depth }, list);
   return { hashes, keys: tree.keys, buckets };
+}
+
+/**
+ * Inspects a node's engine and decodes the records that it lists. `key` is a record key such as `d/cart`, or empty for
+ * the first entries.
+ */
+const inspectStorage = (state: Parameters<typeof readContents>[0], key: string): Steps<StorageContents> =>
+  readContents(state, { key: utf8(key), describe });
+
+function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
+  const siblings = siblingsOf(String.fromCharCode(...key.subarray(0, 2)), value);
+  return {
+    bytes: value.length,
+    versions: siblings.length,
+    siblings: summariseSiblings(siblings.slice(0, MAX_LISTED_SIBLINGS)),
+  };
+}
+
+// A record that cannot be decoded is listed by its size; the node reports it when it reads it (rule 37).
+function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
+  try {
+    if (prefix === 'd/') return decodeSet(value).siblings;
+    return prefix === 'h/' ? decodeHint(value).set.siblings : [];
+  } catch (thrown) {
+    if (thrown instanceof LabError) return [];
+    throw thrown;
+  }
 }

@@ -4,7 +4,7 @@ import type { LabTime, NodeId } from '../../base/ids';
 import type { RingChange } from '../../protocol/ring/configuration';
 import type { Clock } from '../../protocol/versions/clock';
 import type { SiblingSummary, VersionSet } from '../../protocol/versions/version-set';
-import type { StorageContents } from './storage-inspection';
+import type { EngineContents } from '../../storage/storage-contents';
 
 /** One inspection asks at most this many nodes. */
 export const MAX_INSPECTED_NODES = 64;
@@ -120,3 +120,14 @@ export interface ComparedKey {
   /** What each replica holds, if anything. Undefined as a whole if a disk could not be read. */
   readonly versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined] | undefined;
 }
+
+export interface RecordSummary {
+  readonly bytes: number;
+  /** The number of versions in a replica's record or a hint; 0 for other records. */
+  readonly versions: number;
+  /** The first few of them. A version without a value is a client's delete. */
+  readonly siblings: readonly SiblingSummary[];
+}
+
+/** What a node reports about the contents of its storage engine. */
+export type StorageContents = EngineContents<RecordSummary>;

@@ -1,6 +1,9 @@
-// Parses text with placeholders, such as `{owners('cart')} keep the cart`. A doubled brace is a literal brace.
+// Parses and fills in text with placeholders, such as `{owners('cart')} keep the cart`. A doubled brace is a literal.
 import { LabError } from '../../base/lab-error';
+import { evaluate } from './evaluate';
 import { type Expression, parseExpression } from './expression';
+import type { FormulaScope } from './scope';
+import { formatForLesson } from './values';
 
 /** A sequence of literal text and formulas. */
 export type Template = readonly (string | { readonly text: string; readonly expression: Expression })[];
@@ -22,4 +25,25 @@ export function parseTemplate(text: string, names: ReadonlySet<string>): Templat
   }
   if (end < text.length) parts.push(text.slice(end));
   return parts;
+}
+
+/** Substitutes placeholder values into lesson text and step arguments. Throws LabError `bad-claim`. */
+export const interpolate = (text: string, scope: FormulaScope): string =>
+  parseTemplate(text, new Set(scope.names.keys()))
+    .map((part) => (typeof part === 'string' ? part : formatForLesson(evaluate(part.expression, scope))))
+    .join('');
+
+/** Interpolates every string in a step. A string that is just one numeric placeholder becomes a number. */
+export function interpolateDeep(given: unknown, scope: FormulaScope): unknown {
+  if (typeof given === 'string') return /[{}]/.test(given) ? interpolateArgument(given, scope) : given;
+  if (Array.isArray(given)) return given.map((one) => interpolateDeep(one, scope));
+  if (typeof given !== 'object' || given === null) return given;
+  return Object.fromEntries(Object.entries(given).map(([field, one]) => [field, interpolateDeep(one, scope)]));
+}
+
+function interpolateArgument(text: string, scope: FormulaScope): unknown {
+  const [only, ...more] = parseTemplate(text, new Set(scope.names.keys()));
+  if (typeof only !== 'object' || more.length > 0) return interpolate(text, scope);
+  const value = evaluate(only.expression, scope);
+  return typeof value === 'number' ? value : formatForLesson(value);
 }

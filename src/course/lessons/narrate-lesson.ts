@@ -10,8 +10,8 @@ import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file
 import { settingsFrom } from '../../protocol/settings';
 import { evaluate, holds } from '../formulas/evaluate';
 import { type Expression, parseExpression } from '../formulas/expression';
-import { interpolate } from '../formulas/interpolate';
 import type { FormulaScope } from '../formulas/scope';
+import { interpolate } from '../formulas/template';
 import { formatForError } from '../formulas/values';
 import { type Lesson, type LessonStep, mergedConfig } from './lesson';
 import { Player, withLocation } from './play-actions';

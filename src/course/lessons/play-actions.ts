@@ -7,8 +7,8 @@ import { runStep, sendRequestStep } from '../../lab/scripts/script';
 import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
 import { evaluate, holds } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
-import { interpolateDeep } from '../formulas/interpolate';
 import { BEGINNING, type Binding, type FormulaScope, NOW } from '../formulas/scope';
+import { interpolateDeep } from '../formulas/template';
 import type { Action } from './lesson-actions';
 
 /** Bounds of the polling interval for `until`, which grows with the time waited. */

@@ -2,8 +2,7 @@
 // detected and can be overridden.
 
 import type { PlainValue } from '../../lab/api/lab-api';
-import { findAnnotationRows } from './annotation-rows';
-import { type Column, columnsOf, countFilled, isFilled, type NumberedRow } from './columns';
+import { type Column, columnsOf, countFilled, isFilled, mostCommon, type NumberedRow } from './columns';
 import {
   type ImportOptions,
   MAX_ENTRIES,
@@ -13,10 +12,13 @@ import {
   type SkippedEntry,
 } from './data-file';
 import { entriesOf, type Row } from './entries';
-import { detectHeader } from './header-row';
 import { tryParseExactJson } from './json-documents';
-import { keyColumn } from './key-column';
+import { isKeyName, keyColumn } from './key-column';
 import { guessNumbers, numbersOf } from './numbers';
+
+const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
+/** What a units row may have in a text column. */
+const UNIT_PLACEHOLDER = /^(?:|[-–—]+|units?:?|\(.*\)|\[.*\])$/i;
 
 /** Throws LabError `bad-data`. */
 export function readTable(rows: readonly (readonly string[])[], options: ImportOptions): ParsedData {
@@ -98,4 +100,124 @@ const textOf = (cell: string): string => /^="([^"]*)"$/.exec(cell.trim())?.[1] ?
 function cellValue(cell: string): PlainValue | undefined {
   if (!isFilled(cell)) return undefined;
   return (/^\s*[[{]/.test(cell) ? tryParseExactJson(cell) : undefined) ?? cell;
+}
+
+const cellAt = ({ cells }: NumberedRow, at: number): string => cells[at]?.trim() ?? '';
+const isNumeric = (cell: string): boolean => /^[-−+(]?[$€£]?\s?\d[\d.,'’\s]*(?:e[+-]?\d+)?[$€£%)]?$/i.test(cell);
+
+/**
+ * Finds table rows that describe the data: a units row below the header and a total row at the end. Left in, they
+ * would turn numeric columns into text and change which column is detected as the key. Maps each such row to the
+ * reason for skipping it.
+ */
+function findAnnotationRows(body: readonly NumberedRow[], names: readonly string[]): ReadonlyMap<NumberedRow, string> {
+  const found = new Map<NumberedRow, string>();
+  const [first, last] = [body[0], body.at(-1)];
+  if (first === undefined || last === undefined) return found;
+  if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it is a row of units');
+  // In a column named "key", "total" is a key like any other.
+  const label = last.cells.findIndex(isFilled);
+  if (names[label]?.trim().toLowerCase() !== 'key' && isTotalRow(last, label, body.slice(found.size, -1)))
+    found.set(last, 'it is a total row');
+  return found;
+}
+
+function isUnitsRow(row: NumberedRow, below: readonly NumberedRow[]): boolean {
+  const isUnit = row.cells.map((_, at) => {
+    const column = below.map((other) => cellAt(other, at)).filter(isFilled);
+    return /^\D/.test(cellAt(row, at)) && !isNumeric(cellAt(row, at)) && column.length > 0 && column.every(isNumeric);
+  });
+  return isUnit.includes(true) && isUnit.every((unit, at) => unit || UNIT_PLACEHOLDER.test(cellAt(row, at)));
+}
+
+/** A label alone is not enough: the row must also contain a column's sum, or lack a cell that every other row has. */
+function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow[]): boolean {
+  const isLabelled = TOTAL_LABEL.test(cellAt(row, label));
+  const amounts = row.cells.slice(isLabelled ? label + 1 : label).filter(isFilled);
+  if (!amounts.every((cell) => isNumeric(cell.trim()) || cell.startsWith('='))) return false;
+  const lacks = (at: number): boolean => cellAt(row, at) === '' && above.every((other) => cellAt(other, at) !== '');
+  const hasSum = (): boolean =>
+    above.length > 1 &&
+    row.cells.some((_, at) =>
+      isSum(
+        cellAt(row, at),
+        above.map((other) => cellAt(other, at)),
+      ),
+    );
+  return isLabelled ? above[0]?.cells.some((_, at) => lacks(at)) === true || hasSum() : lacks(0) && hasSum();
+}
+
+const isSum = (total: string, cells: readonly string[]): boolean =>
+  isNumeric(total) &&
+  (['point', 'comma'] as const).some((format) => {
+    const parse = (cell: string): number => (cell === '' ? 0 : (numbersOf([cell], format)?.[0] ?? Number.NaN));
+    return Math.abs(cells.reduce((sum, cell) => sum + parse(cell), 0) - parse(total)) < 0.005;
+  });
+
+interface Header {
+  /** The row number, or 0 if the table has no header. */
+  readonly row: number;
+  /** True if nothing distinguishes the row from data. */
+  readonly isAssumed: boolean;
+}
+
+const SAMPLE_ROWS = 200;
+const NULL = /^(?:null|\\N|n\/a|)$/i;
+const CELL_TYPES = Object.entries({
+  year: /^(?:19|20)\d\d$/,
+  number: /^-?\d[\d.,' ]*$/,
+  amount: /^[-−+]?[$€£]?\d[\d.,]*\s?[$€£%]?$/,
+  date: /^\d{1,4}[-/:]\d\d?[-/:]\d/,
+  boolean: /^(?:true|false)$/i,
+  hex: /^(?:0x[\da-f]+|[\da-f-]{16,})$/i,
+  email: /^[^\s@]+@[^\s@]+$/,
+  url: /^\w+:\/\//,
+  json: /^(?:\{\s*["'}]|\[\s*["'\d{\]])/,
+});
+
+const typeOf = (cell: string): string | undefined => CELL_TYPES.find(([, pattern]) => pattern.test(cell))?.[0];
+
+/** Gives `user17` and `user4`, or `cart:ann` and `cart:bob`, the same pattern. */
+const patternOf = (cell: string): string => cell.replace(/:\S+/, ':').replace(/\d+/g, '0');
+
+/**
+ * Decides whether a table has a header by comparing its first full row with the rows below it. REQUIRES: no empty
+ * rows.
+ */
+function detectHeader(rows: readonly NumberedRow[]): Header {
+  const sample = rows.slice(0, SAMPLE_ROWS);
+  const width = mostCommon(sample.map(countFilled)) ?? 1;
+  // Title rows are narrower than the table. A header may leave only its first cell empty, as pandas does for the index.
+  const index = sample.findIndex((row) => countFilled(row) >= width);
+  const above = sample[index - 1];
+  const hasUnnamedIndex =
+    above !== undefined && width > 2 && countFilled(above) === width - 1 && !isFilled(above.cells[0]);
+  const [first, ...below] = sample.slice(hasUnnamedIndex ? index - 1 : index);
+  const isHeader = first !== undefined && looksLikeHeader(first, below);
+  return { row: isHeader === false ? 0 : (first?.number ?? 0), isAssumed: isHeader === undefined };
+}
+
+/** Returns undefined if the evidence is balanced. */
+function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boolean | undefined {
+  const cells = first.cells.map((cell) => cell.trim());
+  if (/^(?:id|key)$/i.test(cells[0] ?? '')) return true;
+  const types = cells.map(typeOf);
+  if (types.includes('number')) return false;
+  // Concatenated files repeat their header.
+  const body = below.filter((row) => row.cells.join() !== first.cells.join());
+  const columns = cells.map((_, at) =>
+    body.map((row) => row.cells[at]?.trim() ?? '').filter((cell) => !NULL.test(cell)),
+  );
+  const votes = cells.reduce((sum, cell, at) => sum + voteForHeader(cell, columns[at] ?? []), 0);
+  if (types.filter((type) => type === 'year').length === 1 && votes <= 1) return false;
+  return votes === 0 ? undefined : votes > 0;
+}
+
+/** Returns 1 if the cell looks like the name of its column, −1 if it looks like one of its values, or else 0. */
+function voteForHeader(cell: string, column: readonly string[]): number {
+  if (NULL.test(cell)) return 0;
+  const [type, types] = [typeOf(cell), column.map(typeOf)];
+  if (type !== undefined) return column.length === 0 || mostCommon(types) === type ? -1 : 1;
+  if (column.some((other) => patternOf(other) === patternOf(cell))) return -1;
+  return mostCommon(types) !== undefined || isKeyName(cell) ? 1 : 0;
 }

@@ -15,9 +15,10 @@ import { isKeysTable, keysFromJson, keysFromTable } from '../data/ringside-forma
 import { readTable } from '../data/table';
 import { detectHistory, type HistorySource } from '../histories/history-file';
 import { decodeJepsenLog } from '../histories/jepsen-events';
-import { stripCodeFence } from './code-fence';
-import { detectFormat } from './format-name';
 import type { InputFormat, OpenOptions } from './input-formats';
+
+const FIRST = /^\s*\{[^{[]*"format"\s*:\s*"ringside-(\w+)"/;
+const MAX_INTRODUCTION_LINES = 4;
 
 /** Non-data files are returned as text for their own parsers. */
 export type DetectedFile =
@@ -136,3 +137,37 @@ const ZIP = [0x50, 0x4b];
 /** Excel and Word before 2007. */
 const OLD_OFFICE = [0xd0, 0xcf, 0x11, 0xe0];
 const GZIP = [0x1f, 0x8b];
+
+/**
+ * Extracts data that was copied from a chat or a README together with its Markdown code fence. Keeps line numbers by
+ * blanking the lines before the data. Throws LabError `bad-data`.
+ */
+function stripCodeFence(text: string): string {
+  const opening = /^(`{3,}|~{3,})[ \t]*(?:[\w-]+[ \t]*)?$/m.exec(text.slice(0, 2000));
+  if (opening === null) return text;
+  const before = text.slice(0, opening.index);
+  const lines = before.split(/\r\n|\r|\n/).length - 1;
+  const isInsideValue = before.split('"').length % 2 === 0 || /^--/m.test(before);
+  if (isInsideValue || lines > MAX_INTRODUCTION_LINES) return text;
+  const [data = '', ...after] = text
+    .slice(opening.index + opening[0].length)
+    .split(new RegExp(`^${opening[1]}[ \\t]*$`, 'm'));
+  if (after.length === 0 && before.trim() !== '') return text;
+  if (after.length > 1) return rejectData('it contains several code blocks: keep only the one with the data');
+  return '\n'.repeat(lines) + data;
+}
+
+/**
+ * Identifies Ringside's own file types by their `format` field. Returns `run`, `data` and so on, or undefined for
+ * other text. Falls back to a full parse because tools that sort JSON keys can move `format` away from the start.
+ */
+function detectFormat(text: string): string | undefined {
+  const first = FIRST.exec(text)?.[1];
+  if (first !== undefined || !/^\s*\{/.test(text) || !/"format"\s*:\s*"ringside-/.test(text)) return first;
+  try {
+    const { format } = JSON.parse(text) as { readonly format?: unknown };
+    return /^ringside-(\w+)$/.exec(String(format))?.[1];
+  } catch {
+    return undefined;
+  }
+}

@@ -1,7 +1,7 @@
 // Sends the façade's calls to the conductor. These invariants make a program's trace independent of machine speed:
 //
 // 1. Calls run one at a time, in the order in which they were made.
-// 2. A call resolves only after the page or program has received every event that it caused (feed-progress.ts).
+// 2. A call resolves only after the page or program has received every event that it caused.
 // 3. Commands submitted in one tick share one lab time, and requests awaited in one tick share one run of the clock.
 // 4. In on-demand mode, lab time advances only while a result is awaited (awaited-promise.ts) or a client program waits.
 // 5. Responses are held while the clock runs, and delivered in trace order when it stops. A playing lab delivers them as
@@ -16,9 +16,8 @@ import type { Command, LoggedCommand, RequestCommand } from '../../cluster/condu
 import { LinkInterner } from '../../cluster/conductor/commands/link-interner';
 import type { WakeConditions } from '../../cluster/conductor/conductor-api';
 import type { WallClock } from '../../cluster/wall-clock';
-import type { CallName, CallResult, ConductorPort } from '../conductor-client/conductor-port';
+import type { CallName, CallResult, ConductorPort, FeedPosition } from '../conductor-client/conductor-port';
 import type { ClientPrograms } from './client-programs';
-import { FeedProgress } from './feed-progress';
 import type { PendingOperations } from './pending-operations';
 
 const SECOND_US = 1_000_000;
@@ -297,5 +296,43 @@ export class CallQueue {
     });
     this.#last = done.catch(() => undefined);
     return done;
+  }
+}
+
+interface Waiting {
+  readonly part: FeedPosition;
+  readonly resolve: () => void;
+  readonly reject: (error: LabError) => void;
+}
+
+/** Lets a call wait until the façade has received the event feed up to a given part. */
+class FeedProgress {
+  #part: FeedPosition = 0;
+  #waiting: Waiting[] = [];
+  /** The error that ended the feed. */
+  #ended: LabError | undefined;
+
+  advance(part: FeedPosition): void {
+    this.#part = part;
+    const reached = this.#waiting.filter((one) => one.part <= part);
+    if (reached.length === 0) return;
+    this.#waiting = this.#waiting.filter((one) => one.part > part);
+    for (const { resolve } of reached) resolve();
+  }
+
+  reached(part: FeedPosition): Promise<void> {
+    if (this.#part >= part) return Promise.resolve();
+    if (this.#ended !== undefined) return Promise.reject(this.#ended);
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ part, resolve, reject });
+    });
+  }
+
+  /** Rejects all current and future waits for parts that have not arrived. */
+  abandon(error: LabError): void {
+    this.#ended = error;
+    const abandoned = this.#waiting;
+    this.#waiting = [];
+    for (const { reject } of abandoned) reject(error);
   }
 }

@@ -4,6 +4,7 @@
 // appends alone trigger flushes, and commits only make data durable.
 import { LabError } from '../../base/lab-error';
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
+import { spaceAmplification } from '../../base/space-amplification';
 import type { CompactionStyle } from '../compaction/compaction-plan';
 import { Compactor } from '../compaction/compactor';
 import { type Disk, type DiskSession, isDiskFull } from '../disk/disk';
@@ -16,8 +17,8 @@ import { type Snapshot, SnapshotList } from '../iterators/snapshots';
 import type { BatchEntry } from '../log/write-batch';
 import { CommitQueue } from '../persistence/commit-queue';
 import { recover } from '../persistence/recovery';
-import type { StorageEvent } from '../storage-event';
-import { type EngineStats, statsOf } from './engine-stats';
+import { summariseTable } from '../sstable/table-summary';
+import type { StorageEvent, TableSummary } from '../storage-event';
 import { openRange, type RangeOptions } from './range-path';
 import { type ReadResult, readMemory, readTables } from './read-path';
 import { SerialQueue } from './serial-queue';
@@ -286,3 +287,47 @@ class LsmEngine implements Engine {
     if (this.closed) throw new LabError('engine-closed', 'This engine is closed. Open it again.');
   }
 }
+
+interface EngineStats {
+  memtable: { entries: number; bytes: number; limitBytes: number };
+  /** The full memtable awaiting its flush, which happens at the next append, or later if it is large. */
+  immutable: { entries: number; bytes: number } | undefined;
+  log: { file: number; bytes: number };
+  /** Appended and not yet given to the disk. */
+  uncommittedBytes: number;
+  lastSequence: number;
+  /** In read order. Keys are printable text. */
+  tables: TableSummary[];
+  /** Write and compaction totals since the engine was opened. */
+  written: { logBytes: number; flushBytes: number; compactionBytes: number; compactions: number; moves: number };
+  cache: { bytes: number; limitBytes: number; hits: number; misses: number };
+  /** Bytes written to log and tables for each byte that was appended. */
+  writeAmplification: number;
+  /**
+   * The excess over 1 bounds the space taken by overwritten versions, assuming that a key's versions are equal in size.
+   */
+  spaceAmplification: number;
+}
+
+/** Statistics of an open engine: sizes, write volume and amplification. */
+function statsOf({ parts, immutable, memtableLimitBytes, compactor, totals }: WritePath): EngineStats {
+  const { memtable, log, manifest, staging } = parts;
+  const frozen = immutable?.memtable;
+  const { compactions, moves, writtenBytes: compactionBytes } = compactor.totals;
+  const { logBytes, flushBytes } = totals;
+  const tables = manifest.tables.map(summariseTable);
+  return {
+    memtable: { entries: memtable.entries, bytes: memtable.bytes, limitBytes: memtableLimitBytes },
+    immutable: frozen && { entries: frozen.entries, bytes: frozen.bytes },
+    log: { file: log.file, bytes: log.writer.bytes },
+    uncommittedBytes: staging.bytes,
+    lastSequence: manifest.lastSequence,
+    tables,
+    written: { logBytes, flushBytes, compactionBytes, compactions, moves },
+    cache: parts.tables.cache.stats,
+    writeAmplification: ratio(logBytes + flushBytes + compactionBytes, logBytes),
+    spaceAmplification: spaceAmplification(tables),
+  };
+}
+
+const ratio = (whole: number, part: number): number => (part === 0 ? 1 : whole / part);

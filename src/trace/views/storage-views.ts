@@ -1,7 +1,7 @@
 // View types for each node's storage engine.
 import type { LabTime } from '../../base/ids';
 
-export type { RecordSummary, StorageContents } from '../../cluster/wire/storage-inspection';
+export type { RecordSummary, StorageContents } from '../../cluster/wire/inspection';
 export type { ListedEntry, Listing, TableSearch, Unlisted } from '../../storage/storage-contents';
 
 export interface TableView {

@@ -1,7 +1,11 @@
 // Root component. Chooses the page from the route and the lab's state: starting, open, locked by another tab, or failed
 // to start.
+
+import { useEffect } from 'react';
+import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemoveShell } from '../browser/use-remove-shell';
+import { Button } from '../components/button';
 import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
@@ -10,14 +14,12 @@ import { DropHandler } from '../features/file-import/drop-handler';
 import { LessonLoadingPage } from '../features/lessons/lesson-loading-page';
 import { useRoute } from '../features/lessons/lesson-routes';
 import { useIsLessonLoading } from '../state/lesson-player';
+import { useTeaching } from '../state/teaching';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
-import { OtherTabPage } from './other-tab-page';
-import { StartupErrorPage } from './startup-error-page';
 import { OpeningProgress } from './top-bar/run-strip';
 import { useAppearance } from './use-appearance';
-import { useLiveClass } from './use-live-class';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
 
@@ -78,4 +80,96 @@ function RunLoadingPage() {
       <p>The run is replayed from the beginning in a separate cluster.</p>
     </NoticePage>
   );
+}
+
+interface OtherTabPageProps {
+  readonly busy: boolean;
+  readonly onWatch: () => void;
+  readonly onTakeOver: () => void;
+}
+
+/**
+ * Shown when another tab runs the cluster. Two writers would corrupt its disks, so this tab can only watch or take
+ * over.
+ */
+function OtherTabPage({ busy, onWatch, onTakeOver }: OtherTabPageProps) {
+  useRemoveShell();
+  return (
+    <NoticePage
+      title="This cluster runs in another tab"
+      actions={
+        <>
+          <Button look="primary" disabled={busy} onClick={onWatch}>
+            Watch
+          </Button>
+          <Button disabled={busy} onClick={onTakeOver}>
+            Take over
+          </Button>
+        </>
+      }
+    >
+      <p>Watch shows a read-only view of the other tab’s cluster.</p>
+      <p>Take over stops the cluster in the other tab and resumes it here from its disks.</p>
+      <p>If you close the other tab, the cluster resumes here automatically.</p>
+    </NoticePage>
+  );
+}
+
+interface StartupErrorPageProps {
+  readonly code: string;
+  readonly message: string;
+  readonly onRunInMemory: () => void;
+  readonly onRetry: () => void;
+}
+
+/** Error page for a lab that cannot start on workers. Offers a retry or the in-process simulation. */
+function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErrorPageProps) {
+  useRemoveShell();
+  return (
+    <NoticePage
+      title="The lab could not start in Web Workers"
+      actions={
+        <>
+          <Button look="primary" onClick={onRunInMemory}>
+            Run as Simulation
+          </Button>
+          <Button onClick={onRetry}>Try again</Button>
+        </>
+      }
+    >
+      <p className="text-ink" role="alert">
+        {message}
+      </p>
+      <p>
+        You can still run a Simulation: the same protocol and storage engine, in one thread with in-memory disks. It
+        gives the same trace but is lost on reload.
+      </p>
+      <p className="font-mono text-xs">{code}</p>
+    </NoticePage>
+  );
+}
+
+function openClass(key?: string): void {
+  withChunkRetry(() => import('../features/live-class/class-session')).then(
+    (session) => session.openClass(key),
+    reportUnlessCancelled,
+  );
+}
+
+function openTeacherLink(): boolean {
+  const { hash, pathname, search } = window.location;
+  const key = /^#teach=(.*)/.exec(hash)?.[1];
+  if (key === undefined) return false;
+  window.history.replaceState(null, '', pathname + search); // the address bar may be on the projector
+  openClass(key);
+  return true;
+}
+
+/** Opens the live class of a teacher link (`#teach=KEY`), or rejoins this tab's class after a reload. */
+function useLiveClass(): void {
+  useEffect(() => {
+    if (!openTeacherLink() && useTeaching.getState().isTeaching) openClass();
+    window.addEventListener('hashchange', openTeacherLink);
+    return () => window.removeEventListener('hashchange', openTeacherLink);
+  }, []);
 }

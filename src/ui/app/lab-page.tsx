@@ -1,5 +1,5 @@
 // The page for an open lab: top bar, banners, responsive layout, dialogs, shortcuts and screen-reader announcements.
-import { useInsertionEffect, useState } from 'react';
+import { useEffect, useInsertionEffect, useState } from 'react';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemoveShell } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
@@ -9,6 +9,7 @@ import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
 import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
+import { type Dialog, useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { DesktopLayout } from './layout/desktop-layout';
@@ -19,7 +20,8 @@ import { LazyDialogs } from './lazy-dialogs';
 import { RunStrip } from './top-bar/run-strip';
 import { StatusBanner } from './top-bar/status-banner';
 import { TopBar } from './top-bar/top-bar';
-import { useDialogRoute } from './use-dialog-route';
+
+const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', 'debug-conflict'];
 
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
@@ -80,4 +82,29 @@ function useLargeType(enabled: boolean): void {
       delete dataset.presents;
     };
   }, [enabled]);
+}
+
+const namedDialog = (): Dialog | undefined => ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
+
+/** Syncs the URL hash with dialogs that have their own route, such as `#placement`. */
+function useDialogRoute(): void {
+  useEffect(() => {
+    const open = (): void => {
+      const dialog = namedDialog();
+      if (dialog !== undefined) useUiStore.getState().choose({ dialog });
+    };
+    open();
+    window.addEventListener('hashchange', open);
+    const stop = useUiStore.subscribe(({ dialog }, before) => {
+      if (dialog === before.dialog) return;
+      const { hash, pathname, search } = window.location;
+      if (hash !== '' && namedDialog() === undefined) return; // do not overwrite a run or lesson link
+      const routed = ROUTED_DIALOGS.find((each) => each === dialog);
+      window.history.replaceState(null, '', pathname + search + (routed === undefined ? '' : `#${routed}`));
+    });
+    return () => {
+      window.removeEventListener('hashchange', open);
+      stop();
+    };
+  }, []);
 }

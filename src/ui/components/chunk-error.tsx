@@ -1,8 +1,9 @@
 // Reports chunks that failed to load. After the dialog is dismissed, a button remains while part of the screen is missing.
+
+import { useId, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { retryFailedLoads, useFailedLoads } from '../browser/chunk-retry';
+import { cancelFailedLoads, retryFailedLoads, useFailedLoads } from '../browser/chunk-retry';
 import { Button } from './button';
-import { ChunkErrorDialog } from './chunk-error-dialog';
 
 export function ChunkError() {
   const { loads, isDismissed } = useFailedLoads();
@@ -21,5 +22,56 @@ export function ChunkError() {
       )}
     </div>,
     document.body,
+  );
+}
+
+/** A native dialog, because the dialog and toast libraries are in a chunk that may be the one that failed. */
+function ChunkErrorDialog({ wasRetried }: { readonly wasRetried: boolean }) {
+  const ref = useRef<HTMLDialogElement>(null);
+  const titleId = useId();
+  useLayoutEffect(() => {
+    const dialog = ref.current;
+    // Keeps keys away from the page's shortcuts and from a dialog underneath.
+    const onKeyDown = (event: KeyboardEvent): void => {
+      event.stopPropagation();
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      cancelFailedLoads();
+    };
+    window.addEventListener('keydown', onKeyDown, true);
+    dialog?.showModal();
+    return () => {
+      window.removeEventListener('keydown', onKeyDown, true);
+      dialog?.close(); // restores the focus
+    };
+  }, []);
+  return (
+    <dialog
+      ref={ref}
+      role="alertdialog"
+      aria-labelledby={titleId}
+      onCancel={cancelFailedLoads}
+      className="m-auto w-[calc(100vw-1.5rem)] max-w-md space-y-2 rounded-xl border border-line bg-panel p-5 text-ink shadow-raised backdrop:bg-black/40"
+    >
+      <h2 id={titleId} className="text-base font-semibold">
+        Part of Ringside could not be loaded
+      </h2>
+      <p className="text-ink-2">A download failed. Check your connection and that the server is running, then retry.</p>
+      {wasRetried && (
+        <p className="text-ink-2">
+          The retry failed too. If the server is running, Ringside may have been updated, or this browser may have
+          cached the failure. Continue in a new tab; this tab stays open with any unsaved work.
+        </p>
+      )}
+      <div className="flex flex-wrap gap-2 pt-2">
+        <Button look="primary" onClick={retryFailedLoads}>
+          Retry
+        </Button>
+        {wasRetried && (
+          <Button onClick={() => window.open(window.location.href, '_blank', 'noopener')}>Open in a new tab</Button>
+        )}
+        <Button onClick={cancelFailedLoads}>Cancel</Button>
+      </div>
+    </dialog>
   );
 }

@@ -2,19 +2,22 @@
 
 import { ExternalLink } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '../../base/lab-error';
+import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
 import { useAppearance } from '../app/use-appearance';
+import { withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { useRemoveShell } from '../browser/use-remove-shell';
 import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
-import { stepRoute, useIsLessonLoading, useLessonPlayer } from '../state/lesson-player';
+import { parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
+import { openSharedRun } from '../features/sharing/shared-view-state';
+import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer } from '../state/lesson-player';
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
 import { EmbedPage } from './embed-page';
-import { openContent } from './open-content';
 import { returnToContent } from './run-caption';
 import { useIsVisible } from './visibility';
 
@@ -79,4 +82,26 @@ function FullPageLink({ hash }: { readonly hash: string }) {
       Open in Ringside <ExternalLink aria-hidden size="0.875rem" />
     </a>
   );
+}
+
+/**
+ * Opens what an embed's URL fragment names. The fragments are those of the full page. Rejects with a LabError if the
+ * fragment is invalid or names nothing that can be embedded.
+ */
+async function openContent(hash: string): Promise<unknown> {
+  const builtIn = parseLessonRoute(hash);
+  if (builtIn !== undefined) return startBuiltInLesson(builtIn);
+  const lesson = decodeLessonLink(hash);
+  if (lesson !== undefined) return startLesson(lesson, { hash });
+  const run = decodeRunLink(hash);
+  if (run !== undefined) return openSharedRun(openRun, run);
+  const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(() =>
+    Promise.all([import('../../course/grading/task'), import('../features/exercises/open-exercise')]),
+  );
+  const task = parseTaskLink(hash);
+  if (task === undefined)
+    throw new LabError('bad-link', 'The address names no lesson, exercise or run. Copy the code from Share → Embed.');
+  if (task.assignment !== undefined)
+    throw new LabError('bad-link', 'This exercise is part of an assignment, and an embed does not save work.');
+  return openExercise(task);
 }

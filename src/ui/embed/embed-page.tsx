@@ -1,5 +1,7 @@
 // The compact layout: the caption above the ring and one panel, and a control bar. A narrow frame, or one with another
 // view on the stage, shows the stage or the panel. Spacing overrides are in embed.css.
+
+import { EllipsisVertical } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { Announcer } from '../app/announcer';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
@@ -8,20 +10,28 @@ import { LessonLayout } from '../app/layout/lesson-layout';
 import { StagePanel, StageSection } from '../app/layout/stage-panel';
 import { StatusBanner } from '../app/top-bar/status-banner';
 import { useSize } from '../browser/use-size';
+import { Button } from '../components/button';
+import { IconButton } from '../components/icon-button';
+import { Menu } from '../components/menu';
+import { MenuItem } from '../components/menu-item';
 import { SegmentedControl } from '../components/segmented-control';
-import { useActions, useLab } from '../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../context/lab-context';
+import { useCanAct } from '../context/page-context';
 import { SideBySide } from '../features/branching/side-by-side';
 import { ClientPanel } from '../features/client-panel/client-panel';
 import { InspectorPanel } from '../features/inspector-panel/inspector-panel';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
+import { LabClock } from '../features/playback/lab-clock';
+import { PlaybackControls } from '../features/playback/playback-controls';
+import { SpeedControl } from '../features/playback/speed-control';
 import { SettingsChip } from '../features/settings/settings-chip';
 import { autoPause, autoResume } from '../state/auto-pause';
+import { useAreSettingsHidden } from '../state/exercise-state';
 import { useGuidedLesson } from '../state/lesson-player';
 import { comparedRunIds, shownRun, useRuns } from '../state/runs';
 import { type PhoneTab, STAGE_NAMES, useUiStore } from '../state/ui-store';
 import { useInCourse } from '../state/use-in-course';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
-import { EmbedControls } from './embed-controls';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';
 import { useIsVisible } from './visibility';
@@ -123,4 +133,52 @@ function usePauseOffScreen(): void {
       else if (paused === 'replay') void togglePlay();
     };
   }, [isVisible, lab, togglePlay]);
+}
+
+/** An embed's playback controls, clock and cluster menu. */
+function EmbedControls() {
+  const { backToNow } = useActions();
+  const live = useViewSelector((shown) => shown.live);
+  return (
+    <div className="flex flex-1 items-center gap-2">
+      <PlaybackControls compact />
+      {live && <SpeedControl compact />}
+      <LabClock compact />
+      {live && <CompactClusterMenu />}
+      {!live && (
+        <Button title="Actions are disabled while you view the past" onClick={backToNow}>
+          Back to now
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function CompactClusterMenu() {
+  const { loadSamples, healAll } = useActions();
+  const choose = useUiStore((ui) => ui.choose);
+  const canAct = useCanAct();
+  const areSettingsHidden = useAreSettingsHidden();
+  return (
+    <Menu trigger={<IconButton icon={EllipsisVertical} label="Cluster menu" framed />} align="start">
+      <MenuItem disabled={!canAct} onSelect={() => void loadSamples()}>
+        Load sample data
+      </MenuItem>
+      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'cut' })} hint="c">
+        Cut a link…
+      </MenuItem>
+      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'partition' })} hint="p">
+        Make a partition…
+      </MenuItem>
+      <MenuItem disabled={!canAct} onSelect={() => void healAll()}>
+        Heal every link
+      </MenuItem>
+      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'add-node' })}>
+        Add a node…
+      </MenuItem>
+      <MenuItem disabled={areSettingsHidden} onSelect={() => choose({ dialog: 'settings' })}>
+        All settings
+      </MenuItem>
+    </Menu>
+  );
 }

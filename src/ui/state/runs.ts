@@ -11,7 +11,6 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
 import { autoPause, autoResume } from './auto-pause';
 import { clearLastResponses } from './clients';
-import { discardRunUiState, savedForms, swapRunUiState } from './run-ui-state';
 import { type UiState, useUiStore, type ViewPosition } from './ui-store';
 
 /** Run id of the main cluster. */
@@ -327,3 +326,38 @@ function switchTo(id: string, viewPosition: ViewPosition): void {
   clearLastResponses();
   if (viewPosition === 'live' && next !== undefined) autoResume(next);
 }
+
+type RunUiState = Pick<
+  UiState,
+  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'phoneTab' | 'drawer' | 'forms' | 'inspectorTab'
+>;
+
+const INITIAL_STATE: Omit<RunUiState, 'inspectorTab'> = {
+  selectedKey: undefined,
+  selectedNode: undefined,
+  explained: undefined,
+  stage: 'ring',
+  phoneTab: 'ring',
+  drawer: undefined,
+  forms: new Map(),
+};
+
+/** By run id. */
+const savedStates = new Map<string, RunUiState>();
+
+/**
+ * Saves and restores each run's view, selection and client forms when the user switches runs. A run that has not been
+ * displayed yet starts with the inspector tab of the `main` run.
+ */
+function swapRunUiState(from: string, to: string, main: string): void {
+  const { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab } = useUiStore.getState();
+  savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab });
+  const initial = { ...INITIAL_STATE, inspectorTab: savedStates.get(main)?.inspectorTab ?? inspectorTab };
+  useUiStore.setState(savedStates.get(to) ?? initial);
+}
+
+/** Returns the client forms of a run that is not displayed. */
+const savedForms = (id: string): RunUiState['forms'] => (savedStates.get(id) ?? INITIAL_STATE).forms;
+
+/** Called when a run is closed or its cluster is replaced. */
+const discardRunUiState = (id: string): void => void savedStates.delete(id);

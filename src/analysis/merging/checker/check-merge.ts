@@ -1,9 +1,15 @@
 // The merge checker's entry point: runs the search and decides on a verdict.
+
+import { labTime, requestId, usFromMs } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import { runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
-import { runText } from '../../../lab/runs/run-file';
+import type { Command } from '../../../cluster/conductor/commands/command';
+import { type Run, runText } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
+import { settingsFrom } from '../../../protocol/settings';
+import { valueFrom } from '../../../protocol/value';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { consoleOutput } from '../../../sandbox/merge-function';
 import { isDate, zoneOf } from '../model/clock';
 import { editedPlaces } from '../model/edit-outcomes';
@@ -12,14 +18,17 @@ import { ALGEBRAIC_LAWS } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
 import { callProblem, otherOrders, signatureByNames, statedSignature, withDates, withWrapper } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
-import { counterexampleRun } from './counterexample-run';
 import { Coverage } from './coverage';
+import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
 import { deletesKey, omitsBase, runTrial, type Search, waivedLaws } from './search';
 import { zonesOf } from './timestamps';
 import { loadUserCode } from './user-code';
 import { type Decision, decide } from './verdict';
+
+const KEY = 'conflict';
+const STEP_MS = 500;
 
 export interface MergeCheckOptions {
   /**
@@ -191,4 +200,42 @@ async function toCounterexample(
     if (!(thrown instanceof LabError)) throw thrown;
     return { ...found, link: undefined };
   }
+}
+
+/** Turns a counterexample into a run in which clients write the conflict and the nodes merge it. */
+function counterexampleRun({ base, siblings, law }: Finding, mergeFunction: string): Run {
+  const settings = settingsFrom({ conflicts: 'merge', mergeFunction });
+  const commands: Command[] = [];
+  // With one coordinator, the siblings are merged in the order in which they were written.
+  const via = settings.nodes[0]?.id;
+  const header = (key: string, client: string) => ({ request: requestId(`r${commands.length + 1}`), key, client });
+  const read = (key: string, client: string) =>
+    commands.push({ kind: 'Request', via, request: { ...header(key, client), op: 'get', all: true } });
+  const write = (key: string, client: string, value: OptionalJson) => {
+    const operation =
+      value === undefined ? ({ op: 'delete' } as const) : ({ op: 'put', value: valueFrom(value) } as const);
+    commands.push({ kind: 'Request', via, request: { ...header(key, client), ...operation, context: 'known' } });
+  };
+  const writeConflict = (key: string, values: readonly OptionalJson[]) => {
+    const clients = CLIENTS.slice(0, values.length);
+    if (base !== undefined) {
+      write(key, CLIENTS[0], base);
+      for (const client of clients.slice(1)) read(key, client);
+    }
+    for (const [i, client] of clients.entries()) write(key, client, values[i]);
+    read(key, 'reader');
+  };
+  if (law === 'commutativity' || law === 'associativity')
+    writeConflict(`${KEY}-reordered`, [...siblings.slice(1), siblings[0]]);
+  writeConflict(KEY, siblings);
+  const timeOf = (index: number) => labTime(usFromMs((index + 1) * STEP_MS));
+  return {
+    name: `Merge counterexample (${law})`,
+    settings,
+    seed: 1,
+    commands: commands.map((command, i) => ({ at: timeOf(i), command })),
+    until: timeOf(commands.length),
+    trace: undefined,
+    shown: { key: KEY, request: requestId(`r${commands.length}`) },
+  };
 }

@@ -1,7 +1,15 @@
 // Validates commands and applies them to a run.
 import { assertUnreachable } from '../../../base/assert';
 import { fromBase64 } from '../../../base/base64';
-import type { LabTime, NodeId, RequestId } from '../../../base/ids';
+import {
+  addTime,
+  type LabTime,
+  type MessageId,
+  messageId,
+  type NodeId,
+  type RequestId,
+  usFromMs,
+} from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import { type Steps, wait } from '../../../base/maybe-promise';
 import { checkQuorum } from '../../../protocol/quorum-levels';
@@ -9,13 +17,13 @@ import type { DiskLatency } from '../../../protocol/settings';
 import type { LinkChange } from '../../wire/link';
 import type { LoadPlan } from '../../wire/load';
 import { ACCURATE_CLOCK, type ClockChange, changedClock } from '../../wire/node-clock';
-import type { Command, Link } from '../commands/command';
+import type { Command, Link, MessageFate } from '../commands/command';
 import type { DiskImage } from '../disk-images/disk-image';
 import { loadDiskImageModule } from '../disk-images/lazy-disk-image';
 import { MAX_OPEN_REQUESTS } from '../requests/request-router';
+import type { InFlightMessage } from '../state/in-flight-messages';
 import type { ClusterState } from './cluster-state';
 import { flipBit, importDisk, killNode, pauseNode, resumeNode, startNodes, wipeNode } from './lifecycle';
-import { applyMessageFault } from './message-faults';
 import { addNode, nodesAddedBy, removeNode } from './ring-changes';
 
 /** Throws a LabError unless the whole batch of commands can be applied now. */
@@ -216,3 +224,60 @@ function nodesOf(command: Command): NodeId[] {
       return assertUnreachable(command);
   }
 }
+
+/**
+ * Faults that a user applies to one in-flight message: deliver now, drop, delay or duplicate. Ignores a message that
+ * is not in flight, because a replay with other settings sends different messages.
+ */
+function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate, at: LabTime): void {
+  const { inFlight: flights } = state;
+  const message = flights.find(id);
+  if (message === undefined) return;
+  const arrives = !flights.isUndeliverable(message);
+  const arrivals = arrivalsOf(state, message, fate, at);
+  for (const arrival of arrivals) if (arrival !== message) flights.add(arrival, arrives);
+  if (arrives) redirect(state, message, arrivals);
+}
+
+/** Traces the fault and returns the deliveries that replace the original one. */
+function arrivalsOf(
+  state: ClusterState,
+  message: InFlightMessage,
+  fate: MessageFate,
+  at: LabTime,
+): readonly InFlightMessage[] {
+  const { inFlight: flights, recorder } = state;
+  const { id } = message;
+  if (fate === 'drop') {
+    flights.end(id);
+    recorder.lab(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
+    return [];
+  }
+  if (fate === 'duplicate') {
+    const copy = { ...message, id: messageId(`${id}*${++state.manualDuplicates}`), copyOf: id };
+    const { due, key, request } = copy;
+    recorder.lab(at, { kind: 'MessageCopied', ...messageFields(copy), copyOf: id, due, key, request });
+    return [message, copy];
+  }
+  const due = fate === 'deliver' ? at : addTime(message.due < at ? at : message.due, usFromMs(fate.delayMs));
+  flights.end(id);
+  recorder.lab(at, { kind: 'MessageRetimed', ...messageFields(message), due });
+  return [{ ...message, due }];
+}
+
+/** Instructs the receiver, which has already queued the message, to replace it with `arrivals`. */
+function redirect(
+  { roster, manualDuplicates: copiesByHand }: ClusterState,
+  { id, to }: InFlightMessage,
+  arrivals: readonly InFlightMessage[],
+): void {
+  const into = arrivals.map((arrival) => ({ id: arrival.id, due: arrival.due }));
+  roster.enqueue(roster.of(to), { kind: 'Message', id, into, copies: copiesByHand });
+}
+
+const messageFields = ({ id, node, to, type }: InFlightMessage) => ({
+  id,
+  from: node as InFlightMessage['to'],
+  to,
+  type,
+});

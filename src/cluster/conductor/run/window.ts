@@ -1,15 +1,14 @@
 // Runs one simulation window: grants it to every host with events due, then merges their reports into the trace in
 // order.
+import TinyQueue from 'tinyqueue';
 import { addTime, type LabTime, labTime, type NodeId } from '../../../base/ids';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import { DISK_FULL } from '../../../storage/disk/disk';
-import type { Grant, HostFailure, HostReport, TimedReply } from '../../wire/grant';
-import { LEFT } from '../../wire/grant';
+import { type Grant, type HostFailure, type HostReport, LEFT, type TimedReply } from '../../wire/grant';
 import type { LabEvent } from '../../wire/lab-event';
 import type { NodeRecord } from '../state/roster';
 import type { ClusterState, Crash } from './cluster-state';
 import { scheduleRestart } from './lifecycle';
-import { visitInOrder } from './merge-by-time';
 
 export interface Span {
   readonly from: LabTime;
@@ -93,3 +92,73 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
 /** Returns the end of the window that begins at `from`. No message sent inside the window can arrive inside it. */
 export const windowEnd = (from: number, lookaheadUs: number, barrier: number): LabTime =>
   labTime(Math.min(from + lookaheadUs, barrier));
+
+interface Timed {
+  readonly at: number;
+}
+
+/** Up to this many lists are scanned linearly; more use a heap. */
+const MAX_LINEAR_SCAN_LISTS = 24;
+
+/**
+ * Merges the output of hosts that ran in parallel, ordered by time and then by host. REQUIRES: each list is in the
+ * order of time. At equal times the earlier list goes first.
+ */
+export function visitInOrder<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
+  if (lists.length > MAX_LINEAR_SCAN_LISTS) mergeWithHeap(lists, visit);
+  else mergeByScan(lists, visit);
+}
+
+function mergeWithHeap<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
+  interface Cursor {
+    readonly items: readonly T[];
+    readonly list: number;
+    next: number;
+    at: number;
+  }
+  const isBefore = (a: Cursor, b: Cursor): boolean => a.at < b.at || (a.at === b.at && a.list < b.list);
+  const cursors = lists.flatMap((items, list): Cursor[] =>
+    items[0] === undefined ? [] : [{ items, list, next: 0, at: items[0].at }],
+  );
+  const heap = new TinyQueue(cursors, (a, b) => (isBefore(a, b) ? -1 : 1));
+  for (let cursor = heap.pop(); cursor !== undefined; cursor = heap.pop()) {
+    const other = heap.peek();
+    do {
+      visit(cursor.items[cursor.next++] as T);
+      cursor.at = cursor.items[cursor.next]?.at ?? Number.POSITIVE_INFINITY;
+    } while (cursor.at !== Number.POSITIVE_INFINITY && (other === undefined || isBefore(cursor, other)));
+    if (cursor.at !== Number.POSITIVE_INFINITY) heap.push(cursor);
+  }
+}
+
+function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
+  const cursors = lists.map(() => 0);
+  for (;;) {
+    let first = -1;
+    let firstAt = Number.POSITIVE_INFINITY;
+    // The runner-up's time, and whether its list comes earlier and so wins a tie.
+    let nextAt = Number.POSITIVE_INFINITY;
+    let nextIsEarlier = false;
+    for (let list = 0; list < lists.length; list++) {
+      const at = lists[list]?.[cursors[list] ?? 0]?.at ?? Number.POSITIVE_INFINITY;
+      if (at < firstAt) {
+        nextAt = firstAt;
+        nextIsEarlier = true;
+        first = list;
+        firstAt = at;
+      } else if (at < nextAt) {
+        nextAt = at;
+        nextIsEarlier = false;
+      }
+    }
+    const earliestList = lists[first];
+    if (earliestList === undefined) return;
+    // Consume this list until the runner-up is due, so that a host's events at one instant stay together.
+    let cursor = cursors[first] ?? 0;
+    for (let item = earliestList[cursor]; item !== undefined; item = earliestList[++cursor]) {
+      if (nextIsEarlier ? item.at >= nextAt : item.at > nextAt) break;
+      visit(item);
+    }
+    cursors[first] = cursor;
+  }
+}

@@ -5,7 +5,7 @@ import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../protocol/settings';
 import { kill, put, type Step, schedule, setClock, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { areSkewedNodesKilled } from '../../exercises/goals/clock-skew';
+import { areSkewedNodesKilled } from '../../exercises/goals/clocks';
 
 const SLOW_MS = -20_000;
 const NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi', 'ivan', 'judy', 'ken', 'lea'];

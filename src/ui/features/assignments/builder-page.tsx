@@ -1,22 +1,35 @@
 // The teacher's page for building an assignment.
+
+import { X } from 'lucide-react';
 import { useState } from 'react';
 import {
   type Assignment,
+  assignmentLink,
+  assignmentText,
+  CATALOGUE,
   emptyAssignment,
+  type Item,
   itemKey,
+  itemTitle,
   parseAssignment,
   sumPoints,
 } from '../../../course/assignments/assignment';
+import { getExercise } from '../../../course/content/exercises';
+import { settingsOf } from '../../../course/grading/task';
+import { reveal } from '../../browser/reveal';
 import { Button } from '../../components/button';
+import { IconButton } from '../../components/icon-button';
+import { INPUT_CLASS } from '../../components/input-class';
+import { GRADING_ROUTE } from '../lessons/lesson-routes';
+import { LinkField } from '../sharing/link-field';
+import { localhostWarning } from '../sharing/run-names-and-links';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
-import { changeDraft, randomId, replaceDraft, useDraft } from './draft';
+import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field } from './field';
 import { FileButton } from './file-button';
-import { ItemPicker } from './item-picker';
-import { ItemRow } from './item-row';
-import { HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { PublishPanel } from './publish-panel';
-import { openTextFile } from './text-files';
+import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { openTextFile, saveTextFile } from './text-files';
+import { useVerification } from './use-verification';
 
 const open = (files: Iterable<File>): void => void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
 
@@ -78,5 +91,122 @@ export function BuilderPage() {
       <PublishPanel key={JSON.stringify(draft)} draft={draft} />
       {isWriting && <CustomExerciseDialog onClose={() => setWriting(false)} />}
     </PageFrame>
+  );
+}
+
+/** Checkboxes that add built-in lessons or exercises of one kind to the draft. */
+function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; readonly label: string }) {
+  const { items } = useDraft();
+  const keys = items.map(itemKey);
+  return (
+    <details>
+      <summary className="cursor-pointer py-1 font-medium">{label}</summary>
+      <div className="sm:columns-2">
+        {CATALOGUE[kind].map((entry) => (
+          <label key={entry.name} className="flex items-center gap-2 py-1">
+            <input
+              type="checkbox"
+              className="accent-accent"
+              checked={keys.includes(itemKey({ kind, name: entry.name }))}
+              onChange={({ target }) =>
+                target.checked
+                  ? addItem({ kind, name: entry.name, points: 1 })
+                  : changeDraft({ items: items.filter((item) => item.kind !== kind || item.name !== entry.name) })
+              }
+            />
+            {entry.title}
+          </label>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+interface ItemRowProps {
+  readonly item: Item;
+  /** Undefined removes the item. */
+  readonly onChange: (item: Item | undefined) => void;
+}
+
+function variantNote(item: Item): string {
+  if (item.kind === 'lesson') return 'Completion is self-reported';
+  const varies =
+    item.kind === 'custom' ? item.definition.variantKey : item.kind === 'exercise' && getExercise(item.name).variation;
+  return varies ? 'A variant for each student' : 'The same for all students';
+}
+
+const numberField = (label: string, value: number, onChange: (value: number) => void) => (
+  <label key={label} className="flex items-center gap-1.5">
+    {label}
+    <input
+      type="number"
+      min={0}
+      step="any"
+      value={value}
+      onChange={({ target }) => onChange(Number(target.value))}
+      className={`${INPUT_CLASS} h-8 max-w-16`}
+    />
+  </label>
+);
+
+/** One item of the draft: its points and, for a built-in exercise, its quorum settings. */
+function ItemRow({ item, onChange }: ItemRowProps) {
+  const title = itemTitle(item);
+  return (
+    <li aria-label={title} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 py-2">
+      <p className="min-w-60 flex-1 font-medium">
+        {title} <span className="block text-xs font-normal text-ink-2">{variantNote(item)}</span>
+      </p>
+      {item.kind === 'exercise' &&
+        getExercise(item.name).choices === undefined &&
+        (['n', 'r', 'w'] as const).map((name) =>
+          numberField(
+            name.toUpperCase(),
+            Number(item.settings?.[name] ?? settingsOf(getExercise(item.name), 0)[name]),
+            (value) => onChange({ ...item, settings: { ...item.settings, [name]: value } }),
+          ),
+        )}
+      {numberField('Points', item.points, (points) => onChange({ ...item, points }))}
+      <IconButton icon={X} label="Remove" onClick={() => onChange(undefined)} />
+    </li>
+  );
+}
+
+/** Verifies the draft, then offers the students' link and the teacher's file. */
+function PublishPanel({ draft }: { readonly draft: Assignment }) {
+  const { isBusy, error, verify } = useVerification();
+  const [link, setLink] = useState<string>();
+  const { origin, pathname } = window.location;
+  const isIncomplete = draft.title.trim() === '' || draft.items.length === 0;
+  if (link === undefined)
+    return (
+      <section className="space-y-2">
+        <Button
+          look="primary"
+          disabled={isBusy || isIncomplete}
+          onClick={() => void verify(draft, (assignment) => setLink(assignmentLink(assignment)))}
+        >
+          {isBusy ? 'Replaying solutions…' : 'Create link and file'}
+        </Button>
+        {isIncomplete && <p className="text-ink-2">Enter a title and choose at least one lesson or exercise.</p>}
+        <p role="alert" className="text-warn">
+          {error !== '' && <span ref={reveal}>{error}</span>}
+        </p>
+      </section>
+    );
+  return (
+    <section ref={reveal} className={PANEL_CLASS}>
+      <p role="status">
+        Give students the link. Keep the file private: it has your recorded solutions, and you need it to{' '}
+        <a href={GRADING_ROUTE} className={LINK_CLASS}>
+          grade submissions
+        </a>
+        .
+      </p>
+      <LinkField address={`${origin}${pathname}#${link}`} note={localhostWarning(window.location)} />
+      <Button onClick={() => saveTextFile(assignmentText(draft), `${draft.title} assignment`, 'json')}>
+        Save assignment file
+      </Button>
+    </section>
   );
 }

@@ -1,12 +1,19 @@
 // Compares two or three runs at the same lab time, showing their rings, responses and points of divergence under one
 // playhead.
 import { useShallow } from 'zustand/react/shallow';
-import { LabProvider, useLab } from '../../context/lab-context';
+import { describeEvent } from '../../../trace/text/describe-event';
+import { Button } from '../../components/button';
+import { LabProvider, useLab, useView } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
+import { summarizeSettings } from '../../format/settings-summary';
 import { useShownLesson } from '../../state/lesson-player';
-import { comparedRunIds, labOf, useRuns } from '../../state/runs';
+import { differenceOf, firstDifferingResponseAt } from '../../state/run-differences';
+import { comparedRunIds, labOf, nameOf, showRun, useRuns } from '../../state/runs';
+import { useUiStore } from '../../state/ui-store';
+import { RingDiagram } from '../../views/ring/ring-diagram';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
+import { OperationList } from '../client-panel/operation-list';
 import { HistoryBanner } from '../playback/history-banner';
-import { RunColumn } from './run-column';
 
 export function SideBySide() {
   const leader = useLab();
@@ -36,5 +43,70 @@ export function SideBySide() {
         <TimelineDiagram />
       </div>
     </div>
+  );
+}
+
+interface RunColumnProps {
+  readonly id: string;
+  /** The run that the others are compared with. */
+  readonly first: string;
+}
+
+/** One column of the side-by-side comparison: a run's name, settings, ring and recent operations. */
+function RunColumn({ id, first }: RunColumnProps) {
+  const { config } = useLab();
+  const name = useRuns((runs) => nameOf(runs, id));
+  const isShown = useRuns(({ shown }) => shown === id);
+  const { quorum, mode } = summarizeSettings(config);
+  return (
+    <section aria-label={name} className="flex min-h-0 min-w-0 flex-col border-r border-line last:border-r-transparent">
+      <header className={`border-b-2 bg-panel px-4 pt-2 pb-1.5 ${isShown ? 'border-accent' : 'border-line'}`}>
+        <h2 className="truncate font-semibold">
+          <button type="button" aria-pressed={isShown} title="Send actions to this run" onClick={() => showRun(id)}>
+            {name}
+          </button>
+        </h2>
+        <p className="text-ink-2">
+          {quorum} · {mode} · {config.conflicts}
+        </p>
+        <Divergence id={id} first={first} />
+      </header>
+      <div className="min-h-0 flex-3">
+        <RingDiagram />
+      </div>
+      <div className="flex min-h-0 flex-2 flex-col bg-bg">
+        <OperationList />
+      </div>
+    </section>
+  );
+}
+
+/** Links to the first event and the first response that differ from the baseline run. */
+function Divergence({ id, first }: RunColumnProps) {
+  useView(); // re-render as the traces grow
+  const goTo = useUiStore((ui) => ui.goTo);
+  const name = useRuns((runs) => nameOf(runs, first));
+  if (id === first) return <p className="text-ink-2">Baseline: the other runs are compared with this one.</p>;
+  const difference = differenceOf(first, id);
+  if (difference === undefined) return <p className="text-ink-2">Identical to {name} so far.</p>;
+  const { at, one, other } = difference;
+  const answeredAt = firstDifferingResponseAt(first, id);
+  return (
+    <p className="flex gap-x-3 text-ink-2">
+      <Button
+        look="link"
+        title={`This run: ${describeEvent(other)}. Baseline: ${describeEvent(one)}.`}
+        onClick={() => goTo({ at })}
+      >
+        First difference
+      </Button>
+      {answeredAt === undefined ? (
+        'same responses'
+      ) : (
+        <Button look="link" title={clockText(answeredAt)} onClick={() => goTo({ at: answeredAt })}>
+          First different response
+        </Button>
+      )}
+    </p>
   );
 }

@@ -2,15 +2,15 @@
 
 import { Ellipsis, Plus } from 'lucide-react';
 import { Tabs } from 'radix-ui';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { IconButton } from '../../components/icon-button';
+import { INPUT_CLASS } from '../../components/input-class';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { MAX_CLIENTS } from '../../state/client-form';
-import { activateClient, addClient, removeClient } from '../../state/clients';
+import { activateClient, addClient, removeClient, renameClient } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
-import { ClientNameInput } from './client-name-input';
 
 export function ClientTabs({ children }: { readonly children: ReactNode }) {
   const clients = useUiStore((ui) => ui.clients);
@@ -71,5 +71,55 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
         {children}
       </Tabs.Content>
     </Tabs.Root>
+  );
+}
+
+interface ClientNameInputProps {
+  readonly name: string;
+  /** The client was just added and has sent no requests. */
+  readonly isNew: boolean;
+  /** `byKey` is true if editing ended by keyboard, in which case the caller restores focus. */
+  readonly onDone: (byKey: boolean) => void;
+}
+
+/** Inline input for renaming a client. Enter confirms and Escape cancels. */
+function ClientNameInput({ name, isNew, onDone }: ClientNameInputProps) {
+  const [text, setText] = useState(name);
+  const [error, setError] = useState<string>();
+  const descriptionId = useId();
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    const renameError = event.key === 'Enter' ? renameClient(name, text.trim()) : undefined;
+    setError(renameError);
+    if (renameError === undefined) onDone(true);
+  };
+  return (
+    <div className="flex-1 px-1 pb-0.5">
+      <input
+        // biome-ignore lint/a11y/noAutofocus: the user has just chosen to enter a name
+        autoFocus
+        aria-label="Client name"
+        aria-invalid={error !== undefined}
+        aria-describedby={descriptionId}
+        value={text}
+        onFocus={(event) => event.target.select()}
+        onChange={(event) => setText(event.target.value)}
+        onKeyDown={onKeyDown}
+        onBlur={() => {
+          renameClient(name, text.trim());
+          onDone(false);
+        }}
+        autoComplete="off"
+        spellCheck={false}
+        className={`${INPUT_CLASS} h-7`}
+      />
+      {(error !== undefined || !isNew) && (
+        <p id={descriptionId} className={`mt-1 text-xs ${error === undefined ? 'text-ink-2' : 'text-bad'}`}>
+          {error ?? 'A renamed client starts with no causal context.'}
+        </p>
+      )}
+    </div>
   );
 }

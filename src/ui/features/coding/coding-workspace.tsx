@@ -1,19 +1,24 @@
 // One coding exercise: the task and the editor, beside the result of the last check and its run or the examples.
-import { type ReactNode, useMemo } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { codeResultText } from '../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../course/coding/coding-exercise';
+import type { CheckedCall } from '../../../course/coding/trial';
+import { download } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { Heading } from '../../components/heading';
+import { INPUT_CLASS } from '../../components/input-class';
 import { LabProvider } from '../../context/lab-context';
+import { toFileName } from '../../format/file-name';
 import { markExercise } from '../../state/course-progress';
+import { useExercise } from '../../state/exercise-state';
 import { shownRun, useRuns } from '../../state/runs';
+import { isCodeUnsaved, readCode, type StoredCode, updateCode } from '../../state/work-store';
 import { CodeEditor } from '../merging/code-editor';
+import { CallDetails } from './call-details';
 import { CheckResult } from './check-result';
-import { CodeSubmissionForm } from './code-submission-form';
-import { CodeText } from './code-text';
 import { CodingRun } from './coding-run';
-import { ExampleList } from './example-list';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
-import { useSavedCode } from './use-saved-code';
 
 const STAGE_TEXT = {
   examples: 'Running the examples…',
@@ -132,5 +137,99 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
         )}
       </div>
     </div>
+  );
+}
+
+/** Renders text in which backticks mark code. */
+function CodeText({ text }: { readonly text: string }) {
+  return [...text.matchAll(/`([^`]+)`|[^`]+/g)].map(({ 0: plain, 1: code, index }) =>
+    code === undefined ? (
+      plain
+    ) : (
+      <code key={index} className="rounded-sm bg-raised px-1 font-mono text-[0.9em]">
+        {code}
+      </code>
+    ),
+  );
+}
+
+/** The visible examples of a coding exercise, with the results of the last check. */
+function ExampleList({
+  exercise,
+  results,
+}: {
+  readonly exercise: CodingExercise;
+  readonly results: readonly CheckedCall[];
+}) {
+  return (
+    <section aria-label="Examples" className="p-4">
+      <Heading>Examples</Heading>
+      <ol className="mt-2">
+        {exercise.examples.map((example, i) => (
+          <li key={example.title} className="border-t border-line py-2">
+            <p className="mb-1 flex justify-between font-medium">
+              {example.title}
+              {results[i]?.isCorrect === true && <span className="text-ok">Passed</span>}
+              {results[i]?.isCorrect === false && <span className="text-bad">Failed</span>}
+            </p>
+            <CallDetails parameters={exercise.parameters} call={results[i] ?? example} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Loads the student's work on a coding exercise and saves every change. `code` is undefined while loading. */
+function useSavedCode(exercise: CodingExercise) {
+  const { name } = exercise;
+  const [code, setCode] = useState<StoredCode>();
+  const [isSaved, setSaved] = useState(true);
+  const latest = useRef<StoredCode>({ source: starterCode(exercise), hints: 0 });
+  useEffect(() => {
+    void readCode(name).then((stored) => {
+      latest.current = { hints: 0, ...stored, source: stored?.source || latest.current.source };
+      setCode(latest.current);
+      setSaved(!isCodeUnsaved(name));
+    });
+  }, [name]);
+  const update = async (change: Partial<StoredCode>): Promise<void> => {
+    latest.current = { ...latest.current, ...change };
+    setCode(latest.current);
+    setSaved(
+      await updateCode(name, change).then(
+        () => true,
+        () => false,
+      ),
+    );
+  };
+  return { code, update, isSaved };
+}
+
+/** Downloads the student's last passing code as a result file. */
+function CodeSubmissionForm({ exercise, source }: { readonly exercise: string; readonly source: string }) {
+  const student = useExercise((state) => state.student);
+  const save = (event: FormEvent): void => {
+    event.preventDefault();
+    const file = new Blob([codeResultText({ student: student.trim(), exercise, source })], {
+      type: 'application/json',
+    });
+    download(file, `${toFileName(`${exercise} ${student}`, exercise)}.json`);
+  };
+  return (
+    <form aria-label="Hand in" onSubmit={save} className="flex flex-wrap items-center gap-2">
+      <p className="basis-full text-ink-2">The result file contains the last version of your code that passed.</p>
+      <input
+        aria-label="Your name"
+        placeholder="Your name"
+        required
+        pattern=".*\S.*"
+        value={student}
+        maxLength={200}
+        onChange={(event) => useExercise.setState({ student: event.target.value })}
+        className={`${INPUT_CLASS} h-8 min-w-32 flex-1`}
+      />
+      <Button type="submit">Save result</Button>
+    </form>
   );
 }

@@ -9,7 +9,7 @@ import { useActions, useLab, useStatus, useView } from '../../context/lab-contex
 import { useCanAct } from '../../context/page-context';
 import { useLessons } from '../lessons/lesson-catalogue';
 import { paletteGroups } from './palette-groups';
-import { paletteMatch } from './palette-match';
+import { paletteMatch } from './palette-item';
 
 /** The search may name a lesson that has not loaded yet. */
 const isEnterWithoutMatch = (input: BufferedInput): boolean =>

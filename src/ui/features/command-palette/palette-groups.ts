@@ -1,19 +1,27 @@
 // Builds the command palette's groups for the current cluster state.
 
-import { EXERCISES } from '../../../course/content/exercises/index';
+import { EXERCISES } from '../../../course/content/exercises';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
 import type { Speed } from '../../../lab/api/lab-api';
 import { MESSAGE_ACTIONS } from '../../actions/message-actions';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
+import { TERMS } from '../../components/glossary/terms';
 import { speedText } from '../../format/numbers';
+import { truncateMiddle } from '../../format/truncate';
+import { summarizeKey } from '../../selectors/key-summary';
+import { DEFAULT_FORM, MAX_CLIENTS } from '../../state/client-form';
+import { activateClient, addClient } from '../../state/clients';
+import { focusClientForm } from '../../state/focus-client-form';
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
 import { INSPECTOR_TABS, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
+import { clientRequests } from '../client-panel/client-requests';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
-import { clientItems, keyItems } from './client-items';
-import { explanationItems, termItems } from './explanation-items';
 import { nodeItems } from './node-items';
-import type { PaletteContext, PaletteItem } from './palette-item';
+import { keysToOffer, type PaletteContext, type PaletteItem } from './palette-item';
+
+const MAX_KEYS = 50;
+const MAX_CHARACTERS = 24;
 
 export interface PaletteGroup {
   readonly title: string;
@@ -163,3 +171,110 @@ const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, lin
   words: [line],
   run: () => window.location.assign(`#exercise=${name}`),
 }));
+
+/** Wraps right-to-left text in Unicode isolates so that it does not reorder the surrounding text. */
+const isolateRtl = (text: string): string =>
+  /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
+const short = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
+
+const resolve = (key: string) => {
+  const { select, choose } = useUiStore.getState();
+  select({ selectedKey: key });
+  choose({ dialog: 'resolve' });
+};
+
+/** Command palette items for the active client and for each key. */
+function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+  const { client, clients, forms } = useUiStore.getState();
+  const form = forms.get(client) ?? DEFAULT_FORM;
+  const { put, get, remove, read } = clientRequests(lab, actions, client, form);
+  const disabled = !canAct || form.key === '';
+  const key = short(form.key);
+  const name = isolateRtl(client);
+  return [
+    {
+      label: `Focus the request form of ${client}`,
+      key: 'w',
+      words: ['client', 'write', 'value'],
+      run: focusClientForm,
+    },
+    {
+      label: `Put ${key} = ${short(form.text)} as ${name}`,
+      words: ['write'],
+      disabled: disabled || !read.ok,
+      run: () => void put(),
+    },
+    { label: `Get ${key} as ${name}`, words: ['read'], disabled, run: () => void get() },
+    { label: `Delete ${key} as ${name}`, words: ['remove'], disabled, run: () => void remove() },
+    { label: `Resolve ${key}…`, words: CONFLICT_KEYWORDS, disabled, run: () => resolve(form.key) },
+    ...clients
+      .filter((name) => name !== client)
+      .map((name) => ({ label: `Client ${name}`, run: () => activateClient(name) })),
+    { label: 'Add a client', disabled: clients.length >= MAX_CLIENTS, run: () => void addClient() },
+  ];
+}
+
+const CONFLICT_KEYWORDS = ['conflict', 'siblings', 'merge'];
+
+const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly PaletteItem[] =>
+  keysToOffer([...view.versions.keys()], search).flatMap((key) => {
+    const disabled = !canAct;
+    const count = summarizeKey(view, key).siblings.length;
+    const { client } = useUiStore.getState();
+    return [
+      { label: `Select ${key}`, run: () => useUiStore.getState().select({ selectedKey: key }) },
+      { label: `Get ${key}`, disabled, run: () => void actions.get(client, key) },
+      ...(count < 2
+        ? []
+        : [
+            {
+              label: `Resolve the ${count} siblings of ${key}…`,
+              words: CONFLICT_KEYWORDS,
+              disabled,
+              run: () => resolve(key),
+            },
+          ]),
+    ];
+  });
+
+/** Command palette items that open explanatory diagrams and glossary terms. */
+function explanationItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
+  const { select, choose, selectedRequest } = useUiStore.getState();
+  const recent = [...requests.recent.values()];
+  const request = recent.find((each) => each.request === selectedRequest) ?? recent.at(-1);
+  return [
+    {
+      label: 'What if …: predict read and write availability under faults',
+      words: ['partition', 'quorum'],
+      run: () => choose({ dialog: 'what-if' }),
+    },
+    ...(request === undefined
+      ? []
+      : [
+          {
+            label: `Waterfall of ${request.op} ${request.key}: response time of each replica`,
+            words: ['latency', 'quorum'],
+            run: () => {
+              select({ selectedRequest: request.request });
+              choose({ dialog: 'request' });
+            },
+          },
+        ]),
+    ...[...versions.keys()].slice(-MAX_KEYS).map((key) => ({
+      label: `Explain which nodes own ${key}`,
+      words: ['hash', 'token', 'preference list'],
+      run: () => {
+        select({ selectedKey: key });
+        choose({ explained: 'key', phoneTab: 'ring' });
+      },
+    })),
+    { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => choose({ dialog: 'save-image' }) },
+  ];
+}
+
+const termItems = (): readonly PaletteItem[] =>
+  TERMS.map(({ name, forms = [] }) => ({
+    label: `Definition of ${name}`,
+    words: forms,
+    run: () => useUiStore.getState().choose({ dialog: 'glossary', term: name }),
+  }));

@@ -1,4 +1,4 @@
-// Types for command palette items and the context they are built from.
+// Command palette items, the context they are built from, and how they match a search.
 
 import type { Lesson } from '../../../course/lessons/lesson';
 import type { ObservableLab } from '../../../lab/api/lab-api';
@@ -23,4 +23,31 @@ export interface PaletteContext {
   /** The current search text. */
   readonly search: string;
   readonly lessons: readonly Lesson[];
+}
+
+/**
+ * Command palette search. An item must contain every search term, and word-prefix matches rank higher. Fuzzy matching
+ * would match almost anything among hundreds of items. Returns a score from 0 to 1, as cmdk expects.
+ */
+export function paletteMatch(line: string, query: string, words: readonly string[] = []): number {
+  const text = ` ${[line, ...words]
+    .join(' ')
+    .toLowerCase()
+    .replace(/[\u2066-\u2069]/g, '')}`; // ignore bidi isolates
+  const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
+  if (!terms.every((word) => text.includes(word))) return 0;
+  const prefixMatches = terms.filter((word) => text.includes(` ${word}`)).length;
+  // Whole words rank above prefixes, so that "CAP" lists the theorem before "capacity".
+  const whole = terms.filter((word) => `${text} `.includes(` ${word} `)).length;
+  return (1 + prefixMatches + whole) / (1 + 2 * terms.length);
+}
+
+const MAX_KEYS = 50;
+
+/** Returns the matching keys, shortest (closest match) first, followed by the newest keys. */
+export function keysToOffer(keys: readonly string[], search: string): readonly string[] {
+  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
+  const matching = keys.filter((key) => words.some((word) => key.toLowerCase().includes(word)));
+  matching.sort((a, b) => a.length - b.length);
+  return [...new Set([...matching.slice(0, MAX_KEYS), ...keys.slice(-MAX_KEYS)])].slice(0, MAX_KEYS);
 }

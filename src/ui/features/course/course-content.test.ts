@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
 import { splitTermLinks } from '../../../course/lessons/term-links';
 import { findTerm } from '../../components/glossary/terms';
-import { paletteMatch } from '../command-palette/palette-match';
+import { paletteMatch } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 
 it.each(BUILT_IN_LESSONS)(

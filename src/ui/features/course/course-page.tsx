@@ -1,18 +1,37 @@
 // The course page: starting points, then all lessons with their duration and completion status.
-import { useEffect } from 'react';
-import { CODING_EXERCISES } from '../../../course/content/coding/index';
-import { EXERCISES } from '../../../course/content/exercises/index';
+import { useEffect, useRef, useState } from 'react';
+import { thrownMessage } from '../../../base/lab-error';
+import { decodeText } from '../../../base/text/decode-text';
+import { CODING_EXERCISES } from '../../../course/content/coding';
+import { EXERCISES } from '../../../course/content/exercises';
 import type { Lesson } from '../../../course/lessons/lesson';
+import { download } from '../../browser/download';
+import { takeSelectedFile } from '../../browser/file-input';
+import { lazyComponent } from '../../browser/lazy-component';
+import { toast } from '../../browser/toast';
 import { useRemoveShell } from '../../browser/use-remove-shell';
+import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
-import { markExercise, syncProgressAcrossTabs, useProgress } from '../../state/course-progress';
+import {
+  importProgress,
+  markExercise,
+  serializeProgress,
+  syncProgressAcrossTabs,
+  useProgress,
+} from '../../state/course-progress';
+import { assignmentRoute, readEnrolments } from '../../state/enrolments';
 import { useUiStore } from '../../state/ui-store';
 import { readCode, readSolutions } from '../../state/work-store';
 import { BUILT_IN_LESSONS as lessons } from '../lessons/built-in-lessons';
-import { CLUSTER_ROUTE, COURSE_ROUTE, DEMO_ROUTE, lessonRoute } from '../lessons/lesson-routes';
-import { AssignmentLinks } from './assignment-links';
+import {
+  BUILDER_ROUTE,
+  CLUSTER_ROUTE,
+  COURSE_ROUTE,
+  DEMO_ROUTE,
+  GRADING_ROUTE,
+  lessonRoute,
+} from '../lessons/lesson-routes';
 import { CourseParts } from './course-parts';
-import { ProgressFile } from './progress-file';
 
 /** Progress also records teachers' own exercises. */
 const isBuiltIn = (name: string): boolean =>
@@ -104,3 +123,67 @@ function StartCard({ href, title, about, isFirst = false, onClick }: StartCardPr
 }
 
 const minutesText = ({ minutes }: Lesson): string => `${minutes} min`;
+
+const AssignDialog = lazyComponent(async () => (await import('../exercises/assign-dialog')).AssignDialog);
+
+const link = (href: string, text: string) => (
+  <a key={href} href={href} className="rounded-sm py-1 underline underline-offset-2 hover:text-ink">
+    {text}
+  </a>
+);
+
+/** Links to the student's assignments and to the teacher's pages. */
+function AssignmentLinks() {
+  const [isAssigning, setAssigning] = useState(false);
+  return (
+    <nav aria-label="Assignments" className="mt-3 flex flex-wrap items-baseline gap-x-3 text-ink-2">
+      {readEnrolments().map(({ id, title }) => link(assignmentRoute(id), `Assignment: ${title}`))}
+      <span className="sm:ml-auto">For teachers:</span>
+      <Button look="link" className="py-1 decoration-current" onClick={() => setAssigning(true)}>
+        Assign an exercise…
+      </Button>
+      {isAssigning && <AssignDialog onClose={() => setAssigning(false)} />}
+      {link(BUILDER_ROUTE, 'Build an assignment')}
+      {link(GRADING_ROUTE, 'Grade submissions')}
+    </nav>
+  );
+}
+
+/** Shows course progress, with buttons to export and import it as a file. */
+function ProgressFile({ done, of }: { readonly done: number; readonly of: number }) {
+  const input = useRef<HTMLInputElement>(null);
+  const save = () =>
+    download(
+      new Blob([serializeProgress(useProgress.getState())], { type: 'application/json' }),
+      'ringside-progress.json',
+    );
+  const importFile = async (file: File | undefined) => {
+    if (file === undefined) return;
+    try {
+      importProgress(decodeText(new Uint8Array(await file.arrayBuffer())));
+    } catch (thrown) {
+      toast.error(thrownMessage(thrown));
+    }
+  };
+  return (
+    <p className="ml-auto flex gap-3 text-ink-2">
+      <span className="font-medium">
+        {done} of {of} done
+      </span>
+      <Button look="link" onClick={save}>
+        Export progress
+      </Button>
+      <Button look="link" onClick={() => input.current?.click()}>
+        Import
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        accept=".json,application/json,text/plain"
+        aria-label="Progress file"
+        className="hidden"
+        onChange={({ target }) => void importFile(takeSelectedFile(target))}
+      />
+    </p>
+  );
+}

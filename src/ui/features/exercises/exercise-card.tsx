@@ -1,20 +1,21 @@
 // The exercise card: goal, progressive hints and check result.
 import { useEffect, useRef } from 'react';
 import { describeAllowedActions } from '../../../course/exercises/allowed-actions';
-import { countCommands } from '../../../course/grading/attempt';
+import { countCommands, runOfWork, setupRunOf } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { IS_EMBED, mayMoveFocus } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
+import { usePage } from '../../context/page-context';
 import { countText } from '../../format/numbers';
 import { assignmentRoute } from '../../state/enrolments';
-import { changeExercise, type OpenExercise, useShownExercise } from '../../state/exercise-state';
+import { changeExercise, type OpenExercise, type Solution, useShownExercise } from '../../state/exercise-state';
 import { closeRun, useRuns } from '../../state/runs';
 import { CheckOutcome } from './check-outcome';
 import { captureWork, checkExercise, showError } from './check-work';
 import { restartExercise, saveWork } from './open-exercise';
-import { SavedSolution } from './saved-solution';
+import { SubmissionForm } from './submission-form';
 
 export function ExerciseCard() {
   const open = useShownExercise();
@@ -150,5 +151,23 @@ function Buttons({ open }: PartProps) {
         </Button>
       )}
     </div>
+  );
+}
+
+/** A solution from an earlier attempt, which can still be reopened and handed in. */
+function SavedSolution({ work, grade }: Solution) {
+  const { openRun } = usePage();
+  const replay = (): Promise<boolean> =>
+    openRun(runOfWork(work, setupRunOf(work).seed), { name: `${work.task.exercise.title}, solution` });
+  return (
+    <section aria-label="Saved solution" className="space-y-1 border-t border-line pt-1.5">
+      <p>
+        You solved this exercise with {countText(countCommands(work), 'command')}.{' '}
+        <Button look="link" onClick={() => void replay().catch(showError)}>
+          Open solution
+        </Button>
+      </p>
+      <SubmissionForm work={work} grade={grade} />
+    </section>
   );
 }

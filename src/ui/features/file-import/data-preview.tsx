@@ -1,20 +1,30 @@
 // Previews the keys and values in a file before importing them.
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
-import type { Entry, ImportOptions, ParsedData, SkippedEntry } from '../../../interop/data/data-file';
+import type { Entry, ImportOptions, NumberFormat, ParsedData, SkippedEntry } from '../../../interop/data/data-file';
 import { describeLayout } from '../../../interop/data/import-summary';
+import { putEntries } from '../../../interop/data/put-entries';
 import { readDataInWorker } from '../../../interop/files/files-client';
 import type { PlainValue } from '../../../lab/api/lab-api';
+import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { useLab } from '../../context/lab-context';
 import { useCanAct, usePage } from '../../context/page-context';
 import { truncateMiddle } from '../../format/truncate';
 import { toValueInput } from '../../format/values';
+import { inspectKey } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { FormatField } from './format-field';
-import { TableOptions } from './table-options';
-import { useBulkPut } from './use-bulk-put';
+import { SelectField } from './select-field';
+
+const NUMBERS: Readonly<Record<NumberFormat, string>> = {
+  point: '1,234.5',
+  comma: '1.234,5',
+  digits: 'integers only',
+  text: 'keep as text',
+};
 
 interface DataPreviewProps {
   readonly name: string;
@@ -180,4 +190,104 @@ function SkippedRows({ title, all, open = false }: SkippedRowsProps) {
       </ul>
     </details>
   );
+}
+
+interface TableOptionsProps {
+  readonly parsed: ParsedData;
+  readonly onChange: (change: ImportOptions) => void;
+}
+
+/** Controls that override a table's detected key column, header row and number format. */
+function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: TableOptionsProps) {
+  if (key === undefined) return null;
+  return (
+    <>
+      <SelectField label="Key column" value={key} onChange={(value) => onChange({ key: Number(value) })}>
+        {columns.map((name, i) => (
+          <option key={name} value={i}>
+            {truncateMiddle(name, 40)}
+          </option>
+        ))}
+      </SelectField>
+      {header !== undefined && (
+        <SelectField
+          label="Column headers"
+          value={header}
+          onChange={(value) => onChange({ header: Number(value), key: undefined })}
+        >
+          <option value={0}>none</option>
+          {rowsUpTo(Math.max(10, header)).map((row) => (
+            <option key={row} value={row}>
+              in row {row}
+            </option>
+          ))}
+        </SelectField>
+      )}
+      {numbers !== undefined && (
+        <SelectField label="Numbers" value={numbers} onChange={(value) => onChange({ numbers: value as NumberFormat })}>
+          {Object.entries(NUMBERS).map(([value, example]) => (
+            <option key={value} value={value}>
+              {example}
+            </option>
+          ))}
+        </SelectField>
+      )}
+    </>
+  );
+}
+
+const rowsUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
+
+interface RejectedEntries {
+  readonly title: string;
+  readonly all: readonly SkippedEntry[];
+}
+
+/**
+ * Writes imported entries to the cluster, with progress, cancellation and a list of rejected keys. Calls `onStored`
+ * once every entry has been stored.
+ */
+function useBulkPut(client: string, onStored: () => void) {
+  const lab = useLab();
+  /** Number of entries written so far; undefined when idle. */
+  const [done, setDone] = useState<number>();
+  const [rejected, setRejected] = useState<RejectedEntries>();
+  const controller = useRef<AbortController>(undefined);
+  useEffect(() => () => controller.current?.abort(), []);
+
+  const put = async (entries: readonly Entry[]): Promise<void> => {
+    const cancel = new AbortController();
+    const { signal } = cancel;
+    controller.current = cancel;
+    setRejected(undefined);
+    setDone(0);
+    let shownAt = 0;
+    const onProgress = (count: number): void => {
+      if (count - shownAt < entries.length / 200) return;
+      shownAt = count;
+      setDone(count);
+    };
+    try {
+      const report = await putEntries(lab, client, entries, { signal, onProgress });
+      const summary = `${report.stored.toLocaleString('en')} of ${countOf(entries.length, 'key')} written.`;
+      const [first] = entries;
+      if (report.stored > 0 && first !== undefined) {
+        useUiStore.getState().select({ selectedRequest: undefined });
+        inspectKey(first.key);
+      }
+      if (report.rejected.length > 0)
+        setRejected({
+          title: `${summary} Rejected:`,
+          all: report.rejected.map(({ key, reason }) => ({ location: key, reason })),
+        });
+      else {
+        toast(summary);
+        if (!signal.aborted) onStored();
+      }
+    } catch (thrown) {
+      toast.error(thrownMessage(thrown));
+    }
+    setDone(undefined);
+  };
+  return { done, rejected, put, cancel: () => controller.current?.abort() };
 }

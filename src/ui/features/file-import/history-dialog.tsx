@@ -3,16 +3,19 @@ import { useMemo, useState } from 'react';
 import { countOf } from '../../../base/text/count-of';
 import { filterRows } from '../../../interop/histories/filter-rows';
 import type { HistoryFile } from '../../../interop/histories/history-file';
+import { describeMinimisation } from '../../../interop/histories/minimisation';
 import type { SpaceTime } from '../../../interop/histories/space-time';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { INPUT_CLASS } from '../../components/input-class';
 import { truncateMiddle } from '../../format/truncate';
 import { SpaceTimeDiagram } from '../../views/space-time/space-time-diagram';
-import { CheckStatus } from './check-status';
 import { FormatField } from './format-field';
-import { InitialValueForm } from './initial-value-form';
 import { SelectField } from './select-field';
-import { useHistoryCheck } from './use-history-check';
+import { type CheckState, useHistoryCheck } from './use-history-check';
+
+const SYMBOLS = { true: '✓', false: '✗', undefined: '?' } as const;
+const COLOURS = { true: 'text-ok', false: 'text-bad', undefined: 'text-ink-2' } as const;
 
 interface HistoryDialogProps {
   readonly name: string;
@@ -71,5 +74,55 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
       </div>
       <SpaceTimeDiagram key={`${shown} ${isFiltered}`} diagram={diagram} marked={marks} />
     </DialogFrame>
+  );
+}
+
+/** Shows a history's verdict, its assumptions and the progress of minimisation. */
+function CheckStatus({ verdict, minimisation, cancel }: CheckState & { readonly cancel: () => void }) {
+  const outcome = `${verdict?.valid}` as const;
+  return (
+    <div className="space-y-1 break-words">
+      <p role="status" className="flex gap-2">
+        <span aria-hidden className={`font-semibold ${COLOURS[outcome]}`}>
+          {SYMBOLS[outcome]}
+        </span>
+        <span className="min-w-0">{verdict?.message ?? 'Checking the history…'}</span>
+      </p>
+      <p className="text-ink-2">{verdict?.assumptions.join(' ')}</p>
+      {minimisation !== undefined && (
+        <p className="flex items-center gap-3 text-ink-2 tabular-nums">
+          {minimisation.state === 'running' && <Button onClick={cancel}>Cancel</Button>}
+          {describeMinimisation(minimisation)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/**
+ * Lets the user say what the registers of a history start with. `onSubmit` receives EDN text, or undefined for the
+ * default.
+ */
+function InitialValueForm({ onSubmit }: { readonly onSubmit: (initial: string | undefined) => void }) {
+  const [text, setText] = useState('');
+  return (
+    <form
+      className="flex items-end gap-2"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onSubmit(text.trim() || undefined);
+      }}
+    >
+      <label className="w-28">
+        <span className="mb-1 block text-xs text-ink-2">Initial value</span>
+        <input
+          value={text}
+          placeholder="nil"
+          onChange={({ target }) => setText(target.value)}
+          className={`${INPUT_CLASS} h-8 font-mono`}
+        />
+      </label>
+      <Button type="submit">Check again</Button>
+    </form>
   );
 }

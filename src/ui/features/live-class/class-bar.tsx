@@ -1,16 +1,26 @@
 // The teacher's bar: the join code, the current activity's controls and moderation.
-import { EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { CART_KEY } from '../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../classroom/wire/rejections';
+import { seatOf } from '../../../classroom/wire/seating';
+import { answerLetter } from '../../../course/lessons/lesson-text';
 import { Button } from '../../components/button';
+import { DialogFrame } from '../../components/dialog-frame';
+import { useActions, useLab, useViewSelector } from '../../context/lab-context';
+import { nodesNow } from '../../context/nodes';
+import { useCanAct } from '../../context/page-context';
 import { countText } from '../../format/numbers';
-import { useShownLesson } from '../../state/lesson-player';
-import { CartControls } from './cart-controls';
-import { leaveClass, openClass } from './class-session';
+import { summarizeKey } from '../../selectors/key-summary';
+import { type ActiveLesson, replayStep, useShownLesson } from '../../state/lesson-player';
+import { MAIN_RUN, useRuns } from '../../state/runs';
+import { useUiStore } from '../../state/ui-store';
+import { COURSE_ROUTE } from '../lessons/lesson-routes';
+import { endClass, leaveClass, openClass } from './class-session';
 import { attempt, type LiveClass, showClassDialog, useClass } from './class-store';
-import { EndClassDialog } from './end-class-dialog';
 import { JoinDialog } from './join-dialog';
-import { LessonControls, PollResults } from './lesson-controls';
+import { lessonActivity, publishedPoll, revealPoll } from './lesson-activity';
+import { freezeAndDrain, openCart } from './shared-cluster';
 import { StudentsDialog } from './students-dialog';
 
 export function ClassBar() {
@@ -95,5 +105,171 @@ function Closed({ reason }: { readonly reason: Rejection }) {
       {reason === 'replaced' && <Button onClick={() => openClass()}>Continue here</Button>}
       <Button onClick={leaveClass}>Dismiss</Button>
     </Bar>
+  );
+}
+
+/** Confirms the end of a class. */
+function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
+  const isConnected = live.teacher.status === 'connected';
+  return (
+    <DialogFrame
+      title="End the class?"
+      onClose={onClose}
+      footer={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button look="primary" onClick={isConnected ? () => attempt(endClass(live)) : leaveClass}>
+            {isConnected ? 'End class' : 'Stop reconnecting'}
+          </Button>
+        </>
+      }
+    >
+      <p>
+        {isConnected
+          ? 'The students are disconnected, and the server deletes their names and votes.'
+          : 'The server is unreachable, so the class will remain there until it expires.'}{' '}
+        Your cluster keeps their requests: use Share to save it as a run.
+        {live.teacher.state?.hidesText && ' Student text will be visible again.'}
+      </p>
+    </DialogFrame>
+  );
+}
+
+/** The class bar outside lessons: open the shared cart, split the room, heal it and show the siblings. */
+function CartControls({ live }: { readonly live: LiveClass }) {
+  const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
+  if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <OpenCart live={live} />;
+  return (
+    <>
+      <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Choose a lesson</Button>
+      <Button onClick={() => attempt(openCart(live))}>Open the shared cart</Button>
+    </>
+  );
+}
+
+function OpenCart({ live }: { readonly live: LiveClass }) {
+  const { state, students } = live.teacher;
+  const lab = useLab();
+  const { partition, healAll } = useActions();
+  const canAct = useCanAct();
+  const [isHealing, setHealing] = useState(false);
+  const isCut = useViewSelector(({ view }) => view.links.cut.size > 0);
+  const siblings = useViewSelector(({ view }) => summarizeKey(view, CART_KEY).siblings.length);
+  const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
+  const sides = state?.activity.kind === 'cart' ? state.activity.sides : [];
+  const nodes = nodesNow(lab);
+  const heal = async () => {
+    setHealing(true);
+    await freezeAndDrain(live)
+      .then(healAll)
+      .finally(() => setHealing(false));
+  };
+  const showSiblings = () => {
+    const { select, choose } = useUiStore.getState();
+    select({ selectedKey: CART_KEY });
+    choose({ dialog: 'resolve' });
+  };
+  const seated = (name: string) => students.filter(({ number }) => seatOf(number, sides).side.name === name).length;
+  const facts = [
+    ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(seated(name), 'student')}`) : []),
+    ...(live.requests.size > 0 ? [`${live.requests.size} waiting${isPaused ? ' until you press Play' : ''}`] : []),
+  ];
+  return (
+    <>
+      {isCut ? (
+        <Button look="primary" disabled={!canAct || isHealing} onClick={() => attempt(heal())}>
+          {isHealing ? 'Finishing requests…' : 'Freeze and heal'}
+        </Button>
+      ) : (
+        <Button
+          disabled={!canAct || nodes.length < 2}
+          onClick={() => void partition([nodes.slice(0, Math.floor(nodes.length / 2))])}
+        >
+          Split the room
+        </Button>
+      )}
+      {!isCut && siblings > 1 && (
+        <Button look="primary" disabled={!canAct || state?.hidesText} onClick={showSiblings}>
+          Show {siblings} siblings
+        </Button>
+      )}
+      <p className="text-ink-2 tabular-nums">{facts.join(' · ') || 'The shared cart is open.'}</p>
+    </>
+  );
+}
+
+interface LessonProps {
+  readonly live: LiveClass;
+  readonly lesson: ActiveLesson;
+}
+
+const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
+
+/** The class bar during a lesson: bring the phones to this step, count the votes, reveal them and run the cluster. */
+function LessonControls({ live, lesson }: LessonProps) {
+  const { teacher } = live;
+  const poll = publishedPoll(lesson, teacher);
+  if (poll === undefined || lesson.phase !== 'asking') {
+    return (
+      <>
+        {teacher.state?.activity.kind === 'lesson' ? (
+          <p className="text-ink-2">Phones follow this lesson.</p>
+        ) : (
+          <Button
+            look="primary"
+            onClick={() => attempt(teacher.publish({ activity: lessonActivity(lesson, teacher), isFrozen: false }))}
+          >
+            Bring everyone to this step
+          </Button>
+        )}
+        <Button onClick={() => attempt(openCart(live))}>Open the shared cart</Button>
+      </>
+    );
+  }
+  return (
+    <>
+      <p role="status" className="text-base font-semibold tabular-nums">
+        {sum(teacher.tally(poll))} of {teacher.students.length} voted
+      </p>
+      {poll.counts === undefined ? (
+        <Button look="primary" onClick={() => attempt(revealPoll(teacher))}>
+          Reveal the votes
+        </Button>
+      ) : (
+        <Button look="primary" onClick={replayStep}>
+          Run the cluster
+        </Button>
+      )}
+    </>
+  );
+}
+
+function PollResults({ live, lesson }: LessonProps) {
+  const { answers, counts, correct } = publishedPoll(lesson, live.teacher) ?? {};
+  if (answers === undefined || counts === undefined) return null;
+  const total = Math.max(1, sum(counts));
+  return (
+    <ol aria-label="Votes" className="flex w-full flex-wrap gap-2 text-base">
+      {answers.map((answer, i) => (
+        <li
+          key={answer}
+          className="flex min-w-0 flex-1 basis-48 flex-col justify-between rounded-md border border-line bg-panel px-3 py-1.5"
+        >
+          <p className={`flex justify-between gap-3 leading-tight ${i === correct ? 'font-semibold text-ok' : ''}`}>
+            <span>
+              {answerLetter(i)}. {answer}
+              {i === correct && <Check aria-label="correct" size="1em" className="ml-1 inline" />}
+            </span>
+            <strong className="shrink-0 font-semibold tabular-nums">{counts[i]}</strong>
+          </p>
+          <progress
+            aria-label={`Share of ${answerLetter(i)}`}
+            value={counts[i]}
+            max={total}
+            className="mt-1 h-3 w-full"
+          />
+        </li>
+      ))}
+    </ol>
   );
 }

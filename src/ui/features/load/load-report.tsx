@@ -1,13 +1,16 @@
 // Metrics for one load: throughput and latency (over the last second while running), a chart and per-node totals.
 import type { LabTime } from '../../../base/ids';
-import { type LoadFigures, loadResultOf, recentMetrics } from '../../../trace/projections/load-metrics';
+import { countedUntil, type LoadFigures, loadResultOf, recentMetrics } from '../../../trace/projections/load-metrics';
 import { endOf, isLoadRunning } from '../../../trace/projections/loads';
-import type { LoadsView, LoadView } from '../../../trace/views/views';
+import type { LoadSpan, LoadsView, LoadView } from '../../../trace/views/views';
 import { GlossaryText } from '../../components/glossary-text';
 import { Heading } from '../../components/heading';
 import { NodeName } from '../../components/node-name';
 import { durationText } from '../../format/numbers';
-import { ThroughputChart } from './throughput-chart';
+
+const SPAN_US = 100_000;
+const MAX_BARS = 100;
+const HEIGHT = 40;
 
 interface LoadReportProps {
   readonly load: LoadView;
@@ -120,3 +123,44 @@ function Row({ name, figures }: { readonly name: React.ReactNode; readonly figur
 
 const numberText = (value: number): string => Math.round(value).toLocaleString('en');
 const msText = (ms: number | undefined): string => (ms === undefined ? '–' : durationText(ms));
+
+interface ResponseCounts {
+  readonly ok: number;
+  readonly not: number;
+}
+
+/** Bar chart of successful and failed responses over a load's last ten seconds, in 100 ms buckets. */
+function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: LabTime }) {
+  if (load.recent.length === 0) return null;
+  const until = countedUntil(load, at);
+  const spans = load.recent
+    .filter(({ to }) => to > until - MAX_BARS * SPAN_US)
+    .map((span) => ({ span, ...sumOf(span) }));
+  const peak = Math.max(1, ...spans.map(({ ok, not }) => ok + not));
+  const barHeight = (count: number) => (HEIGHT * count) / peak;
+  return (
+    <svg
+      role="img"
+      aria-label={`Responses per 100 ms of lab time, peak ${peak}`}
+      viewBox={`0 0 ${MAX_BARS} ${HEIGHT}`}
+      preserveAspectRatio="none"
+      className="block h-12 w-full border-b border-line"
+    >
+      {spans.map(({ span, ok, not }) => {
+        const x = MAX_BARS - (until - span.to) / SPAN_US - 1;
+        return (
+          <g key={span.to}>
+            <rect x={x} y={HEIGHT - barHeight(ok)} width={0.8} height={barHeight(ok)} className="fill-(--accent)" />
+            <rect x={x} y={HEIGHT - barHeight(ok + not)} width={0.8} height={barHeight(not)} className="fill-(--bad)" />
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+const sumOf = ({ nodes }: LoadSpan): ResponseCounts =>
+  nodes.reduce(
+    (sum, { ok, refused, unknown, lost }) => ({ ok: sum.ok + ok, not: sum.not + refused + unknown + lost }),
+    { ok: 0, not: 0 },
+  );

@@ -6,14 +6,16 @@ import { ordersWithBase } from '../../../analysis/merging/merge-order';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { templateFor } from '../../../analysis/merging/model-template';
 import type { PlainValue } from '../../../lab/api/lab-api';
+import { Button } from '../../components/button';
+import { useActions } from '../../context/lab-context';
 import { findResurrected, proposeMerge, resurrectedText } from '../../selectors/merge-proposal';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
+import { useUiStore } from '../../state/ui-store';
 import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { type MergeResult, MergeResults } from './merge-results';
 import { ModelEditor } from './model-editor';
 import { customMergeResult } from './preview-text';
-import { ReplayWithMerge } from './replay-with-merge';
 import { useModel } from './use-model';
 import { usePreview } from './use-preview';
 
@@ -81,4 +83,33 @@ function builtInResults(
       note: ancestry === undefined ? 'unknown' : ancestry.latest === undefined ? 'the key is deleted' : undefined,
     },
   ];
+}
+
+interface ReplayWithMergeProps {
+  readonly text: string;
+  /** Whether the function succeeds on the current siblings. */
+  readonly works: boolean;
+}
+
+/** Button that replays the run with the user's merge function. */
+function ReplayWithMerge({ text, works }: ReplayWithMergeProps) {
+  const { branchWith } = useActions();
+  const choose = useUiStore((ui) => ui.choose);
+  const write = useMergeFunctionDraft((draft) => draft.write);
+  const play = () => {
+    write(text);
+    choose({ dialog: undefined });
+    void branchWith({ conflicts: 'merge', versioning: 'dotted', mergeFunction: text }, 'with your merge function');
+  };
+  return (
+    <div className="flex flex-wrap items-center gap-2">
+      <Button
+        disabled={!works}
+        onClick={play}
+        title="Replays your commands in a branch whose nodes use this merge function"
+      >
+        Replay with this function
+      </Button>
+    </div>
+  );
 }

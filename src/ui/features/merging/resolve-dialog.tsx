@@ -1,22 +1,27 @@
 // Dialog for resolving siblings. Reads all reachable replicas, then writes one sibling or a merged value that
 // supersedes them all.
-import { useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry } from '../../../analysis/merging/common-ancestor';
-import type { PlainValue } from '../../../lab/api/lab-api';
+import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { INPUT_CLASS } from '../../components/input-class';
+import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { contextText, parseValueInput, toValueInput } from '../../format/values';
+import { contextText, type ParsedValue, parseValueInput, toValueInput, type ValueType } from '../../format/values';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useUiStore } from '../../state/ui-store';
-import { MergedValue, type TypedValue } from './merged-value';
-import { ReadAllStatus } from './read-all-status';
-import { SiblingChoice } from './sibling-choice';
-import { siblingOrigins } from './sibling-origins';
+import { changesText } from './sibling-changes';
+import { type SiblingOrigins, siblingOrigins } from './sibling-origins';
 import { describeUnseenVersions } from './unseen-versions';
-import { useReadAll } from './use-read-all';
+
+const TYPES = [
+  { value: 'string', label: 'text' },
+  { value: 'json', label: 'JSON' },
+  { value: 'bytes', label: 'bytes' },
+] as const;
 
 const MergeWorkbench = lazyComponent(
   async () => (await import('./merge-workbench')).MergeWorkbench,
@@ -139,3 +144,163 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 const isBytes = (value: PlainValue): boolean => value instanceof Uint8Array;
+
+interface ReadAllStatusProps {
+  readonly response: OperationResult | undefined;
+  readonly isPending: boolean;
+  readonly onRetry: () => void;
+}
+
+/** Loading and error states for the resolve dialog's read of all replicas. */
+function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
+  const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
+  const { togglePlay } = useActions();
+  const canAct = useCanAct();
+  if (isPending)
+    return (
+      <>
+        <p role="status" className="text-ink-2">
+          Reading from every node that may hold a version of this key…
+          {isPaused && ' The lab is paused. Press Play to receive the responses.'}
+        </p>
+        {isPaused && (
+          <Button className="mt-3" onClick={() => void togglePlay()}>
+            Play
+          </Button>
+        )}
+      </>
+    );
+  return (
+    <>
+      <p role="status" className="text-ink-2">
+        {response?.reason ?? 'The key could not be read'}.
+      </p>
+      <Button className="mt-3" disabled={!canAct} onClick={onRetry}>
+        Read again
+      </Button>
+    </>
+  );
+}
+
+interface ReadAllState {
+  /** Undefined while the read is pending or if the lab rejected it. */
+  readonly response: OperationResult | undefined;
+  readonly isPending: boolean;
+  readonly readAll: () => void;
+}
+
+/** Reads a key from all reachable replicas, on mount and on retry. */
+function useReadAll(client: string, key: string): ReadAllState {
+  const { get } = useActions();
+  const [response, setResponse] = useState<OperationResult>();
+  const [isPending, setPending] = useState(true);
+  const readAll = useCallback(() => {
+    setPending(true);
+    setResponse(undefined);
+    void get(client, key, { all: true }).then((result) => {
+      setResponse(result);
+      setPending(false);
+    });
+  }, [get, client, key]);
+  useEffect(readAll, [readAll]);
+  return { response, isPending, readAll };
+}
+
+interface TypedValue {
+  readonly text: string;
+  readonly type: ValueType;
+}
+
+interface MergedValueProps {
+  readonly value: TypedValue;
+  readonly read: ParsedValue;
+  /** Label describing the prefilled value. */
+  readonly about: string;
+  /** An alternative proposal and its link text. */
+  readonly other: { readonly words: string; readonly value: PlainValue } | undefined;
+  readonly onChange: (value: TypedValue) => void;
+}
+
+/** Editor for the value that replaces the siblings, prefilled with a proposed merge. */
+function MergedValue({ value, read, about, other, onChange }: MergedValueProps) {
+  const isEmpty = value.text === '';
+  const kind = read.ok ? `${read.as}${read.note === undefined ? '' : `. ${read.note}`}` : read.problem;
+  return (
+    <div className="space-y-1.5">
+      <label htmlFor="merged" className="text-ink-2">
+        {about}
+      </label>
+      <textarea
+        id="merged"
+        rows={4}
+        value={value.text}
+        onChange={(event) => onChange({ text: event.target.value, type: value.type })}
+        spellCheck={false}
+        className={`${INPUT_CLASS} block resize-y py-1.5`}
+      />
+      <div className="flex items-center gap-2 text-xs">
+        <SegmentedControl
+          small
+          label="Merged value stored as"
+          value={value.type}
+          options={TYPES}
+          onChange={(type) => onChange({ text: value.text, type })}
+        />
+        <span className={read.ok || isEmpty ? 'text-ink-2' : 'text-bad'}>{isEmpty ? 'type a value' : kind}</span>
+      </div>
+      {other !== undefined && (
+        <Button look="link" onClick={() => onChange(toValueInput(other.value))}>
+          {other.words}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+interface SiblingChoiceProps {
+  readonly siblings: readonly PlainValue[];
+  readonly origins: SiblingOrigins | undefined;
+  /** The siblings' common ancestor, if known. */
+  readonly base: PlainValue | undefined;
+  readonly disabled: boolean;
+  readonly onKeep: (value: PlainValue) => void;
+  readonly onEdit: (value: PlainValue) => void;
+}
+
+/** Lists the siblings returned by a get. The user can keep one or copy it into the editor. */
+function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: SiblingChoiceProps) {
+  return (
+    <ul className="space-y-1.5">
+      {siblings.map((value, index) => {
+        const { text, type } = toValueInput(value);
+        const name = `sibling ${index + 1}`;
+        const about = [origins?.values[index], changesText(base, value)].filter((text) => text !== undefined);
+        return (
+          <li key={name} className="flex items-center gap-2 rounded-md border border-line py-1 pr-1 pl-2.5">
+            <span className="min-w-0 flex-1 text-xs">
+              <span className="line-clamp-2 font-mono break-all" title={type}>
+                {text}
+              </span>
+              {about.map((text) => (
+                <span key={text} className="block break-words text-ink-2">
+                  {text}
+                </span>
+              ))}
+            </span>
+            <Button look="quiet" aria-label={`Edit ${name}`} onClick={() => onEdit(value)}>
+              edit
+            </Button>
+            <Button disabled={disabled} aria-label={`Keep ${name}`} onClick={() => onKeep(value)}>
+              Keep this
+            </Button>
+          </li>
+        );
+      })}
+      {origins?.deletions.map((text) => (
+        <li key={text} className="rounded-md border border-line px-2.5 py-1.5 text-xs text-ink-2">
+          ✝ {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

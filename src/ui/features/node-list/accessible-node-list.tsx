@@ -1,10 +1,15 @@
 // Screen-reader and keyboard alternative to the ring diagram. Visually hidden until focused, when it overlays the
 // client panel and leaves the ring visible.
 
+import { useState } from 'react';
+import type { NodeId } from '../../../base/ids';
 import { Button } from '../../components/button';
+import { useActions, useView, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
+import { useCanAct } from '../../context/page-context';
+import { summarizeNode } from '../../selectors/node-summary';
 import { focusClientForm } from '../../state/focus-client-form';
-import { AccessibleNodeRow } from './accessible-node-row';
+import { useUiStore } from '../../state/ui-store';
 
 const MAX_NODES = 100;
 
@@ -28,5 +33,85 @@ export function AccessibleNodeList() {
         ))}
       </ul>
     </nav>
+  );
+}
+
+interface AccessibleNodeRowProps {
+  readonly node: NodeId;
+  readonly nodes: readonly NodeId[];
+}
+
+/** One row of the accessible node list, with the node's actions and an expandable list of its links. */
+function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
+  const statusText = useViewSelector(({ view }) => summarizeNode(view, node).text);
+  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
+  const { toggleNode, isolateNode } = useActions();
+  const select = useUiStore((ui) => ui.select);
+  const canAct = useCanAct();
+  const [open, setOpen] = useState(false);
+  return (
+    <li>
+      <span className="font-semibold">{node}</span> <span className="text-ink-2">{statusText}</span>
+      <div className="flex flex-wrap gap-1">
+        <Button size="small" onClick={() => select({ selectedNode: node })}>
+          Select {node}
+        </Button>
+        <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
+          {isLive ? 'Kill' : 'Start'} {node}
+        </Button>
+        <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
+          Isolate {node}
+        </Button>
+        <Button size="small" aria-expanded={open} onClick={() => setOpen(!open)}>
+          Links of {node}
+        </Button>
+      </div>
+      {open && <LinkButtons node={node} others={nodes.filter((each) => each !== node)} />}
+    </li>
+  );
+}
+
+function LinkButtons({ node, others }: { readonly node: NodeId; readonly others: readonly NodeId[] }) {
+  const { view } = useView();
+  const { cutLink, healLink } = useActions();
+  const canAct = useCanAct();
+  return (
+    <ul className="mt-1 space-y-1 pl-3">
+      {others.map((other) => {
+        const isOutboundCut = view.links.cut.has(`${node}>${other}`);
+        const isInboundCut = view.links.cut.has(`${other}>${node}`);
+        const state =
+          isOutboundCut && isInboundCut
+            ? 'cut'
+            : isOutboundCut
+              ? `cut towards ${other}`
+              : isInboundCut
+                ? `cut from ${other}`
+                : 'connected';
+        return (
+          <li key={other}>
+            <span>
+              {node} – {other}: {state}
+            </span>
+            <span className="flex flex-wrap gap-1">
+              {isOutboundCut || isInboundCut ? (
+                <Button size="small" disabled={!canAct} onClick={() => void healLink(node, other)}>
+                  Heal {node} – {other}
+                </Button>
+              ) : (
+                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other)}>
+                  Cut {node} – {other}
+                </Button>
+              )}
+              {!isOutboundCut && (
+                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other, true)}>
+                  Cut {node} → {other}
+                </Button>
+              )}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
   );
 }

@@ -7,11 +7,11 @@ import { singleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
-import { NodeSwatch } from '../../components/node-swatch';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { useIsFirstScreen } from '../../context/use-first-screen';
+import { nodeColour, nodePattern } from '../../format/node-colours';
 import { summarizeNode } from '../../selectors/node-summary';
 import { useUiStore } from '../../state/ui-store';
 
@@ -69,5 +69,27 @@ export function NodeRow({ node, compact }: NodeRowProps) {
         </Menu>
       )}
     </li>
+  );
+}
+
+const PATTERNS = {
+  solid: '',
+  striped: 'repeating-linear-gradient(45deg, var(--panel) 0 1.5px, transparent 1.5px 3.5px)',
+  dotted: 'radial-gradient(var(--panel) 1px, transparent 1.2px) 0 0 / 4px 4px',
+} as const;
+
+/** A small square in a node's colour and pattern, filled while the node is live. */
+function NodeSwatch({ index, isLive }: { readonly index: number; readonly isLive: boolean }) {
+  const colour = nodeColour(index);
+  const pattern = PATTERNS[nodePattern(index)];
+  return (
+    <span
+      aria-hidden
+      className="size-2.5 shrink-0 forced-color-adjust-none rounded-xs border-2"
+      style={{
+        borderColor: colour,
+        background: isLive ? [pattern, colour].filter((layer) => layer !== '').join(', ') : 'none',
+      }}
+    />
   );
 }

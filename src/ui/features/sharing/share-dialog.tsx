@@ -1,19 +1,28 @@
 // Dialog for sharing the displayed run as a link, file or embed, or saving it in this browser.
+
+import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
+import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../interop/data/key-export';
+import { EXPORTERS, type ExportFormat, exportTrace } from '../../../interop/exporters/exporters';
+import { exportKeysInWorker } from '../../../interop/files/files-client';
 import { type Run, runText } from '../../../lab/runs/run-file';
 import type { ThumbnailData } from '../../../lab/runs/run-thumbnail';
 import { saveRun } from '../../../lab/runs/saved-runs';
+import { withChunkRetry } from '../../browser/chunk-retry';
 import { download } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { INPUT_CLASS } from '../../components/input-class';
+import { Menu } from '../../components/menu';
+import { MenuItem } from '../../components/menu-item';
 import { SegmentedControl } from '../../components/segmented-control';
+import { useLab } from '../../context/lab-context';
+import { toFileName } from '../../format/file-name';
 import { clockText } from '../../format/numbers';
 import { shownRun, useRuns } from '../../state/runs';
 import { EmbedForm } from './embed-form';
-import { ExportMenu } from './export-menu';
 import { LinkField } from './link-field';
 import { defaultRunName, runFileName, runLink } from './run-names-and-links';
 import { useSharedRun } from './use-shared-run';
@@ -110,5 +119,57 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
         )}
       </div>
     </DialogFrame>
+  );
+}
+
+/** Menu for exporting the trace or the stored keys in other tools' formats. */
+function ExportMenu({ name }: { readonly name: string }) {
+  const lab = useLab();
+  const save = async (content: Promise<BlobPart>, type: string, extension: string) => {
+    try {
+      download(new Blob([await content], { type }), `${toFileName(name, 'run')}.${extension}`);
+    } catch (thrown) {
+      toast.error(thrownMessage(thrown));
+    }
+  };
+  const saveTrace = (kind: ExportFormat) => {
+    const { type, extension } = EXPORTERS[kind];
+    void save(
+      withChunkRetry(() => exportTrace(kind, lab.events({ from: 0 }), Date.now())),
+      type,
+      extension,
+    );
+  };
+  return (
+    <Menu
+      align="start"
+      trigger={
+        <Button title="Export this run in another tool’s file format">
+          Export
+          <ChevronDown aria-hidden size="0.875rem" />
+        </Button>
+      }
+    >
+      {(Object.keys(EXPORTERS) as ExportFormat[]).map((kind) => (
+        <MenuItem key={kind} onSelect={() => saveTrace(kind)}>
+          {EXPORTERS[kind].title}
+        </MenuItem>
+      ))}
+      <hr className="my-1 border-line" />
+      {(Object.keys(KEY_EXPORT_FORMATS) as KeyExportFormat[]).map((form) => (
+        <MenuItem
+          key={form}
+          onSelect={() =>
+            void save(
+              withChunkRetry(() => exportKeysInWorker(form, lab)),
+              KEY_EXPORT_FORMATS[form].type,
+              `keys.${form}`,
+            )
+          }
+        >
+          {KEY_EXPORT_FORMATS[form].title}
+        </MenuItem>
+      ))}
+    </Menu>
   );
 }

@@ -7,17 +7,19 @@ import { predictAvailability } from '../../../analysis/what-if/partition-availab
 import type { NodeId } from '../../../base/ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { checkSettings } from '../../../lab/settings/validate-settings';
+import type { Settings } from '../../../trace/events/event';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { GlossaryText } from '../../components/glossary-text';
+import { INPUT_CLASS } from '../../components/input-class';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { NodeName } from '../../components/node-name';
+import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { useAreSettingsHidden } from '../../state/exercise-state';
 import { withFormLabels } from '../settings/validation-text';
 import { markDown, moveToSide, scenarioFromView, splitInHalf, toModelFaults } from './fault-scenario';
-import { QuorumFields, type QuorumSettings } from './quorum-fields';
 import { SideCard } from './side-card';
 import { Staleness } from './staleness';
 import { explainQuorum, percentText } from './what-if-text';
@@ -188,5 +190,74 @@ function NodeChip({ node, isDown, side, others, onMove, onKill }: NodeChipProps)
       {!isAlone && <MenuItem onSelect={() => onMove(free)}>{isDown ? 'Start it isolated' : 'Isolate it'}</MenuItem>}
       {!isDown && <MenuItem onSelect={onKill}>Kill it</MenuItem>}
     </Menu>
+  );
+}
+
+type QuorumSettings = Pick<Settings, 'n' | 'r' | 'w' | 'consistency' | 'replicasPerDc'>;
+
+const MAX_REPLICAS = 9;
+
+interface QuorumFieldsProps {
+  readonly value: QuorumSettings;
+  /** The node count, which bounds N. */
+  readonly max: number;
+  readonly onChange: (value: QuorumSettings) => void;
+}
+
+/** Inputs for N, R, W and the consistency mode. */
+function QuorumFields({ value, max, onChange }: QuorumFieldsProps) {
+  const { n, r, w, consistency } = value;
+  const maxN = Math.max(n, Math.min(max, MAX_REPLICAS));
+  return (
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
+      {value.replicasPerDc !== undefined ? (
+        <span>N = {n}, set per datacenter</span>
+      ) : (
+        <Choice
+          name="N"
+          value={n}
+          max={maxN}
+          onChange={(next) => onChange({ ...value, n: next, r: Math.min(r, next), w: Math.min(w, next) })}
+        />
+      )}
+      <Choice name="R" value={r} max={n} onChange={(next) => onChange({ ...value, r: next })} />
+      <Choice name="W" value={w} max={n} onChange={(next) => onChange({ ...value, w: next })} />
+      <SegmentedControl
+        label="Consistency"
+        value={consistency}
+        onChange={(next) => onChange({ ...value, consistency: next })}
+        options={[
+          { value: 'ap', label: 'AP', title: 'Sloppy quorum: both sides of a partition stay available' },
+          { value: 'cp', label: 'CP', title: 'Only the side with a majority of replicas is available' },
+          { value: 'ca', label: 'CA', title: 'All replicas must respond' },
+        ]}
+      />
+    </div>
+  );
+}
+
+interface ChoiceProps {
+  readonly name: 'N' | 'R' | 'W';
+  readonly value: number;
+  readonly max: number;
+  readonly onChange: (value: number) => void;
+}
+
+function Choice({ name, value, max, onChange }: ChoiceProps) {
+  return (
+    <label className="inline-flex items-center gap-2">
+      {name}
+      <select
+        value={value}
+        onChange={({ target }) => onChange(Number(target.value))}
+        className={`${INPUT_CLASS} h-8 w-16`}
+      >
+        {Array.from({ length: max }, (_, i) => i + 1).map((count) => (
+          <option key={count} value={count}>
+            {count}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }

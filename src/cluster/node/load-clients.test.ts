@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
-import { exponentialGap, keyChoice } from './key-choice';
+import { exponentialGap, keyChoice } from './load-clients';
 
 const DRAWS = 100_000;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keysToOffer, paletteMatch } from './palette-match';
+import { keysToOffer, paletteMatch } from './palette-item';
 
 it('matches words in any order, but not scattered letters', () => {
   expect(paletteMatch('Glossary Meaning of hint', 'hint')).toBe(1);

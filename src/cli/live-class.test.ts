@@ -1,7 +1,7 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { expect, it } from 'vitest';
 import { isAllowedOrigin } from '../classroom/server/origin';
-import { classAddresses, parsePublicUrl } from './class-addresses';
+import { classAddresses, parsePublicUrl } from './live-class';
 
 const ipv4 = (address: string, internal = false) => ({ address, internal, family: 'IPv4' }) as NetworkInterfaceInfo;
 const interfaces = () => ({ lo: [ipv4('127.0.0.1', true)], usb: [ipv4('169.254.3.4')], wifi: [ipv4('192.0.2.7')] });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { visitInOrder } from './merge-by-time';
+import { visitInOrder } from './window';
 
 it('visits lists by time, the earlier list first at equal times, as a stable sort would', () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 })).map((list) => list.sort((a, b) => a - b));
