@@ -34,7 +34,12 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
   const errors: unknown[] = [];
   context.on('weberror', (error) => errors.push(error.error()));
   const page = await context.newPage();
-  const hashes = ['#exercise=two-truths', '#exercise=two-truths', '#lesson=who-saw-what/4', '#lesson=the-ring'];
+  const hashes = [
+    '#exercise=two-truths',
+    '#exercise=two-truths',
+    '#lesson=vector-clocks/4',
+    '#lesson=consistent-hashing',
+  ];
   const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
   await page.goto(site.publish(`<input autofocus>${frames.join('<p style="height: 200px"></p>')}`));
   const [first, second, clocks, ring, run] = [
@@ -105,7 +110,10 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
     await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
     await button(ring, 'Next').click();
-    await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', '/#lesson=the-ring/2');
+    await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
+      'href',
+      '/#lesson=consistent-hashing/2',
+    );
   });
 
   await test.step('a released run replays to its recorded trace', async () => {
@@ -161,7 +169,7 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   await page.getByRole('textbox', { name: 'Name' }).fill('"><b>Week 5');
   await page.getByRole('radio', { name: 'Embed' }).click();
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
-  const others = ['#lesson=who-saw-what/4', '#exercise=two-truths', '#lesson=missing'].map((hash) =>
+  const others = ['#lesson=vector-clocks/4', '#exercise=two-truths', '#lesson=missing'].map((hash) =>
     iframe(`${baseURL}?embed${hash}`),
   );
   const before = await readStorage();

@@ -11,7 +11,7 @@ import { test as base, expect, ownOrigins } from './support/test';
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
 // Chunks are identified by their content, because their names belong to the bundler.
 const PALETTE = 'cmdk-input';
-const LESSONS = 'a-bigger-machine';
+const LESSONS = 'crdt-counter';
 
 interface Host {
   readonly address: string;
@@ -118,7 +118,7 @@ test('Enter in the palette waits for the list of lessons', async ({ page, host }
   const release = host.delay(LESSONS);
   await open(page, host);
   const { title } = JSON.parse(
-    await readFile(new URL('../src/course/content/lessons/a-bigger-machine.json', import.meta.url), 'utf8'),
+    await readFile(new URL('../src/course/content/lessons/weighted-nodes.json', import.meta.url), 'utf8'),
   );
   await runAction(page, `Lesson: ${title}`);
   await expect(page.getByRole('combobox')).toHaveValue(`Lesson: ${title}`);

@@ -61,6 +61,39 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
   await expect(page.getByText('No requests yet.')).toBeVisible(); // in the user's own cluster
 });
 
+test('former lesson names open in addresses, embeds and handouts', async ({ page }) => {
+  const card = page.getByRole('region', { name: 'Lesson', exact: true });
+  await page.goto('/#lessons');
+  await page.goto('/#lesson=the-ring/2');
+  await expect(page).toHaveURL(/#lesson=consistent-hashing\/2$/);
+  await page.goBack();
+  await expect(page).toHaveURL(/#lessons$/);
+  await page.goto('/#handout=the-ring');
+  await expect(page.getByRole('heading', { level: 1 }).first()).toHaveText('Consistent hashing');
+  const { search, hash } = new URL(readFileSync(fixturePath('released/00dde93/homework/embed.txt'), 'utf8').trim());
+  await page.goto(`/${search}${hash}`);
+  await expect(card).toContainText('2 / ');
+  await expect(page.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', /=vector-clocks\/2$/);
+});
+
+test('a custom lesson with the name of a built-in lesson does not count as that lesson', async ({ page }) => {
+  const card = page.getByRole('region', { name: 'Lesson', exact: true });
+  const custom = JSON.parse(readFileSync(fixturePath('released/00dde93/lesson.json'), 'utf8'));
+  const link = `/#${encodeLessonLink(JSON.stringify({ ...custom, name: 'replication', title: 'Custom', steps: [{ do: [{ put: ['k', 'v'] }], say: 'A write.' }], try: 'Read it.', takeaway: 'None.', differences: 'None.' }))}`;
+  await page.goto(link);
+  await expect(card).toContainText('Custom');
+  await page.goto('/#lesson=replication/1');
+  await expect(card).not.toContainText('Custom');
+  await page.goto(link);
+  await expect(card).toContainText('Custom');
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(card).toContainText('Read it.', { timeout: 100 });
+  }).toPass();
+  await expect(card.getByRole('button', { name: 'Next lesson' })).toBeHidden();
+  expect(await page.evaluate(() => localStorage.getItem('ringside.progress') ?? '')).not.toContain('replication');
+});
+
 test.describe('on a laptop screen', () => {
   test.use({ viewport: LAPTOP, ownPage: true, firstVisit: true }); // an installed clock would persist in a shared context
 
@@ -97,11 +130,11 @@ test.describe('on a laptop screen', () => {
     await openQuiet(page);
     await press(page, 'Show all controls');
     await inspectorTab(page, 'Gossip').click();
-    await page.goto('/#lesson=the-way-out/2');
+    await page.goto('/#lesson=read-path/2');
     await expect(stage(page)).toHaveAttribute('data-stage', 'storage');
     await expect(page.locator('[data-part~=memtable]')).toHaveCSS('outline-style', 'solid');
     await expect(page.locator('[data-part~=log]')).toHaveCSS('outline-style', 'none');
-    await page.goto('/#lesson=the-ring');
+    await page.goto('/#lesson=consistent-hashing');
     await expect(page.locator('[data-ring] [data-node=tokyo]')).toBeVisible();
     await expect(stage(page)).toHaveAttribute('data-stage', 'ring');
     await expect(page.getByRole('tablist', { name: 'Inspector' })).toBeHidden();
@@ -115,7 +148,7 @@ test.describe('on a laptop screen', () => {
   });
 
   test('the compared clusters of a lesson do not stay on screen after leaving it', async ({ page }) => {
-    await page.goto('/#lesson=r-plus-w/2');
+    await page.goto('/#lesson=quorum-overlap/2');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto('/#cluster');

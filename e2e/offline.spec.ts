@@ -169,7 +169,7 @@ test('requests of a live class bypass the service worker', async ({ page, site }
 
 for (const [what, address, content] of [
   ['a page in a frame', '#lessons', 'input[type=search]'],
-  ['an embed', '?embed#lesson=the-ring', '[data-ring]'],
+  ['an embed', '?embed#lesson=consistent-hashing', '[data-ring]'],
 ] as const) {
   test(`${what} retains its build and does not register the service worker`, async ({ page, site }) => {
     writeFileSync(

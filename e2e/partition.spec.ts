@@ -56,6 +56,6 @@ test('a hint names its owner and travels there after the heal', async ({ page })
 });
 
 test('side cards do not give away the answer to a lesson question', async ({ page }) => {
-  await page.goto('/#lesson=sloppy-is-not-strict/3');
+  await page.goto('/#lesson=sloppy-quorums/3');
   await expect(page.locator('[data-side="Side A"]')).toContainText('read: ?');
 });

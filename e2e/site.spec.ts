@@ -36,10 +36,10 @@ test('the unpacked site runs an embed, and a lesson and an exercise with and wit
   try {
     await page.goto(coursePage.publish(`<iframe src="${address}?embed#exercise=two-truths" width=800 height=500>`));
     await expect(page.frameLocator('iframe').getByRole('button', { name: 'Check', exact: true })).toBeVisible();
-    await openCourse('the-ring', 'two-truths');
+    await openCourse('consistent-hashing', 'two-truths');
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
     server.close();
-    await openCourse('r-plus-w', 'bring-it-home');
+    await openCourse('quorum-overlap', 'bring-it-home');
   } finally {
     server.close();
     coursePage.close();

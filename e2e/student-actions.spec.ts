@@ -25,7 +25,7 @@ const PLACES = [
   '#exercise=even-load',
   '#exercise=two-truths',
   ...CODING.map(({ name }) => `#code=${name}`),
-  '#lesson=the-cart/1',
+  '#lesson=merging-carts/1',
   '#lessons',
 ];
 

@@ -28,26 +28,26 @@ async function resultsOf(name: string): Promise<readonly OperationResult[]> {
 const brief = ({ outcome, siblings }: OperationResult): unknown => [outcome, siblings];
 
 const EXPECTATIONS: Readonly<Record<string, (results: readonly OperationResult[]) => void>> = {
-  'two-truths': (results) => {
+  siblings: (results) => {
     expect(results.slice(3).map(brief)).toEqual([
       ['ok', ['left', 'right']],
       ['ok', ['one again']],
       ['ok', ['one again']],
     ]);
   },
-  'a-neighbour-keeps-it': ([, put, get]) => {
+  'hinted-handoff': ([, put, get]) => {
     expect(put?.replicas).toContainEqual({ node: 'n2', role: 'fallback', standsInFor: 'n3', state: 'acknowledged' });
     expect([get?.coordinator, get?.siblings]).toEqual(['n3', [['pen', 'ink']]]);
   },
-  'lost-by-the-clock': (results) => {
+  'last-write-wins': (results) => {
     expect(results.map(brief)).toEqual(results.map(() => ['ok', ['earlier']]));
   },
-  refused: ([, alone, majority, get]) => {
+  'minority-partition': ([, alone, majority, get]) => {
     expect([alone?.outcome, alone?.reason]).toEqual(['failed', 'unavailable: needs 2 of n1 n3 n4, reached 1 (n1)']);
     expect([majority, get].map((result) => result?.siblings)).toEqual([['with the majority'], ['with the majority']]);
   },
   load: (results) => expect(results).toEqual([]), // generated load has no step results; the guarantee checks cover it
-  'come-and-go': (results) => {
+  'adding-and-removing-nodes': (results) => {
     expect(results.slice(3).map(({ siblings }) => siblings)).toEqual([[30], ['Alice'], [{ user: 9, open: true }]]);
     expect(results.slice(3).some(({ replicas }) => replicas.some(({ node }) => node === 'big'))).toBe(true);
   },
@@ -73,8 +73,8 @@ async function linesOf(load: () => Promise<unknown>): Promise<readonly string[]>
   return log.mock.calls.map(([line]) => String(line));
 }
 
-it('an-empty-disk', async () => {
-  vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'an-empty-disk.ts', '40']);
+it('disk-loss, also by its former name', async () => {
+  vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'disk-loss.ts', '40']);
   const lines = await linesOf(() => import('../examples/an-empty-disk'));
   expect(lines).toEqual([
     expect.stringMatching(/^3 nodes: 40 of 40 keys are back after \d\.\d s of lab time$/u),
@@ -82,7 +82,7 @@ it('an-empty-disk', async () => {
   ]);
 });
 
-it('who-may-die', async () => {
+it('replica-failures, also by its former name', async () => {
   const lines = await linesOf(() => import('../examples/who-may-die'));
   const countAvailable = (consistency: string): number =>
     lines.filter((line) => line.startsWith(consistency) && /get ok .*put ok$/u.test(line)).length;

@@ -21,7 +21,7 @@ it.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', async (_n
 });
 
 it('produce a run that replays to the same trace', async () => {
-  for (const lesson of lessons.filter(({ name }) => ['the-ring', 'sloppy-is-not-strict'].includes(name))) {
+  for (const lesson of lessons.filter(({ name }) => ['consistent-hashing', 'sloppy-quorums'].includes(name))) {
     const { run } = await narrateLesson(lesson);
     const lab = await replay(run);
     expect([lesson.name, await lab.traceHash()]).toEqual([lesson.name, run.trace]);

@@ -41,7 +41,7 @@ type OnScene = (name: string) => Promise<unknown>;
 
 export async function holdPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {
   const bar = classBar(teacher);
-  await teacher.evaluate(() => location.assign('#lesson=r-plus-w/2'));
+  await teacher.evaluate(() => location.assign('#lesson=quorum-overlap/2'));
   await press(bar, 'Bring everyone to this step');
   await press(ann, 'A. Neither');
   await press(bo, 'B. Only R = W = 1');

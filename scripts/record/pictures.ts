@@ -36,7 +36,7 @@ export async function takePictures(browser: Browser, address: string, folder: st
     await page.goto(`${address}#stage=${name}`);
     await save(name);
   }
-  await page.goto(`${address}#lesson=the-way-out/3`);
+  await page.goto(`${address}#lesson=read-path/3`);
   await page.setViewportSize({ width: 1366, height: 720 });
   await page.waitForTimeout(8000); // the step plays to its end
   await save('storage');

@@ -181,7 +181,7 @@ async function exercise(): Promise<void> {
 }
 
 async function lesson(): Promise<void> {
-  await page.load('lesson=a-key-a-value');
+  await page.load('lesson=key-value-model');
   await waitFor('[data-lesson-done=false]');
   const answerAndAdvance = () => {
     for (const key of ['1', 'PageDown'])

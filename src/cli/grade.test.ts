@@ -80,7 +80,10 @@ it('rejects an oversized submission without reading it', async () => {
 });
 
 it('gives Gradescope the results so far at the deadline', { tags: 'long' }, async () => {
-  const assignment = assignmentOf({ kind: 'lesson', name: 'the-ring', points: 1 }, exerciseItem('two-truths'));
+  const assignment = assignmentOf(
+    { kind: 'lesson', name: 'consistent-hashing', points: 1 },
+    exerciseItem('two-truths'),
+  );
   const slow = solvedSubmission(assignment, 'Ann', 'a').replace(/"until": \d+/, '"until": 3500000000');
   mkdirSync(join(folder, 'submission'));
   write('submission/work.json', slow);

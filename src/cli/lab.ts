@@ -1,7 +1,10 @@
 // The `lab` subcommand: runs a script, replays a saved run or prints a lesson, all in this process. With --check it
 // exits non-zero if the run violates a guarantee of its settings.
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { LabError } from '../base/lab-error';
+import { RENAMED_LESSONS } from '../course/content/lessons/former-names';
 import { lessonFromRun } from '../course/lessons/lesson-from-run';
 import { exportAllDisks } from '../interop/data/key-export';
 import { keysAsCsv, keysAsJson } from '../interop/data/ringside-format';
@@ -126,7 +129,31 @@ async function loadInput(path: string, options: DataOptions): Promise<DetectedFi
       'no-run',
       `${path} contains no run: copy the whole link, in quotes, including the part after #.`,
     );
-  return readInputFile(path, options);
+  return readInputFile(currentPath(path), options);
+}
+
+/** Former names of the files that ship with Ringside, by folder. */
+const RENAMED_FILES: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map([
+  ['lessons', RENAMED_LESSONS],
+  [
+    'examples',
+    new Map([
+      ['two-truths', 'siblings'],
+      ['a-neighbour-keeps-it', 'hinted-handoff'],
+      ['lost-by-the-clock', 'last-write-wins'],
+      ['refused', 'minority-partition'],
+      ['come-and-go', 'adding-and-removing-nodes'],
+    ]),
+  ],
+]);
+
+/** Redirects the former path of an example or built-in lesson. A file that exists is never redirected. */
+function currentPath(path: string): string {
+  const folder = dirname(path);
+  const name = RENAMED_FILES.get(basename(resolve(folder)))?.get(basename(path, '.json'));
+  if (name === undefined || existsSync(path)) return path;
+  const renamed = join(folder, `${name}.json`);
+  return existsSync(renamed) ? renamed : path;
 }
 
 interface InputOptions extends DataOptions {

@@ -1,8 +1,10 @@
 // Runs, links, lessons and exercise results saved by earlier releases must work in every later release.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import Papa from 'papaparse';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { PROTOCOL_REVISION, parseRun } from '../lab/runs/run-file';
 import { decodeRunLink, encodeRunLink } from '../lab/runs/run-link';
@@ -46,6 +48,29 @@ test.each([
   const { steps } = await play(source);
   expect(steps.length).toBeGreaterThan(0);
   expect(steps.flatMap(({ wrong }) => wrong)).toEqual([]);
+});
+
+test.each([
+  ['examples', 'two-truths', 'siblings'],
+  ['examples', 'a-neighbour-keeps-it', 'hinted-handoff'],
+  ['examples', 'lost-by-the-clock', 'last-write-wins'],
+  ['examples', 'refused', 'minority-partition'],
+  ['examples', 'come-and-go', 'adding-and-removing-nodes'],
+  ['src/course/content/lessons', 'a-key-a-value', 'key-value-model'],
+])('the former path %s/%s.json plays %s.json', async (folder, former, current) => {
+  const { traceHash } = await play(join(folder, `${current}.json`));
+  expect((await play(join(folder, `${former}.json`))).traceHash).toBe(traceHash);
+});
+
+test('a user’s own file with a former name is not redirected', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'renamed-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const own = join(home, 'examples', 'two-truths.json');
+  mkdirSync(join(home, 'examples'));
+  await expect(play(own)).rejects.toThrow('two-truths.json cannot be read');
+  copyFileSync('examples/siblings.json', join(home, 'examples', 'siblings.json'));
+  copyFileSync('examples/last-write-wins.json', own);
+  expect((await play(own)).traceHash).toBe((await play('examples/last-write-wins.json')).traceHash);
 });
 
 test('all 18 exercise results are graded as solved', { tags: 'long' }, async () => {

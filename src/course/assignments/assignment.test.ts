@@ -1,7 +1,9 @@
 // Building assignments: files and links, variants, solvability and custom exercises.
+
 import { expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import { validateRun } from '../../lab/runs/run-file';
+import { RENAMED_LESSONS } from '../content/lessons/former-names';
 import { get, kill, put, schedule, start } from '../exercises/commands';
 import { checkGoalWithSeed } from '../grading/attempt';
 import type { CustomExercise } from '../grading/custom-exercise';
@@ -10,6 +12,7 @@ import { requireTask } from '../grading/task';
 import {
   assignmentLink,
   assignmentText,
+  CATALOGUE,
   parseAssignment,
   parseAssignmentLink,
   studentTaskLink,
@@ -110,4 +113,15 @@ it.each([
   [assignmentOf(exerciseItem('zombie'), exerciseItem('zombie')), /listed twice/],
 ])('explains an invalid file (%#)', (file, message) => {
   expect(() => parseAssignment(JSON.stringify(file))).toThrow(message);
+});
+
+it('accepts every former lesson name, keeps it as written, and rejects a lesson listed under both names', () => {
+  const parse = (...names: string[]) =>
+    parseAssignment(
+      assignmentText(assignmentOf(...names.map((name) => ({ kind: 'lesson', name, points: 1 }) as const))),
+    );
+  const former = [...RENAMED_LESSONS.keys()];
+  expect(parse(...former).items.map(({ name }) => name)).toEqual(former);
+  expect(CATALOGUE.lesson.filter(({ name }) => RENAMED_LESSONS.has(name))).toEqual([]);
+  expect(() => parse('the-ring', 'consistent-hashing')).toThrow('is listed twice');
 });

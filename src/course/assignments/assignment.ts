@@ -1,4 +1,5 @@
 // The assignment file and link (docs/formats.md), and the task that each student gets from them.
+
 import { z } from 'zod';
 import { hexOf, utf8 } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
@@ -9,6 +10,7 @@ import { parseFile } from '../../base/text/parse-file';
 import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-link';
 import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
+import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
@@ -67,14 +69,21 @@ export const emptyAssignment = (id: string): Assignment => ({
   items: [],
 });
 
-/** Identifies an item within its assignment. */
+/** Identifies an item in submissions and grade sheets. It keeps a lesson's former name, which older graders expect. */
 export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => `${kind}/${name}`;
+
+/** An item's name in the catalogue. An assignment may list a lesson by its former name. */
+export const catalogueName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string =>
+  kind === 'lesson' ? currentLessonName(name) : name;
+
+/** Equal for a lesson's former and current names. */
+export const catalogueKey = (item: Item): string => itemKey({ kind: item.kind, name: catalogueName(item) });
 
 /** Throws LabError `bad-assignment` for an unknown name. */
 export function itemTitle(item: Item): string {
   if (item.kind === 'custom') return item.definition.title;
   const entries = CATALOGUE[item.kind];
-  const title = entries.find(({ name }) => name === item.name)?.title;
+  const title = entries.find(({ name }) => name === catalogueName(item))?.title;
   if (title !== undefined) return { exercise: title, code: `Coding: ${title}`, lesson: `Lesson: ${title}` }[item.kind];
   const names = entries.map(({ name }) => name);
   throw new LabError(
@@ -90,10 +99,10 @@ export const sumPoints = (items: readonly { readonly points: number }[]): number
 /** Throws LabError `bad-assignment`. */
 export function parseAssignment(text: string): Assignment {
   const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
-  const keys = assignment.items.map(itemKey);
+  const keys = assignment.items.map(catalogueKey);
   for (const [i, item] of assignment.items.entries()) {
     const title = itemTitle(item);
-    if (keys.indexOf(itemKey(item)) < i)
+    if (keys.indexOf(catalogueKey(item)) < i)
       throw new LabError('bad-assignment', `Invalid assignment: “${title}” is listed twice.`);
   }
   return assignment;

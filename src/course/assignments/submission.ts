@@ -1,9 +1,11 @@
 // The one file that a student hands in (docs/formats.md). It also restores the work in another browser.
+
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { CODE_RESULT_FORMAT } from '../coding/code-result';
-import { type Assignment, assignmentLink, type Item, studentTaskLink } from './assignment';
+import { currentLessonName } from '../content/lessons/former-names';
+import { type Assignment, assignmentLink, catalogueKey, type Item, studentTaskLink } from './assignment';
 
 const FORMAT = 'ringside-submission';
 
@@ -30,6 +32,13 @@ export type AssignmentSubmission = z.output<typeof submissionSchema>;
 export type Student = AssignmentSubmission['student'];
 export type Work = AssignmentSubmission['work'];
 export type Answer = Readonly<Record<string, unknown>>;
+
+/** Returns the work on an item, even if the submission and the assignment use different names for one lesson. */
+export function workOnItem(work: Work, item: Item): Work[string] {
+  const renamed = (key: string): string =>
+    key.replace(/^lesson\/(.*)/, (_, name) => `lesson/${currentLessonName(name)}`);
+  return Object.entries(work).find(([key]) => renamed(key) === catalogueKey(item))?.[1] ?? {};
+}
 
 export function submissionText(assignment: Assignment, student: Student, work: Work, savedAtMs: number): string {
   const file: AssignmentSubmission = {

@@ -20,7 +20,7 @@ const name = z
   .string()
   .regex(
     /^[a-z0-9]+(-[a-z0-9]+)*$/,
-    "must be lowercase letters and digits separated by hyphens, such as 'any-coordinator'",
+    "must be lowercase letters and digits separated by hyphens, such as 'leaderless-replication'",
   )
   .max(60);
 

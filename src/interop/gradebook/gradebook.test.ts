@@ -17,7 +17,7 @@ import { parseSheet } from './sheet';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
-const LESSON = { kind: 'lesson', name: 'the-ring', points: 1 } as const;
+const LESSON = { kind: 'lesson', name: 'consistent-hashing', points: 1 } as const;
 const ASSIGNMENT = assignmentOf(LESSON, exerciseItem('two-truths'));
 const zip = (files: Files) =>
   zipSync(
@@ -97,7 +97,7 @@ describe('a Canvas download', () => {
 });
 
 it('fills in Moodle sheets, scaled and in their language', async () => {
-  const assignment = assignmentOf(LESSON, { ...LESSON, name: 'copies', points: 2 });
+  const assignment = assignmentOf(LESSON, { ...LESSON, name: 'replication', points: 2 });
   const gradebook = await grade(
     { 'Ann_7_assignsubmission_file/a.json': solvedSubmission(assignmentOf(LESSON), '<b>Ann', 'a1') },
     assignment,
@@ -209,4 +209,15 @@ it('applies an encoding only to submissions that are not in UTF-8', async () => 
     read: () => Buffer.from(solved('Zoë', 'z'), encoding),
   }));
   for (const { text } of await collectFiles(entries, { encoding: 'windows-1252' })) expect(text).toContain('"Zoë"');
+});
+
+it.each([
+  ['the-ring', 'the-ring'],
+  ['the-ring', 'consistent-hashing'],
+  ['consistent-hashing', 'the-ring'],
+])('grades a renamed lesson that was assigned as %s and submitted as %s', async (assigned, submitted) => {
+  const submission = solvedSubmission(assignmentOf({ ...LESSON, name: submitted }), 'Ann', 'a1');
+  const gradebook = await grade({ 'a.json': submission }, assignmentOf({ ...LESSON, name: assigned }));
+  expect(gradebook.students[0]?.points).toBe(1);
+  expect(gradesCsv(gradebook)).toContain(`"lesson/${assigned}"`);
 });

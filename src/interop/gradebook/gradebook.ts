@@ -10,7 +10,7 @@ import {
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
-import { resultOfAnswer } from '../../course/assignments/submission';
+import { resultOfAnswer, workOnItem } from '../../course/assignments/submission';
 import type { JobRunner, Outcome } from '../../course/grading/grading-job';
 import { groupBy, shortList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
@@ -101,7 +101,7 @@ type UnscoredItem = Omit<ItemGrade, 'points'>;
 
 function prepareItem(assignment: Assignment, item: Item, { submission }: Upload): UnscoredItem | undefined {
   if (submission === undefined) return undefined;
-  const { solution, attempt } = submission.work[itemKey(item)] ?? {};
+  const { solution, attempt } = workOnItem(submission.work, item);
   const answer = solution ?? attempt;
   const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '', result: undefined };
   if (answer === undefined) return { ...base, status: 'missing', reason: 'Not done.' };

@@ -7,7 +7,14 @@ import { toast } from '../browser/toast';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
 import { openSharedRun } from '../features/sharing/shared-view-state';
 import { autoResume } from '../state/auto-pause';
-import { isLessonFinished, leaveLesson, returnToLesson, startLesson, useLessonPlayer } from '../state/lesson-player';
+import {
+  isBuiltInLesson,
+  isLessonFinished,
+  leaveLesson,
+  returnToLesson,
+  startLesson,
+  useLessonPlayer,
+} from '../state/lesson-player';
 import { labOf, MAIN_RUN, openRun, restoreAddress, shownRun, showRun, useRuns, whenOpened } from '../state/runs';
 import { parseStage, type Stage, useUiStore } from '../state/ui-store';
 
@@ -95,7 +102,7 @@ function isActiveLesson(hash: string): boolean {
   const { active } = useLessonPlayer.getState();
   if (active === undefined || hash === '') return false;
   const { name, step } = parseLessonRoute(hash) ?? {};
-  if (step !== undefined) return name === active.story.name && step === active.step;
+  if (step !== undefined) return isBuiltInLesson(active) && name === active.story.name && step === active.step;
   return hash === active.hash && !isLessonFinished(active);
 }
 

@@ -14,25 +14,34 @@ describe('course progress', () => {
   beforeEach(() => useProgress.setState({ lessons: [], exercises: {} }));
 
   it('records each lesson once and keeps the lowest command count per exercise', () => {
-    markLesson('the-ring');
-    markLesson('the-ring');
+    markLesson('consistent-hashing');
+    markLesson('consistent-hashing');
     markExercise('two-truths', { commands: 6 });
     markExercise('two-truths', { commands: 5 });
     markExercise('two-truths', { commands: 9 });
-    expect(useProgress.getState()).toEqual({ lessons: ['the-ring'], exercises: { 'two-truths': 5 } });
+    expect(useProgress.getState()).toEqual({ lessons: ['consistent-hashing'], exercises: { 'two-truths': 5 } });
   });
 
   it('exports to a file and merges on import', () => {
-    markLesson('the-ring');
+    markLesson('consistent-hashing');
     markExercise('two-truths', { commands: 6 });
     const file = serializeProgress(useProgress.getState());
-    useProgress.setState({ lessons: ['hot-spots'], exercises: { 'two-truths': 4 } });
+    useProgress.setState({ lessons: ['virtual-nodes'], exercises: { 'two-truths': 4 } });
     importProgress(file);
-    expect(useProgress.getState()).toEqual({ lessons: ['hot-spots', 'the-ring'], exercises: { 'two-truths': 4 } });
+    expect(useProgress.getState()).toEqual({
+      lessons: ['virtual-nodes', 'consistent-hashing'],
+      exercises: { 'two-truths': 4 },
+    });
+  });
+
+  it('imports a lesson that was completed under its former name', () => {
+    markLesson('consistent-hashing');
+    importProgress(serializeProgress({ lessons: ['the-ring', 'copies', 'my-lesson'], exercises: {} }));
+    expect(useProgress.getState().lessons).toEqual(['consistent-hashing', 'replication', 'my-lesson']);
   });
 
   it('rejects an invalid file with the error location and leaves progress unchanged', () => {
-    markLesson('the-ring');
+    markLesson('consistent-hashing');
     const before = useProgress.getState();
     const file = serializeProgress(before);
     expect(refusalOf('{"format": "ringside-run"}')).toContain('Choose a file saved with “Export progress”');

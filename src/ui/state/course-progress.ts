@@ -1,8 +1,10 @@
 // Tracks completed lessons and exercises. Progress stays in localStorage unless the user exports it to a file.
+
 import { z } from 'zod';
 import { create } from 'zustand';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
+import { currentLessonName } from '../../course/content/lessons/former-names';
 import { readStored, writeStored } from '../browser/local-storage';
 
 export interface Progress {
@@ -19,7 +21,7 @@ const MAX_LESSONS = 1000;
 const name = z.string().min(1).max(200);
 const commands = z.int().min(0).max(1_000_000);
 const done = {
-  lessons: z.array(name).max(MAX_LESSONS),
+  lessons: z.array(name.transform(currentLessonName)).max(MAX_LESSONS),
   exercises: z.record(name, commands),
 };
 const storedSchema = z.object(done);

@@ -1,5 +1,7 @@
 // The assignments that were opened in this browser, with the student's name and id.
+
 import { z } from 'zod';
+import { currentLessonName } from '../../course/content/lessons/former-names';
 import { readStored, writeStored } from '../browser/local-storage';
 
 const STORAGE_KEY = 'ringside.assignments';
@@ -9,7 +11,7 @@ const enrolmentSchema = z.object({
   id: z.string(),
   title: z.string(),
   link: z.string(),
-  lessons: z.array(z.string()),
+  lessons: z.array(z.string().transform(currentLessonName)),
   student: z.object({ name: z.string(), id: z.string() }),
 });
 

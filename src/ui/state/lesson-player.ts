@@ -59,9 +59,12 @@ function change(changes: Partial<ActiveLesson>): void {
   if (changed.step !== active.step) setRunRoute(active.run, stepRoute(changed));
 }
 
+/** A custom lesson may have the name of a built-in one, so only the address distinguishes them. */
+export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean => hash.startsWith('#lesson=');
+
 /** The route to a lesson's current step. A custom lesson's route has no step. */
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
-  hash.startsWith('#lesson=') ? `${hash}/${step + 1}` : hash;
+  isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
 
 export const useIsLessonLoading = (): boolean => useRuns(({ opening }) => opening?.activity === 'lesson');
 
@@ -216,7 +219,7 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   if (lab === undefined || useLessonPlayer.getState().active?.run !== run) return;
   const isEnd = lab.now() === story.run.until;
   change({ step: story.steps.length, phase: 'finished' });
-  markLesson(story.name);
+  if (isBuiltInLesson(active)) markLesson(story.name);
   const { matchesTraceHash: isTraceOf } = await withChunkRetry(() => import('../../lab/runs/run-file'));
   if (isEnd && !isTraceOf(story.run, await lab.traceHash()))
     toast('A browser storage error changed this run, so it may not match the lesson text.');

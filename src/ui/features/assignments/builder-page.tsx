@@ -7,6 +7,8 @@ import {
   assignmentLink,
   assignmentText,
   CATALOGUE,
+  catalogueKey,
+  catalogueName,
   emptyAssignment,
   type Item,
   itemKey,
@@ -97,7 +99,7 @@ export function BuilderPage() {
 /** Checkboxes that add built-in lessons or exercises of one kind to the draft. */
 function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; readonly label: string }) {
   const { items } = useDraft();
-  const keys = items.map(itemKey);
+  const keys = items.map(catalogueKey);
   return (
     <details>
       <summary className="cursor-pointer py-1 font-medium">{label}</summary>
@@ -111,7 +113,9 @@ function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; re
               onChange={({ target }) =>
                 target.checked
                   ? addItem({ kind, name: entry.name, points: 1 })
-                  : changeDraft({ items: items.filter((item) => item.kind !== kind || item.name !== entry.name) })
+                  : changeDraft({
+                      items: items.filter((item) => item.kind !== kind || catalogueName(item) !== entry.name),
+                    })
               }
             />
             {entry.title}

@@ -2,6 +2,7 @@
 import {
   type Assignment,
   assignmentLink,
+  catalogueName,
   type Item,
   itemKey,
   parseAssignmentLink,
@@ -14,6 +15,7 @@ import {
   resultOfAnswer,
   type Student,
   type Work,
+  workOnItem,
 } from '../../../course/assignments/submission';
 import { countCommands } from '../../../course/grading/attempt';
 import { resultIn } from '../../../course/grading/result-file';
@@ -29,7 +31,8 @@ export async function collectWork(assignment: Assignment, studentId: string): Pr
 }
 
 async function readItem(assignment: Assignment, item: Item, studentId: string): Promise<ItemWork> {
-  if (item.kind === 'lesson') return useProgress.getState().lessons.includes(item.name) ? { solution: {} } : {};
+  if (item.kind === 'lesson')
+    return useProgress.getState().lessons.includes(catalogueName(item)) ? { solution: {} } : {};
   if (item.kind === 'code') {
     const code = await readCode(item.name);
     if (code === undefined) return {};
@@ -62,7 +65,7 @@ export async function enrol(assignment: Assignment, student: Student): Promise<v
     title,
     link,
     student,
-    lessons: items.flatMap(({ kind, name }) => (kind === 'lesson' ? name : [])),
+    lessons: items.flatMap((item) => (item.kind === 'lesson' ? catalogueName(item) : [])),
   });
 }
 
@@ -76,7 +79,7 @@ export async function restoreSubmission(text: string, open?: Assignment): Promis
   return current.id;
 }
 
-const rulesOf = (item: Item): string => JSON.stringify({ ...item, points: 0 });
+const rulesOf = (item: Item): string => JSON.stringify({ ...item, name: catalogueName(item), points: 0 });
 
 /** Never replaces a newer attempt or a shorter solution. */
 async function storeWork(
@@ -88,8 +91,8 @@ async function storeWork(
 ): Promise<void> {
   const unchanged = new Set(from.items.map(rulesOf));
   for (const item of to.items.filter((each) => unchanged.has(rulesOf(each)))) {
-    const { solution, attempt, hints = 0 } = work[itemKey(item)] ?? {};
-    if (item.kind === 'lesson' && solution !== undefined) markLesson(item.name);
+    const { solution, attempt, hints = 0 } = workOnItem(work, item);
+    if (item.kind === 'lesson' && solution !== undefined) markLesson(catalogueName(item));
     if (item.kind === 'code') await storeCode(item.name, { solution, attempt, hints });
     if (item.kind === 'lesson' || item.kind === 'code') continue;
     const link = studentTaskLink(to, item, studentId);

@@ -19,15 +19,15 @@ it.each(BUILT_IN_LESSONS)(
 );
 
 it.each([
-  ['CAP', 'two-of-three'],
+  ['CAP', 'cap-theorem'],
   ['eventual consistency', 'eventual-consistency'],
-  ['causal', 'who-saw-what'],
+  ['causal', 'vector-clocks'],
   ['linearizable', 'linearizability'],
   ['Raft', 'linearizability'],
-  ['preference list', 'copies'],
-  ['clock skew', 'the-last-one-wins'],
-  ['WAL', 'the-way-in'],
-  ['false positive', 'the-way-out'],
+  ['preference list', 'replication'],
+  ['clock skew', 'last-write-wins'],
+  ['WAL', 'write-path'],
+  ['false positive', 'read-path'],
   ['p99', 'tail-latency'],
 ])('a search for %s ranks %s first', (search, name) => {
   const scores = BUILT_IN_LESSONS.map((lesson) => paletteMatch(lesson.title, search, lessonKeywords(lesson)));

@@ -59,7 +59,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
       </header>
       {step === 0 && story.version >= 2 && lesson.hash !== DEMO_ROUTE && !IS_EMBED && <LessonObjective story={story} />}
       {narration === undefined ? (
-        <LessonEnd story={story} />
+        <LessonEnd lesson={lesson} />
       ) : (
         <StepContent key={step} lesson={lesson} narration={narration} />
       )}

@@ -2,14 +2,15 @@
 import { useEffect, useState } from 'react';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
+import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
 
 /** Returns the lessons in course order. */
 export const loadLessons = async (): Promise<readonly Lesson[]> =>
   (await withChunkRetry(() => import('./built-in-lessons'))).BUILT_IN_LESSONS;
 
-/** Returns the next lesson, or undefined if `name` is last or not part of the course. */
-export function lessonAfter(name: string, lessons: readonly Lesson[]): Lesson | undefined {
-  const index = lessons.findIndex((lesson) => lesson.name === name);
+/** Returns the next lesson, or undefined if `active` is last or not part of the course. */
+export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): Lesson | undefined {
+  const index = lessons.findIndex(({ name }) => isBuiltInLesson(active) && name === active.story.name);
   return index === -1 ? undefined : lessons[index + 1];
 }
 

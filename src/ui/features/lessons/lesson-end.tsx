@@ -1,20 +1,20 @@
 // The final lesson card, which suggests an experiment to try on the lesson's cluster.
 
 import { ChevronLeft } from 'lucide-react';
-import type { PreparedLesson } from '../../../course/lessons/narration-client';
 import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
-import { previousStep } from '../../state/lesson-player';
+import { type ActiveLesson, isBuiltInLesson, previousStep } from '../../state/lesson-player';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
 import { LessonFooter } from './lesson-footer';
 import { COURSE_ROUTE, lessonRoute } from './lesson-routes';
 
-export function LessonEnd({ story }: { readonly story: PreparedLesson }) {
-  const next = lessonAfter(story.name, useLessons() ?? []);
-  const assignment = readEnrolments().find(({ lessons }) => lessons.includes(story.name));
+export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
+  const { story } = lesson;
+  const next = lessonAfter(lesson, useLessons() ?? []);
+  const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
   return (
     <>
       <ClosingNotes summary={story} />

@@ -1,7 +1,9 @@
-// Hash routes for lessons: `#lessons` is the course, `#lesson=the-ring` starts a lesson, `#lesson=the-ring/3` opens its
-// third step, and `#handout=the-ring` is its printable handout.
+// Hash routes for lessons: `#lessons` is the course, `#lesson=read-repair` starts a lesson, `#lesson=read-repair/3` opens
+// its third step, and `#handout=read-repair` is its printable handout.
+
 import { useSyncExternalStore } from 'react';
 import { LabError } from '../../../base/lab-error';
+import { currentLessonName } from '../../../course/content/lessons/former-names';
 import { startLesson } from '../../state/lesson-player';
 import { loadLessonSource } from './lesson-catalogue';
 
@@ -25,7 +27,7 @@ function parseRoute(hash: string): Route {
   if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
   if (hash.startsWith('#code=')) return { is: 'coding', hash };
   const handout = /^#handout=([\w-]+)$/.exec(hash)?.[1];
-  if (handout !== undefined) return { is: 'handout', lesson: handout };
+  if (handout !== undefined) return { is: 'handout', lesson: currentLessonName(handout) };
   return { is: hash === COURSE_ROUTE ? 'course' : 'cluster' };
 }
 
@@ -44,7 +46,8 @@ interface LinkedLesson {
 
 export function parseLessonRoute(hash: string): LinkedLesson | undefined {
   const [, name, step] = /^#lesson=([\w-]+)(?:\/(\d+))?$/.exec(hash) ?? [];
-  return name === undefined ? undefined : { name, step: step === undefined ? undefined : Number(step) - 1 };
+  if (name === undefined) return undefined;
+  return { name: currentLessonName(name), step: step === undefined ? undefined : Number(step) - 1 };
 }
 
 /** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */

@@ -31,8 +31,8 @@ export function lessonShortcut(key: string): (() => void) | undefined {
 }
 
 /** Lets a presentation remote advance from one lesson to the next. */
-async function openNextLesson({ story }: ActiveLesson): Promise<void> {
-  const next = lessonAfter(story.name, await loadLessons());
+async function openNextLesson(active: ActiveLesson): Promise<void> {
+  const next = lessonAfter(active, await loadLessons());
   if (next !== undefined) window.location.assign(lessonRoute(next.name));
 }
 

@@ -1,13 +1,13 @@
 // Lesson narration is computed in-process, but the page runs the lesson on workers with IndexedDB. Both must produce
 // the same trace.
 import { expect, it } from 'vitest';
-import sloppyIsNotStrict from '../../../course/content/lessons/sloppy-is-not-strict.json';
-import theRing from '../../../course/content/lessons/the-ring.json';
+import consistentHashing from '../../../course/content/lessons/consistent-hashing.json';
+import sloppyQuorums from '../../../course/content/lessons/sloppy-quorums.json';
 import { validateLesson } from '../../../course/lessons/lesson';
 import { narrateLesson } from '../../../course/lessons/narrate-lesson';
 import { openPageRun } from '../../../lab/browser-session/page-run';
 
-it.each([theRing, sloppyIsNotStrict])('$title: the same trace on workers', async (written) => {
+it.each([consistentHashing, sloppyQuorums])('$title: the same trace on workers', async (written) => {
   const { run } = await narrateLesson(validateLesson(written));
   const { lab, isSame, close } = await openPageRun(run);
   expect([lab.executor, isSame]).toEqual(['workers', true]);
