@@ -29,6 +29,8 @@ const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
     })
     .join('; ');
 
+const WITHOUT_MAJORITY = '; if too many nodes are dead for good, remove or replace each and then remove it again';
+
 const TEXTS = {
   // Requests. A code starts with `unavailable` or `conflict` exactly if its text does.
   unavailable: (needed: number, among: Names | null, reached: Names) =>
@@ -110,9 +112,9 @@ const TEXTS = {
 
   // Why a ring change waits.
   'awaiting-votes': (node: string, votes: number, voters: number) =>
-    `${node} has votes from ${votes} of ${voters} nodes and needs a majority to become claimant`,
+    `${node} has votes from ${votes} of ${voters} nodes and needs a majority to become claimant${WITHOUT_MAJORITY}`,
   'awaiting-majority': (ring: string, late: Names) =>
-    `a majority must adopt ring ${ring} first, and ${late.join(', ')} did not confirm it`,
+    `a majority must adopt ring ${ring} first, and ${late.join(', ')} did not confirm it${WITHOUT_MAJORITY}`,
   'awaiting-transfer': (nodes: Names) => `${nodes.join(', ')} must first receive the transferred ranges`,
   'awaiting-rebuild': (node: string, sources: Names) =>
     `${node} needs its new ranges from more previous owners, and ${sources.join(', ')} must rebuild lost data first`,

@@ -25,6 +25,7 @@ export class RingMonitor {
   /** The changes that the lab has accepted. */
   readonly #accepted: RingChange[] = [];
   #newest: Adopted | undefined;
+  hadElection = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -40,6 +41,7 @@ export class RingMonitor {
   }
 
   apply(event: LabEvent): void {
+    this.hadElection ||= event.kind === 'ClaimantSought';
     if (event.kind === 'NodeAdded' && event.dc !== undefined) this.datacenters.set(event.subject, event.dc);
     if (event.kind === 'RingChangeRefused' && event.node === LAB) {
       // The lab itself rejects a removal if no member is running.
@@ -60,6 +62,16 @@ export class RingMonitor {
 
   get members(): readonly NodeId[] {
     return membersAfter(this.#settings.nodes, this.#newest?.changes ?? []).map(({ id }) => id);
+  }
+
+  /** True if at least half of the members are dead or, with `includeNext`, would be after the change in progress. */
+  lacksMajority(isDead: (node: NodeId) => boolean, includeNext: boolean): boolean {
+    const { changes = [], change } = this.#newest ?? {};
+    const rings = includeNext && change !== undefined ? [changes, [...changes, change]] : [changes];
+    return rings.some((done) => {
+      const members = membersAfter(this.#settings.nodes, done);
+      return members.filter(({ id }) => isDead(id)).length >= members.length / 2;
+    });
   }
 
   /** True if the node has been removed or its removal is pending. */

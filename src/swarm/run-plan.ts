@@ -123,6 +123,7 @@ class PlanRun implements PlanOutcome {
     ]);
     this.#awaitOrphanedJoins();
     this.#replaceDeadNodes();
+    this.#abandonDeadNodes();
     this.#settle('all nodes see each other up and nothing is in progress', true);
   }
 
@@ -130,12 +131,13 @@ class PlanRun implements PlanOutcome {
   #awaitOrphanedJoins(): void {
     const { staysDown = [] } = this.#plan;
     const limit = this.now + this.#boundUs;
+    const isBlocked = (): boolean => this.#lacksMajority(true);
     for (const event of this.events.filter((one) => one.kind === 'NodeAdded')) {
       const { seed, subject } = event;
       if (!staysDown.includes(seed) || staysDown.includes(subject) || this.#ring.isOut(seed)) continue;
-      while (!this.#ring.isIn(subject) && this.now < limit)
+      while (!this.#ring.isIn(subject) && this.now < limit && !isBlocked())
         this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
-      if (!this.#ring.isIn(subject))
+      if (!this.#ring.isIn(subject) && !isBlocked())
         this.findings.push(finding('liveness', this.now, `${subject} still waits for ${seed}`));
     }
   }
@@ -160,6 +162,25 @@ class PlanRun implements PlanOutcome {
       if (this.settings.consistency === 'cp' && exceedsLossBudget(this.#plan, this.settings))
         commands.push({ kind: 'RemoveNode', node });
       for (const command of commands) if (this.#isValidNow(command)) this.#apply([command]);
+    }
+  }
+
+  #lacksMajority(includeNext: boolean): boolean {
+    return this.#ring.lacksMajority((node) => this.#isGone(node), includeNext);
+  }
+
+  // Acts as the operator if the ring changes are left without a live majority.
+  #abandonDeadNodes(): void {
+    const { staysDown = [] } = this.#plan;
+    // Unless there was an election, the claimant must suspend a change that would lose the majority.
+    const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
+    const limit = this.now + (1 + this.#ring.unfinished().length) * this.#boundUs;
+    while (staysDown.length > 0 && this.#ring.unfinished().length > 0 && this.now < limit && !isBlocked())
+      this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
+    if (!isBlocked()) return;
+    for (const node of staysDown) {
+      const command: Command = { kind: 'RemoveNode', node };
+      if (this.#isValidNow(command)) this.#apply([command]);
     }
   }
 

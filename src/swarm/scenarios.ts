@@ -84,7 +84,7 @@ function tolerantCluster(random: RandomStream, { nodes }: Settings): SettingsInp
 const deadNodes: Scenario = {
   configure: tolerantCluster,
   script({ random, settings, nodes, start, suspectUs }) {
-    // If the deaths come first, the removal of a live node may leave no majority. No election may interfere then.
+    // If the deaths come first, the removal of a live node may leave no majority, and the claimant must suspend it.
     const isTight = nodes.length % 2 === 1 && random.chance(0.15);
     const hasRemoval = isTight || random.chance(0.7);
     const maxDead = Math.floor((nodes.length - (hasRemoval && !isTight ? 2 : 1)) / 2);
@@ -105,6 +105,29 @@ const deadNodes: Scenario = {
       }),
     ];
     return { steps, staysDown, isQuiet: isTight || random.chance(0.3) };
+  },
+};
+
+/** So many nodes die for good during other changes that the ring, or the one after a removal, has no live majority. */
+const lostMajority: Scenario = {
+  configure: (random, settings) =>
+    random.chance(0.3) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantCluster(random, settings),
+  script({ random, settings, nodes, start, suspectUs }) {
+    const [survivor, leaving] = nodes as [NodeId, NodeId];
+    const hasRemoval = nodes.length > settings.n && random.chance(0.7);
+    const candidates = nodes.slice(hasRemoval ? 2 : 1);
+    const fewest = Math.ceil((candidates.length + 1) / 2);
+    const staysDown = candidates.slice(0, random.chance(0.6) ? fewest : random.integer(fewest, candidates.length));
+    const living = nodes.filter((node) => !staysDown.includes(node));
+    // The dying side may change the ring first, without the survivors' knowledge.
+    const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
+    const steps = [
+      ...(random.chance(0.3) ? [at(start, { kind: 'Cut', links })] : []),
+      ...(hasRemoval ? [at(start, { kind: 'RemoveNode', node: leaving })] : []),
+      ...(random.chance(0.3) ? join(start, 'j1', [random.chance(0.5) ? survivor : pick(random, staysDown)]) : []),
+      ...staysDown.map((node) => at(start + logUniform(random, 1, 4 * suspectUs), { kind: 'Kill', node })),
+    ];
+    return { steps, staysDown, isQuiet: random.chance(0.5) };
   },
 };
 
@@ -262,6 +285,7 @@ export const SCENARIOS = {
   'long-absence': longAbsence,
   'nearly-full-disk': nearlyFullDisk,
   'forgotten-ring': forgottenRing,
+  'lost-majority': lostMajority,
 };
 
 export type ScenarioName = keyof typeof SCENARIOS;

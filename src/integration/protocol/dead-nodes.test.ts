@@ -106,3 +106,54 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
     expect(await lab.put('k0', 'again')).toMatchObject({ outcome: 'ok' });
   });
 });
+
+describe.each(['ap', 'cp'] as const)(
+  'rule 33: a second removal gives up the vote of a dead node in %s',
+  (consistency) => {
+    it('the last of three nodes replaces the other two', async () => {
+      const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
+      for (const node of ['n1', 'n2']) await lab.kill(node);
+      for (const node of ['n1', 'n2']) await lab.replaceNode(node);
+      await lab.removeNode('n1');
+      await lab.runFor(20_000);
+      expect(lab.view('ring')).toMatchObject({ changes: [], leaving: ['n1', 'n2'] });
+      expect(lab.view('ring').waits).toContain('remove it again');
+      await lab.removeNode('n2');
+      await expectMembers(lab, ['n3', 'n4', 'n5']);
+      expect(lab.view('ring').leaving).toEqual([]);
+      await expectAllKeys(lab);
+    });
+
+    it('a removal finishes although its claimant and a second of five nodes die', { tags: 'long' }, async () => {
+      const lab = await createPopulatedLab({ nodes: 5, w: 3, consistency });
+      await lab.kill('n2');
+      await lab.removeNode('n5');
+      await lab.runFor(1000);
+      await lab.kill('n1');
+      for (const node of ['n1', 'n2']) await lab.replaceNode(node);
+      await lab.runFor(20_000);
+      expect(lab.view('ring').changes).toEqual([]);
+      for (const node of ['n1', 'n2']) await lab.removeNode(node);
+      await expectMembers(lab, ['n3', 'n4', 'n6', 'n7']);
+      await expectAllKeys(lab);
+    });
+
+    it('the abandoned majority cannot write a ring of its own when it returns', { tags: 'long' }, async () => {
+      const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
+      for (const node of ['n1', 'n2']) await lab.kill(node);
+      for (const node of ['n1', 'n2']) await lab.replaceNode(node);
+      for (const node of ['n1', 'n2']) await lab.removeNode(node);
+      await expectMembers(lab, ['n3', 'n4', 'n5']);
+      await lab.partition([['n1', 'n2']]);
+      for (const node of ['n1', 'n2']) await lab.start(node);
+      await lab.addNode({ seed: 'n1' });
+      await lab.runFor(20_000);
+      const claimants = eventsOf(lab, 'RingAdopted').map(({ claimant }) => claimant);
+      expect([...new Set(claimants)]).toEqual(['n3']);
+      await lab.heal();
+      await expectMembers(lab, ['n3', 'n4', 'n5', 'n6']);
+      expect(lab.view('ring').left.toSorted()).toEqual(['n1', 'n2']);
+      await expectAllKeys(lab);
+    });
+  },
+);

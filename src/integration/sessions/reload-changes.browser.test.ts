@@ -50,3 +50,15 @@ it('rules 32, 33: a ring change in progress resumes after a reload', async () =>
   expect(await databasesUnder(`ringside/${NAME}/n1`)).toEqual([]);
   await lab.close();
 });
+
+it('rule 33: a node stays abandoned across a reload', async () => {
+  let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
+  for (const node of ['n1', 'n2']) await lab.kill(node);
+  for (const node of ['n1', 'n2']) await lab.replaceNode(node);
+  await lab.removeNode('n1');
+  lab = await reload(lab);
+  await lab.removeNode('n2');
+  await lab.runFor(20_000);
+  expect(members(lab)).toEqual(['n4', 'n5', 'n3']);
+  await lab.close();
+});

@@ -33,7 +33,7 @@ export const NEWEST_VERSION = REVISION_VERSION;
  * Increment this when a fix changes the trace of some runs. It only explains a different replay: the protocol never
  * reads it, and the trace hash does not cover it.
  */
-export const PROTOCOL_REVISION = 1;
+export const PROTOCOL_REVISION = 2;
 const MAX_COMMANDS = 1_000_000;
 const MAX_SESSIONS_BYTES = 64 * 1024 * 1024;
 

@@ -29,6 +29,7 @@ const host = exactObject('field', {
   incarnation: count,
   hasStored: z.boolean(),
   hasLostData: z.boolean(),
+  isAbandoned: z.literal(true).optional(),
   disk: latencySchema.optional(),
   clock: exactObject('field', { offsetMs: z.number(), driftPpm: z.number(), setAt: count }).optional(),
   joining: exactObject('field', { seed: name, change }).optional(),

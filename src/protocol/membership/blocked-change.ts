@@ -14,10 +14,10 @@ import { canFollow, leavingNodeOf, type RingChange, type RingConfiguration } fro
 import { movesBetween } from '../ring/moves';
 import type { Ring } from '../ring/ring';
 import { sharedRing } from '../ring/shared-ring';
+import { hasQuorum } from './current-ring';
 import { isDown } from './health';
 
-const hasLiveMajority = (core: Core, { nodes }: Ring): boolean =>
-  nodes.filter((node) => !isDown(core, node)).length > nodes.length / 2;
+const hasLiveMajority = (core: Core, { nodes }: Ring): boolean => hasQuorum(core, nodes, (node) => !isDown(core, node));
 
 /** True if the change in progress can never commit another epoch, because too few of its new members are up. */
 export const lacksMajority = (core: Core): boolean =>

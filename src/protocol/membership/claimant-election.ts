@@ -7,16 +7,17 @@
 // made to one incarnation.
 //
 // If a majority has lost or restored its disks, no such majority exists. Promises from all members then suffice,
-// because they cover all surviving state and leave no node that accepts a lower term.
+// because they cover all surviving state and leave no node that accepts a lower term. Nodes that the user has abandoned
+// are not asked, because they never vote again. That is the way out when a majority is dead for good.
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { isNewerRing, leavingNodeOf, type RingConfiguration } from '../ring/configuration';
 import { hasChanges, isClaimant, writeEpoch } from './claimant';
-import { electorates, isMember, otherMembers, saveRing } from './current-ring';
+import { abandonedTerm, electorates, isMember, otherMembers, saveRing } from './current-ring';
 import { recordIncarnation } from './gossip';
-import { isHealthy } from './health';
+import { canLead, isAbandoned } from './health';
 import { adoptRingIfNewer } from './ring-adoption';
 import type { ClaimRing, PromiseRing } from './ring-messages';
 import type { Claim } from './ring-state';
@@ -30,7 +31,8 @@ export function tickElection(core: Core): void {
   const { ringMemory } = core;
   if (ringMemory.claim?.isOutbid === true) ringMemory.claim = undefined;
   const { claim } = ringMemory;
-  if (claim !== undefined) requestPromises(core, claim);
+  if (claim !== undefined && claim.term <= abandonedTerm(core)) beginClaim(core);
+  else if (claim !== undefined) requestPromises(core, claim);
   else if (ringMemory.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
 }
 
@@ -43,18 +45,19 @@ function backoffIntervals({ ringMemory: { claimCount } }: Core): number {
 function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringMemory } = core;
   const { configuration, promised, promisedTo, voting } = ringMemory;
-  if (!isMember(core) || isDiskFull(core)) return false;
+  if (!isMember(core) || isDiskFull(core) || ringMemory.isAbandoned) return false;
   if (!voting) return true; // regain the vote now, before a majority can lose theirs
+  if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
     if (isBlockedByFailedCandidate(core)) {
       probe('failed-candidate-replaced');
       return true;
     }
-    if (isHealthy(core, promisedTo)) return false;
-  } else if (!hasChanges(core) || configuration.claimant === self || isHealthy(core, configuration.claimant))
+    if (canLead(core, promisedTo)) return false;
+  } else if (!hasChanges(core) || configuration.claimant === self || canLead(core, configuration.claimant))
     return false;
-  return [...ring.nodes, ...otherMembers(core)].find((node) => isHealthy(core, node)) === self;
+  return [...ring.nodes, ...otherMembers(core)].find((node) => canLead(core, node)) === self;
 }
 
 // True if a promise keeps this node from adopting a newer ring, and its candidate is down or removed from that ring.
@@ -62,14 +65,14 @@ function shouldBeCandidate(core: Core): boolean {
 function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo } = core.ringMemory;
   if (rejectedRing === undefined) return false;
-  return !isHealthy(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
+  return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
 }
 
 function beginClaim(core: Core): void {
   const { ringMemory, self } = core;
   const { configuration, promised, highestTerm } = ringMemory;
   const claim: Claim = {
-    term: Math.max(promised, configuration.term, highestTerm) + 1,
+    term: Math.max(promised, configuration.term, highestTerm, abandonedTerm(core)) + 1,
     life: core.incarnation,
     promises: new Map(),
     isOutbid: false,
@@ -187,7 +190,7 @@ function claimHigherTerm(core: Core, term: number): void {
 function becomeClaimantIfElected(core: Core, claim: Claim): void {
   const { self, settings, ringMemory } = core;
   const { term, promises } = claim;
-  if (ringMemory.writing !== undefined) return;
+  if (ringMemory.writing !== undefined || term <= abandonedTerm(core)) return;
   const newest = newestRing(core, claim);
   const lists = electorates(settings, newest);
   if (!lists.every((nodes) => hasMajority(core, nodes, promises))) return;
@@ -200,8 +203,9 @@ function becomeClaimantIfElected(core: Core, claim: Claim): void {
 }
 
 // A voter counts itself, while a non-voter needs a majority of the others. Promises from all members always suffice.
-function hasMajority({ self, ringMemory }: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
-  if (nodes.every((node) => promises.has(node))) return true;
+function hasMajority(core: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
+  const { self, ringMemory } = core;
+  if (nodes.every((node) => promises.has(node) || isAbandoned(core, node))) return true;
   const voters = ringMemory.voting ? nodes : nodes.filter((node) => node !== self);
   const votes = voters.filter((node) => promises.get(node)?.voteless === false);
   return voters.length === 0 || votes.length > voters.length / 2;

@@ -32,6 +32,7 @@ import { sharedRing } from '../ring/shared-ring';
 import type { ReportRangesReceived } from '../transfer/transfer-messages';
 import { lacksMajority, queueAfterSuspension, unfilledAfterSkipping } from './blocked-change';
 import {
+  abandonedTerm,
   addProposal,
   deferRingSave,
   electorates,
@@ -41,7 +42,7 @@ import {
   otherMembers,
   saveRing,
 } from './current-ring';
-import { isHealthy } from './health';
+import { canLead } from './health';
 import { writeRing } from './ring-adoption';
 import type { AcknowledgeRing, Amendment, AmendRing, ProposeRingChange, RefuseRingChange } from './ring-messages';
 import { pendingProposals } from './ring-state';
@@ -61,6 +62,7 @@ export const isClaimant = ({ self, ringMemory: { configuration, promised, voting
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function advanceRing(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringMemory.writing !== undefined) return;
+  if (core.ringMemory.configuration.term < abandonedTerm(core)) return; // it must win a higher term first
   const next = isRingCommitted(core) ? nextConfiguration(core) : withoutStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -186,7 +188,7 @@ function pendingNewOwners(core: Core): NodeId[] {
 function claimantAfter(core: Core, changes: readonly RingChange[]): NodeId {
   const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
   if (members.includes(core.self)) return core.self;
-  return members.find((node) => isHealthy(core, node)) ?? (members[0] as NodeId);
+  return members.find((node) => canLead(core, node)) ?? (members[0] as NodeId);
 }
 
 function traceMoves(core: Core, change: RingChange): void {

@@ -18,6 +18,7 @@ import {
   supersedesRequestRing,
 } from '../ring/configuration';
 import type { Settings } from '../settings';
+import { isAbandoned } from './health';
 import { encodeRingState, MAX_PROPOSALS, withProposal } from './ring-state';
 
 export const hasTooManyProposals = ({ ringMemory }: Core): boolean => ringMemory.proposals.length >= MAX_PROPOSALS;
@@ -72,13 +73,21 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
   return found;
 }
 
-/** True if the configuration is durable on a majority, so that no other of the same or a lower term can replace it. */
-export function isRingCommitted({ settings, ringMemory }: Core): boolean {
-  const { configuration, followers, durable } = ringMemory;
+/** Returns the highest term in which abandoned nodes may have written a configuration, or 0 if there are none. */
+export const abandonedTerm = ({ ringMemory }: Core): number =>
+  ringMemory.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
+
+/** True if `supports` holds for a majority of the nodes, or for all that are not abandoned. */
+export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
+  nodes.filter(supports).length > nodes.length / 2 || nodes.every((node) => supports(node) || isAbandoned(core, node));
+
+/** True if the configuration is durable on a quorum, so that no other of the same or a lower term can replace it. */
+export function isRingCommitted(core: Core): boolean {
+  const { configuration, followers, durable } = core.ringMemory;
   if (isInitialRing(configuration)) return true;
   if (!isSameRing(configuration, durable)) return false;
-  return electorates(settings, configuration).every(
-    (nodes) => nodes.filter((node) => followers.has(node)).length > nodes.length / 2,
+  return electorates(core.settings, configuration).every((nodes) =>
+    hasQuorum(core, nodes, (node) => followers.has(node)),
   );
 }
 

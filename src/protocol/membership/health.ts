@@ -4,4 +4,13 @@ import type { Core } from '../core';
 
 export const isHealthy = (core: Core, node: NodeId): boolean => node === core.self || core.members.isUp(node);
 
-export const isDown = ({ members }: Core, node: NodeId): boolean => members.get(node)?.status === 'down';
+/** An abandoned node needs no confirmation, because the last live node has no peer that could give one. */
+export const isDown = (core: Core, node: NodeId): boolean =>
+  core.members.get(node)?.status === 'down' || (isAbandoned(core, node) && !isHealthy(core, node));
+
+/** True if the user has given the node up by removing it a second time. It never votes again (rule 33). */
+export const isAbandoned = ({ ringMemory: { configuration, requests } }: Core, node: NodeId): boolean =>
+  configuration.abandoned?.includes(node) === true || requests.some(({ abandons }) => abandons === node);
+
+/** True if the node is healthy and may become claimant. */
+export const canLead = (core: Core, node: NodeId): boolean => isHealthy(core, node) && !isAbandoned(core, node);

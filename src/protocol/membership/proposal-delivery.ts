@@ -15,8 +15,8 @@ import {
   sameChange,
 } from '../ring/configuration';
 import { propose, requestAmendment } from './claimant';
-import { isMember } from './current-ring';
-import { isDown, isHealthy } from './health';
+import { hasQuorum, isMember } from './current-ring';
+import { canLead, isDown, isHealthy } from './health';
 import { pendingProposals, type RingRequest } from './ring-state';
 
 /** How many `suspectAfterMs` periods to wait before falling back. They leave time to elect a new claimant. */
@@ -47,7 +47,7 @@ export function sendProposals(core: Core): void {
 function likelySuccessor(core: Core): NodeId | undefined {
   const { members, ringMemory } = core;
   return isDown(core, ringMemory.configuration.claimant)
-    ? members.others().find((node) => members.isUp(node))
+    ? members.others().find((node) => canLead(core, node))
     : undefined;
 }
 
@@ -90,12 +90,12 @@ export function tickRingRequests(core: Core): void {
   }
 }
 
-// Returns the healthy members that stay in the ring, or none if this node is no backup or cannot reach a majority.
+// Returns the healthy members that stay in the ring, or none if this node is no backup or cannot reach a quorum.
 function backupsFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];
-  const healthy = nodes.filter((node) => isHealthy(core, node));
-  return healthy.length > nodes.length / 2 ? healthy.filter((node) => node !== leavingNodeOf(change)) : [];
+  if (!hasQuorum(core, nodes, (node) => isHealthy(core, node))) return [];
+  return nodes.filter((node) => canLead(core, node) && node !== leavingNodeOf(change));
 }
 
 /** True if a requested change is missing from the ring and this node may have to propose it. */

@@ -57,6 +57,8 @@ export interface NodeRingState {
    * False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins a term of its own.
    */
   voting: boolean;
+  /** See `RingBriefing`. Such a node neither votes nor starts elections. */
+  readonly isAbandoned: boolean;
   /**
    * Changes proposed through this node, persisted until they complete or are rejected. Bounded. They stay here even
    * when a configuration includes them, because an uncommitted configuration can be superseded.
@@ -105,8 +107,10 @@ export interface NodeRingState {
 
 export interface RingRequest {
   readonly change: RingChange;
-  /** The leaving node, if the user has given up its data. */
+  /** The leaving node, if the user has given up its data and its vote. */
   readonly abandons?: NodeId | undefined;
+  /** With `abandons`: the highest term that any node has used, which the remaining members may not have seen. */
+  readonly highestTerm?: number;
 }
 
 /** Beyond this limit, user requests are rejected and peers have to retry. */
@@ -138,6 +142,8 @@ export interface RingBriefing {
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
   readonly ringRequests?: readonly RingRequest[];
+  /** True if the user has given this node up, so that the others may have changed the ring without its vote. */
+  readonly isAbandoned?: boolean;
 }
 
 const decodeRingState = (record: Uint8Array): StoredRingState => JSON.parse(decodeText(record)) as StoredRingState;
@@ -160,14 +166,14 @@ export function recoverRingState(
   settings: Settings,
   record: Uint8Array | undefined,
   hasLostDisk: boolean,
-  { joining, contact, otherContacts = [], newestRing, ringRequests = [] }: RingBriefing,
+  { joining, contact, otherContacts = [], newestRing, ringRequests = [], isAbandoned = false }: RingBriefing,
 ): NodeRingState {
   const first = initialConfiguration(settings);
   const known: StoredRingState =
     record === undefined
       ? { configuration: first, promised: 0, promisedTo: first.claimant, voting: true, proposals: [] }
       : decodeRingState(record);
-  const stored: StoredRingState = hasLostDisk ? { ...known, voting: false, proposals: [] } : known;
+  const stored: StoredRingState = hasLostDisk || isAbandoned ? { ...known, voting: false, proposals: [] } : known;
   const proposals = joining === undefined ? stored.proposals : withProposal(stored.proposals, joining.change);
   return {
     ...stored,
@@ -180,6 +186,7 @@ export function recoverRingState(
     seed: joining?.seed,
     contact,
     otherContacts,
+    isAbandoned,
     fence: newestRing,
     requests: ringRequests.map((request) => ({ ...request, missingMs: 0 })),
     amendment: undefined,

@@ -104,6 +104,16 @@ describe('rule 23: suspicion and confirmation', () => {
     expect(seen.events('NodeDeclaredDown')).toEqual([]);
   });
 
+  it('marks a node down with fewer confirmations if the other witnesses have failed since', () => {
+    const seen = suspecting().receive(7, 'n2', confirm(10));
+    for (let atS = 8; atS <= 25; atS++)
+      seen
+        .receive(atS, 'n2', gossipOf([row('n2', 100 + atS)]))
+        .ticks(atS)
+        .receive(atS, 'n2', confirm(10));
+    expect(seen.events('NodeDeclaredDown')).toMatchObject([{ of: 'n5', confirmers: ['n2'] }]);
+  });
+
   it('ignores confirmations that predate a newer heartbeat', () => {
     const seen = suspecting().receive(8, 'n2', lifeOf5(11));
     expect(seen.events('NodeSeenUp')).toHaveLength(1);

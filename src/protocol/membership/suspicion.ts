@@ -9,8 +9,8 @@ import { applyHeartbeat, gossip, refute, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
-/** After this many `suspectAfterMs` periods of one suspicion, confirmations with an older heartbeat count too. */
-const STALE_CONFIRMATION_PERIODS = 3;
+/** After this many `suspectAfterMs` periods of one suspicion, stale and repeated confirmations count too. */
+const LONG_SUSPICION_PERIODS = 3;
 
 /** Called for every incoming message, which proves that this node is not isolated. */
 export function recordContact(core: Core, from: NodeId): void {
@@ -99,19 +99,22 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     trace(core, { kind: 'SuspicionDenied', of: row.node, by: from });
     return;
   }
+  const isLong = core.now - row.statusSince >= LONG_SUSPICION_PERIODS * usFromMs(core.settings.suspectAfterMs);
   // The request carried this node's latest heartbeat, so a response with an older one belongs to an earlier suspicion,
   // or comes from a node that marked the suspect down earlier and has ignored its heartbeats since. The latter must
   // count eventually, or a dead node would stay suspected forever.
   if (isNewer(row, response)) {
-    if (core.now - row.statusSince < STALE_CONFIRMATION_PERIODS * usFromMs(core.settings.suspectAfterMs)) return;
+    if (!isLong) return;
     probe('stale-confirmation-counted');
   }
+  const needed = Math.max(1, Math.min(core.settings.confirmations, witnesses(core, row.node).length));
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
+    // Since the first confirmation, another witness may have failed, or this node's isolation may have ended.
+    if (isLong && row.confirmers.size >= needed && hasReliableView(core)) declareDown(core, row);
     return;
   }
   row.confirmers.add(from);
-  const needed = Math.max(1, Math.min(core.settings.confirmations, witnesses(core, row.node).length));
   trace(core, { kind: 'SuspicionConfirmed', of: row.node, by: from, count: row.confirmers.size, needed });
   if (row.confirmers.size < needed) return;
   if (hasReliableView(core)) declareDown(core, row);

@@ -29,6 +29,7 @@ export const ringProjection: Projection<RingState> = {
     queue: [],
     members: [],
     joining: [],
+    leaving: [],
     waits: undefined,
     moves: undefined,
     followed: new Map(),
@@ -42,6 +43,7 @@ export const ringProjection: Projection<RingState> = {
         return;
       case 'NodeAdded':
         state.added = [...state.added, hostOf(event)];
+        noteLeaving(state, event.replaces);
         state.joining = joiningOf(state);
         return;
       case 'NodeLeft':
@@ -55,6 +57,12 @@ export const ringProjection: Projection<RingState> = {
         return;
       case 'RingAdopted':
         adopt(state, event);
+        return;
+      case 'RingChangeProposed':
+        noteLeaving(state, leavingNodeOf(event.change));
+        return;
+      case 'RingChangeRefused':
+        state.leaving = state.leaving.filter((node) => node !== leavingNodeOf(event.change));
         return;
       case 'RingChangeWaits':
         state.waits = event.reason;
@@ -101,11 +109,21 @@ function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
   const members = membersOf(state.first, changes);
   Object.assign(state, { term, epoch, claimant, changes, change, queue, members, waits: undefined });
   state.joining = joiningOf(state);
+  const removed = removedBy(changes);
+  state.leaving = state.leaving.filter((node) => !removed.has(node));
+  for (const pending of [change, ...queue]) noteLeaving(state, pending && leavingNodeOf(pending));
+}
+
+const leavingNodeOf = (change: RingChange): NodeId | undefined => (change.kind === 'add' ? undefined : change.node);
+
+function noteLeaving(state: RingState, node: NodeId | undefined): void {
+  if (node !== undefined && !state.leaving.includes(node) && !removedBy(state.changes).has(node))
+    state.leaving = [...state.leaving, node];
 }
 
 /** Returns the removed and replaced nodes. Names are never reused, so any of them still running is leaving. */
 export const removedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
-  new Set(changes.flatMap((change) => (change.kind === 'add' ? [] : change.node)));
+  new Set(changes.flatMap((change) => leavingNodeOf(change) ?? []));
 
 function joiningOf({ added, members, changes }: RingState): readonly NodeId[] {
   const removed = removedBy(changes);

@@ -24,6 +24,8 @@ export interface RingView {
   readonly left: readonly NodeId[];
   /** Nodes that were added but are not yet members. */
   readonly joining: readonly NodeId[];
+  /** Nodes whose removal or replacement is requested and not complete. */
+  readonly leaving: readonly NodeId[];
   /** Why the current or next change is blocked. */
   readonly waits: string | undefined;
   /** Data movement caused by the most recently started change (rule 5). */

@@ -35,6 +35,8 @@ export interface HostSnapshot {
   readonly hasStored: boolean;
   /** Whether the node has lost data that is not yet known to be restored (data-loss-tracker.ts). */
   readonly hasLostData: boolean;
+  /** Set once the user has given the node up by removing it twice. */
+  readonly isAbandoned?: true | undefined;
   /** Undefined means the configured latency. */
   readonly disk: DiskLatency | undefined;
   /** Undefined means no offset or drift. */

@@ -249,11 +249,13 @@ export class ClusterState {
     for (const record of this.roster.records) this.roster.enqueue(record, { kind: 'RingRequests', requests });
   }
 
-  #restoreHost({ node, state, incarnation, hasStored, hasLostData, disk, clock, joining }: HostSnapshot): void {
+  #restoreHost(host: HostSnapshot): void {
+    const { node, state, incarnation, hasStored, hasLostData, isAbandoned, disk, clock, joining } = host;
     const record = joining === undefined ? this.roster.of(node) : this.roster.add(node, joining);
     Object.assign(record, { incarnation, hasStored });
     if (state === 'left') this.roster.markGone(record, 'left');
     if (hasLostData) this.dataLoss.recordDiskLoss(node);
+    if (isAbandoned) this.ring.abandon(node);
     if (disk !== undefined) this.diskLatencies.set(node, disk);
     if (clock !== undefined) this.clocks.set(node, clock);
   }

@@ -233,6 +233,7 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
     otherContacts: otherContactsOf(state, record),
     newestRing: state.ring.outline,
     ringRequests: state.ring.requests,
+    isAbandoned: state.ring.isAbandoned(record.node),
   };
 }
 

@@ -41,10 +41,13 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
   });
 }
 
-/** Removing a node that is already leaving gives up its data. */
+/** Removing a node that is already leaving abandons it: ring changes stop waiting for its data and its vote. */
 export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
   if (state.ring.isLeaving(node)) {
     state.ring.abandon(node);
+    // The remaining members may not know of the latest removals, and would wait for those nodes too.
+    for (const { node: other } of state.roster.records)
+      if (state.ring.hasRemoved(other) && !state.roster.isLive(other)) state.ring.abandon(other);
     state.announceRingRequests();
     return;
   }

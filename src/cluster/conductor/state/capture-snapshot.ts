@@ -38,17 +38,18 @@ export function captureSnapshot(state: PersistentState, at: LabTime): ClusterSna
 }
 
 function captureHost(
-  { restarts: revivals, dataLoss: lostDisks, diskLatencies, clocks }: PersistentState,
+  { restarts, dataLoss, ring, diskLatencies, clocks }: PersistentState,
   record: NodeRecord,
 ): HostSnapshot {
   const { node, incarnation, hasStored, joining } = record;
-  const isUp = record.state === 'live' || revivals.some((restart) => restart.record === record);
+  const isUp = record.state === 'live' || restarts.some((restart) => restart.record === record);
   return {
     node,
     state: record.state === 'left' ? 'left' : !isUp ? 'down' : record.paused ? 'paused' : 'up',
     incarnation,
     hasStored,
-    hasLostData: lostDisks.nodes.includes(node),
+    hasLostData: dataLoss.nodes.includes(node),
+    ...(ring.isAbandoned(node) && { isAbandoned: true }),
     disk: diskLatencies.get(node),
     clock: clocks.get(node),
     joining,

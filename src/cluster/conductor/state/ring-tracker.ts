@@ -47,8 +47,10 @@ export class RingTracker {
   readonly #settings: Settings;
   /** Requested changes that were not rejected, in order. */
   #requested: readonly RingChange[];
-  /** Leaving nodes whose data the user has given up in this session. */
+  /** Nodes whose data and vote the user has given up. */
   readonly #abandoned = new Set<NodeId>();
+  /** The highest term of an election in this session. */
+  #highestTerm = 0;
   #newest: KnownRing;
   #ring: Ring;
   #blockedReason: string | undefined;
@@ -78,16 +80,21 @@ export class RingTracker {
 
   /**
    * The incomplete changes that no joining node is sure to propose: removals, and joins of nodes that are leaving again.
-   * Replacements are included once their old node is abandoned. Empty while a node might reject one as too many.
+   * Empty while a node might reject one as too many.
+   *
+   * While an abandoned node is leaving, all changes are listed, because it may be the only one that knows of some.
    */
   get requests(): readonly RingRequest[] {
     const incomplete = this.#incomplete;
     if (incomplete.length > MAX_PROPOSALS) return [];
-    return incomplete.flatMap((change) => {
-      const leavingNode = leavingNodeOf(change);
-      const abandons = leavingNode !== undefined && this.#abandoned.has(leavingNode) ? leavingNode : undefined;
-      const needsBackup = change.kind === 'remove' || abandons !== undefined || this.isLeaving(change.member.id);
-      return needsBackup ? { change, abandons } : [];
+    if (![...this.#abandoned].some((node) => this.isLeaving(node)))
+      return incomplete.flatMap((change) =>
+        change.kind === 'remove' || this.isLeaving(change.member.id) ? { change } : [],
+      );
+    const highestTerm = Math.max(this.#highestTerm, this.#newest.term);
+    return this.#requested.map((change) => {
+      const abandons = leavingNodeOf(change);
+      return abandons !== undefined && this.isAbandoned(abandons) ? { change, abandons, highestTerm } : { change };
     });
   }
 
@@ -102,6 +109,10 @@ export class RingTracker {
 
   abandon(node: NodeId): void {
     this.#abandoned.add(node);
+  }
+
+  isAbandoned(node: NodeId): boolean {
+    return this.#abandoned.has(node);
   }
 
   /** The active ring, according to the events seen so far. */
@@ -138,6 +149,7 @@ export class RingTracker {
       this.#blockedReason = undefined;
       this.#ring = sharedRing(this.#settings, event.changes);
     }
+    if (event.kind === 'ClaimantSought') this.#highestTerm = Math.max(this.#highestTerm, event.term);
     if (event.kind === 'RingChangeWaits') this.#blockedReason = event.reason;
     if (event.kind === 'RingChangeRefused') this.forget(event.change);
   }

@@ -11,15 +11,15 @@ export function RemoveNodeDialog({ node, onClose }: { readonly node: NodeId; rea
   const { view } = useView();
   const { removeNode } = useActions();
   const canAct = useCanAct();
-  const { members, changes, change, queue, joining } = view.ring;
+  const { members, changes, joining, leaving } = view.ring;
   const isLive = view.nodes.get(node)?.state === 'live';
-  const isLeaving = [change, ...queue].some((one) => one !== undefined && one.kind !== 'add' && one.node === node);
+  const isLeaving = leaving.includes(node);
   const isStuck = !isLive && (isLeaving || joining.includes(node));
   const enough = isStuck || members.length > config.n;
   let preview = `The ring has only ${members.length} members for N=${config.n} replicas: add a node first.`;
   if (isStuck)
     preview = isLeaving
-      ? `${node} is already leaving. Removing it again stops waiting for its data, which can lose acknowledged writes.`
+      ? `${node} is already leaving. Removing it again stops waiting for its data and its vote, which can lose acknowledged writes.`
       : `${node} has not finished joining.`;
   else if (enough) preview = describeKeyMovement(config, changes, { kind: 'remove', node });
   return (
