@@ -12,7 +12,7 @@ import { DEFAULT_LIMITS, type Limits } from './limits';
 import { GossipUpdates } from './membership/gossip-updates';
 import { Members } from './membership/members';
 import { applyRingConfiguration } from './membership/ring-adoption';
-import { encodeRingState, type RingBriefing, recoverRingState } from './membership/ring-state';
+import { encodeRingState, type RingBootSpec, recoverRingState } from './membership/ring-state';
 import { createProtocolNode, type ProtocolNode } from './node';
 import type { Output, WriteEntry } from './outputs';
 import {
@@ -48,7 +48,7 @@ import type { CustomMerge } from './versions/custom-merge';
 import { summariseSiblings, type VersionSet } from './versions/version-set';
 import { versioningOf } from './versions/versioning';
 
-export interface BootSpec extends RingBriefing {
+export interface BootSpec extends RingBootSpec {
   readonly settings: Settings;
   readonly self: NodeId;
   /**
@@ -93,31 +93,40 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   const freshIdentity = incarnation === 1 ? spec.self : `${spec.self}~${incarnation}`;
   const identity =
     storedIdentity === undefined ? freshIdentity : identityAfter(spec, incarnation, decodeText(storedIdentity));
-  const copies = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
-  const { hints, tombstones, purged, events } = indexRecoveredRecords(spec.recovered, copies);
+  const merkleIndex = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
+  const { hints, tombstones, purged, events } = indexRecoveredRecords(spec.recovered, merkleIndex);
   const numberIn = (name: string): number => {
     const stored = records.get(name);
     return stored === undefined ? 0 : decodeNumber(stored);
   };
   const counterFloor = numberIn(FLOOR_KEY);
-  const standIns = numberIn(FALLBACK_ACTORS_KEY);
+  const fallbackActors = numberIn(FALLBACK_ACTORS_KEY);
   const freshDisk = storedIdentity === undefined;
   const dataLoss = detectDataLoss(spec, records.get(REBUILDING_KEY), freshDisk);
-  const ringMemory = recoverRingState(spec.settings, records.get(RING_KEY), freshDisk && spec.hasStored, {
+  const ringState = recoverRingState(spec.settings, records.get(RING_KEY), freshDisk && spec.hasStored, {
     ...spec,
     newestRing: dataLoss && spec.newestRing,
   });
-  const reapedKeys = recoverPurged(purged, ringMemory.configuration.changes.length);
-  const core = newCore(spec, { incarnation, identity, counterFloor, standIns, hints, reapedKeys, copies, ringMemory });
+  const purgedKeys = recoverPurged(purged, ringState.configuration.changes.length);
+  const core = newCore(spec, {
+    incarnation,
+    identity,
+    counterFloor,
+    fallbackActors,
+    hints,
+    purgedKeys,
+    merkleIndex,
+    ringState,
+  });
   const overrides = spec.overridesOf?.(core);
   if (overrides !== undefined) Object.assign(core, { overrides, versioning: overrides.versioning ?? core.versioning });
-  if (ringMemory.voting) ringMemory.followers.add(spec.self);
+  if (ringState.voting) ringState.followers.add(spec.self);
   applyRingConfiguration(core);
   beginRangeTransfer(core, dataLoss === undefined ? records.get(STREAM_KEY) : undefined);
   beginUnownedScan(core);
   for (const { key, set } of tombstones) indexTombstone(core, key, set);
   const writes = [
-    ...(ringMemory.voting ? [] : [{ key: RING_KEY, value: encodeRingState(ringMemory) }]),
+    ...(ringState.voting ? [] : [{ key: RING_KEY, value: encodeRingState(ringState) }]),
     { key: INCARNATION_KEY, value: encodeNumber(incarnation) },
     { key: IDENTITY_KEY, value: encodeText(identity) },
     ...(dataLoss === undefined ? [] : [{ key: REBUILDING_KEY, value: encodeText(dataLoss) }]),
@@ -157,7 +166,7 @@ function detectDataLoss(
   return stored && DATA_LOSS_CAUSES.find((one) => one === decodeText(stored));
 }
 
-function indexRecoveredRecords(recovered: BootSpec['recovered'], copies: MerkleIndex | undefined): RecoveredState {
+function indexRecoveredRecords(recovered: BootSpec['recovered'], merkleIndex: MerkleIndex | undefined): RecoveredState {
   const tombstones: { key: string; set: VersionSet }[] = [];
   const held: RecoveredHint[] = [];
   const purged: { key: string; value: Uint8Array }[] = [];
@@ -166,7 +175,7 @@ function indexRecoveredRecords(recovered: BootSpec['recovered'], copies: MerkleI
     const name = recordNameOf(storageKey);
     if (name.kind === 'data') {
       const set = decodeSet(value);
-      copies?.put(name.key, set, value.length);
+      merkleIndex?.put(name.key, set, value.length);
       if (isTombstone(set)) tombstones.push({ key: name.key, set });
       if (events.length >= MAX_TRACED_KEYS_AT_START) continue;
       const siblings = summariseSiblings(set.siblings);
@@ -198,7 +207,14 @@ function newCore(
   { settings, self, random, ownMerge, limits }: BootSpec,
   known: Pick<
     Core,
-    'incarnation' | 'identity' | 'counterFloor' | 'standIns' | 'hints' | 'reapedKeys' | 'copies' | 'ringMemory'
+    | 'incarnation'
+    | 'identity'
+    | 'counterFloor'
+    | 'fallbackActors'
+    | 'hints'
+    | 'purgedKeys'
+    | 'merkleIndex'
+    | 'ringState'
   >,
 ): Core {
   return {

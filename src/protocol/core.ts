@@ -42,7 +42,7 @@ export interface Core {
   /** Ring: the new ring during a membership change. */
   nextRing: Ring | undefined;
   /** Ring: the current configuration, election promises and claimant state. */
-  readonly ringMemory: NodeRingState;
+  readonly ringState: NodeRingState;
   /** Transfer: progress in receiving new ranges; undefined if there are none. */
   rangeTransfer: RangeTransfer | undefined;
   /** Transfer: keys that this node stores but does not own. */
@@ -71,7 +71,7 @@ export interface Core {
    */
   counterFloor: number;
   /** The number of fallback actors used so far. Persisted with each actor's first write (local-replica.ts). */
-  standIns: number;
+  fallbackActors: number;
   /** Set while the disk is full. Only the deferred writes are attempted then (full-disk.ts). */
   fullDisk: FullDisk | undefined;
   /**
@@ -108,13 +108,13 @@ export interface Core {
   rebuildCount: number;
 
   /** Anti-entropy: in-memory Merkle trees of the local replicas; undefined if anti-entropy is off. */
-  readonly copies: MerkleIndex | undefined;
+  readonly merkleIndex: MerkleIndex | undefined;
   readonly antiEntropy: AntiEntropyState;
 
   /** Tombstone purge: tombstones by age, the purges that this node leads, and purged keys (oldest first). */
   readonly tombstones: TombstoneIndex;
   readonly purges: PurgeState;
-  readonly reapedKeys: Map<string, PurgedKey>;
+  readonly purgedKeys: Map<string, PurgedKey>;
 
   /** Unreadable records: disk damage already reported since the node started. */
   readonly knownDamage: Set<string>;

@@ -145,10 +145,10 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
       kind: 'ExchangeCopies',
       round: 'n1.1.1',
       step: 2,
-      copies: [{ key: KEY, set: tombstone(2) }],
+      entries: [{ key: KEY, set: tombstone(2) }],
     } as const;
     expect(sentOf(full.take(round))).toMatchObject([
-      { kind: 'ReturnCopies', repaired: 0, copies: [{ key: KEY, set: tombstone(1) }] },
+      { kind: 'ReturnCopies', repaired: 0, entries: [{ key: KEY, set: tombstone(1) }] },
     ]);
     const tick = full.step({ kind: 'Timer', timer: { kind: 'AntiEntropyTick', number: 1 } });
     expect(kindsSent(tick)).toEqual([]);
@@ -313,10 +313,10 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
 
   it('makes no election promise', () => {
     const full = new FullNode('n3');
-    expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, life: 1 }))).toEqual([]);
+    expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual([]);
     full.hasRoom = true;
     full.tick();
-    expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, life: 1 }))).toEqual(['PromiseRing']);
+    expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual(['PromiseRing']);
   });
 
   it('does not adopt a newer ring, and acknowledges it as a non-voter', () => {
@@ -336,7 +336,14 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
       full.tick(),
       full.tick(),
       full.take(
-        { kind: 'PromiseRing', term: 3, granted: false, life: 1, lives: {}, ring: initialConfiguration(settings) },
+        {
+          kind: 'PromiseRing',
+          term: 3,
+          granted: false,
+          incarnation: 1,
+          incarnations: {},
+          ring: initialConfiguration(settings),
+        },
         'n2',
       ),
     ].flat();

@@ -46,7 +46,7 @@ export type Timer =
   | { readonly kind: 'AntiEntropyTick'; readonly number: number }
   | { readonly kind: 'RoundTimeout'; readonly round: string; readonly step: number }
   | { readonly kind: 'StreamTimeout'; readonly source: NodeId; readonly since: string; readonly after: string }
-  | { readonly kind: 'HandOffTimeout'; readonly stray: string }
+  | { readonly kind: 'HandOffTimeout'; readonly id: string }
   | {
       readonly kind: 'ReapingTimeout';
       readonly key: string;

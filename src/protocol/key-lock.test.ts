@@ -57,8 +57,8 @@ it('rules 12, 30: anti-entropy skips a key whose queue is full', () => {
   if (asked?.kind !== 'Send' || asked.message.kind !== 'CompareMerkle')
     throw new Error('a round begins with a question');
   const { round, step } = asked.message;
-  const copies = [{ key: 'k', set: EMPTY_SET }];
-  const answer = { kind: 'ReturnCopies', round, step, copies, repaired: 0, left: [] } as const;
+  const entries = [{ key: 'k', set: EMPTY_SET }];
+  const answer = { kind: 'ReturnCopies', round, step, entries, repaired: 0, left: [] } as const;
   const outputs = node.step({ kind: 'Message', from: asked.to, message: answer }, labTime(3), 0);
   expect(outputs.at(-1)).toMatchObject({ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick', number: 2 } });
 });

@@ -6,12 +6,12 @@ import type { Reason } from '../base/reasons';
 import { onClientRequest } from './coordinator/client';
 import { onAcceptWrite, onCoordinateWrite, onReportWrite } from './coordinator/forward';
 import {
-  onOutdated,
   onPeerTimeout,
-  onReadRejected,
+  onRefuseOutdated,
+  onRefuseRead,
+  onRefuseWrite,
   onReplicaResponse,
   onRequestTimeout,
-  onWriteRejected,
 } from './coordinator/replica-responses';
 import { type Core, setTimer } from './core';
 import { beginFullDisk, isDiskFull, retryDeferredWrites } from './full-disk';
@@ -55,7 +55,7 @@ import { onStreamTimeout } from './transfer/range-receiver';
 export interface ProtocolNode {
   readonly incarnation: number;
   /** The node's Merkle trees, for inspection; undefined without anti-entropy. */
-  readonly merkleIndex: Core['copies'];
+  readonly merkleIndex: Core['merkleIndex'];
   /**
    * Returns the initial timers and recovery events. `diskFull` is the error if the start-up writes did not fit; they
    * are then deferred.
@@ -90,7 +90,7 @@ export function createProtocolNode(
     get incarnation() {
       return core.incarnation;
     },
-    merkleIndex: core.copies,
+    merkleIndex: core.merkleIndex,
     start(now, diskFull) {
       core.now = now;
       core.outputs = [...recovered];
@@ -114,7 +114,7 @@ export function createProtocolNode(
       core.clockUs = clockUs;
       core.outputs = [];
       onInput(core, input);
-      if (core.ringMemory.isNew) beginTransfers(core);
+      if (core.ringState.isNew) beginTransfers(core);
       return core.outputs;
     },
     isOver: (request) => !core.coordinated.has(request) && !core.forwarded.has(request),
@@ -176,7 +176,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
       break;
     case 'RefuseHint':
     case 'RefuseWrite':
-      onWriteRejected(core, from, message);
+      onRefuseWrite(core, from, message);
       break;
     case 'ReadReplica':
       onReadReplica(core, from, message);
@@ -186,7 +186,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
       onReplicaResponse(core, from, message);
       break;
     case 'RefuseRead':
-      onReadRejected(core, from, message.request);
+      onRefuseRead(core, from, message.request);
       break;
     case 'RepairReplica':
       onRepairReplica(core, message);
@@ -212,7 +212,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
       onRoundResponse(core, from, message);
       break;
     case 'RefuseOutdated':
-      onOutdated(core, from, message);
+      onRefuseOutdated(core, from, message);
       break;
     case 'StreamCopies':
       onStreamCopies(core, from, message);
@@ -300,7 +300,7 @@ function onTimer(core: Core, timer: Timer): void {
       onStreamTimeout(core, timer.source, timer.since, timer.after);
       return;
     case 'HandOffTimeout':
-      onHandOffTimeout(core, timer.stray);
+      onHandOffTimeout(core, timer.id);
       return;
     default:
       assertUnreachable(timer);

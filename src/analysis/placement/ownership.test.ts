@@ -34,13 +34,13 @@ describe('range ownership', () => {
 
   it('names the fallback for an owner that is down, and none under strict quorums', () => {
     const downFirst = (settings: ReturnType<typeof settingsFrom>) => {
-      const [first] = createRing(settings).primariesOf(0, 1) as [NodeId];
+      const [first] = createRing(settings).homeReplicasOf(0, 1) as [NodeId];
       return ownershipOf(settings, [], 0, (node) => node !== first).absent;
     };
     const sloppy = settingsFrom({});
     expect(downFirst(sloppy)).toEqual([
-      { node: createRing(sloppy).primariesOf(0, 1)[0], standIn: createRing(sloppy).primariesOf(0, 4)[3] },
+      { node: createRing(sloppy).homeReplicasOf(0, 1)[0], fallback: createRing(sloppy).homeReplicasOf(0, 4)[3] },
     ]);
-    expect(downFirst(settingsFrom({ consistency: 'cp' }))[0]?.standIn).toBeUndefined();
+    expect(downFirst(settingsFrom({ consistency: 'cp' }))[0]?.fallback).toBeUndefined();
   });
 });

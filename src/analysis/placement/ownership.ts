@@ -29,7 +29,7 @@ export interface Ownership {
    */
   readonly passedOver: readonly SkippedNode[];
   /** Owners that are down, each with its fallback. */
-  readonly absent: readonly { readonly node: NodeId; readonly standIn: NodeId | undefined }[];
+  readonly absent: readonly { readonly node: NodeId; readonly fallback: NodeId | undefined }[];
 }
 
 /** `range` is an index into the ring that results from `changes`. */
@@ -43,7 +43,7 @@ export function ownershipOf(
   const { tokens } = ring;
   const end = tokens[range];
   if (end === undefined) throw new Error(`broken invariant: the ring has no range ${range}`);
-  const walk = ring.primariesOf(range, ring.nodes.length);
+  const walk = ring.homeReplicasOf(range, ring.nodes.length);
   const owners = walk.slice(0, settings.n);
   const { skipped } = planTargets(walk, settings.n, isUp, isSloppy(settings), ring.datacenters);
   const clockwise = tokens.map((_, i) => (tokens[(range + i) % tokens.length] ?? end).node);

@@ -56,7 +56,7 @@ export function predictAvailability(
   const results = sides.map((nodes) => ({ nodes, groups: new Map<string, KeyGroup>() }));
   let writtenApart = 0;
   for (const [range, share] of rangeShares(ring).entries()) {
-    const walk = ring.primariesOf(range, ring.nodes.length);
+    const walk = ring.homeReplicasOf(range, ring.nodes.length);
     let writers = 0;
     for (const { nodes, groups } of results) {
       const through = isClean ? nodes.slice(0, 1) : nodes; // in a clean partition, all nodes of a side give the same result

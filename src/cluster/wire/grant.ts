@@ -3,7 +3,7 @@
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import type { ClientRequest } from '../../protocol/inputs';
-import type { RingBriefing, RingRequest } from '../../protocol/membership/ring-state';
+import type { RingBootSpec, RingRequest } from '../../protocol/membership/ring-state';
 import type { ClientReply } from '../../protocol/outputs';
 import type { RingChange } from '../../protocol/ring/configuration';
 import type { DiskLatency, Settings } from '../../protocol/settings';
@@ -12,7 +12,7 @@ import type { LinkChange } from './link';
 import type { HostLoad, LoadTally } from './load';
 import type { NodeClock } from './node-clock';
 
-export interface StartSpec extends RingBriefing {
+export interface StartSpec extends RingBootSpec {
   readonly node: NodeId;
   readonly settings: Settings;
   readonly seed: number;

@@ -81,7 +81,7 @@ describe('rule 41: placement', () => {
       for (const arc of ring.tokens.keys())
         expect(
           ring
-            .primariesOf(arc, 3)
+            .homeReplicasOf(arc, 3)
             .map((node) => node.slice(0, 2))
             .sort(),
         ).toEqual(['ax', 'ay', 'bx']);

@@ -22,20 +22,20 @@ async function writeToFallbacks(config: SettingsInput) {
   expect(put.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? [node] : [])).sort()).toEqual(
     [fourth, fifth].sort(),
   );
-  return { lab, primaries: [first, second, third], standIns: [fourth, fifth] as const };
+  return { lab, primaries: [first, second, third], fallbackActors: [fourth, fifth] as const };
 }
 
 describe('rule 26: a write that only fallbacks have', () => {
   it('outlives the hint window, stays readable and is delivered when the partition heals', async () => {
-    const { lab, primaries, standIns } = await writeToFallbacks(WINDOW);
+    const { lab, primaries, fallbackActors } = await writeToFallbacks(WINDOW);
     await lab.runFor(60_000);
     expect(lab.events({ kind: 'HintExpired' })).toEqual([]);
-    expect(lab.events({ kind: 'HintKept' }).map(({ node }) => node)).toEqual([...standIns].sort());
+    expect(lab.events({ kind: 'HintKept' }).map(({ node }) => node)).toEqual([...fallbackActors].sort());
     expect(lab.events({ kind: 'HintKept' })[0]).toMatchObject({ key: 'k', primaries: [], needed: 2, held: 1 });
     expect([...lab.view('hints').held.values()].map(({ kept }) => kept)).toEqual(
       Array(2).fill({ primaries: [], needed: 2 }),
     );
-    expect((await lab.get('k', { via: standIns[0] })).siblings).toEqual(['v']);
+    expect((await lab.get('k', { via: fallbackActors[0] })).siblings).toEqual(['v']);
     await lab.heal();
     await lab.runFor(20_000);
     expect(lab.view('hints')).toMatchObject({ delivered: 2, expired: 0 });
@@ -55,10 +55,10 @@ describe('rule 26: a write that only fallbacks have', () => {
   });
 
   it('survives a restart of the fallbacks', async () => {
-    const { lab, primaries, standIns } = await writeToFallbacks(WINDOW);
+    const { lab, primaries, fallbackActors } = await writeToFallbacks(WINDOW);
     await lab.runFor(30_000);
-    for (const node of standIns) await lab.kill(node);
-    for (const node of standIns) await lab.start(node);
+    for (const node of fallbackActors) await lab.kill(node);
+    for (const node of fallbackActors) await lab.start(node);
     await lab.runFor(30_000);
     await lab.heal();
     await lab.runFor(20_000);
@@ -67,10 +67,10 @@ describe('rule 26: a write that only fallbacks have', () => {
   });
 
   it('keeps accepting blind puts on its side of the partition', async () => {
-    const { lab, standIns } = await writeToFallbacks(WINDOW);
+    const { lab, fallbackActors } = await writeToFallbacks(WINDOW);
     for (const value of ['w', 'x', 'y']) {
       await lab.runFor(15_000);
-      expect((await lab.put('k', value, { via: standIns[0] })).outcome).toBe('ok');
+      expect((await lab.put('k', value, { via: fallbackActors[0] })).outcome).toBe('ok');
     }
     await lab.heal();
     await lab.runFor(20_000);
@@ -144,16 +144,16 @@ describe('rule 26: a hint older than the hint window', () => {
   });
 
   it("is delivered to the key's current owners when its target has left the ring", async () => {
-    const { lab, primaries, standIns } = await writeToFallbacks({ ...WINDOW, nodes: 5 });
+    const { lab, primaries, fallbackActors } = await writeToFallbacks({ ...WINDOW, nodes: 5 });
     await lab.runFor(30_000);
     const [first = '', second = '', third = ''] = primaries;
     for (const node of primaries) await lab.kill(node);
     await lab.heal();
     await lab.start(first);
     await lab.start(second);
-    await lab.kill(standIns[1]);
+    await lab.kill(fallbackActors[1]);
     await lab.runFor(5000);
-    await lab.start(standIns[1]);
+    await lab.start(fallbackActors[1]);
     await lab.removeNode(third);
     await lab.runFor(60_000);
     expect(lab.view('hints').held.size).toBe(0);

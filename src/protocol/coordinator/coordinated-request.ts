@@ -21,7 +21,7 @@ export interface ReplicaSlot {
   /** Reads: the versions returned; undefined if the replica does not have the key. */
   found: VersionSet | undefined;
   /** Reads: a tombstone for the key that the replica has purged but still remembers. */
-  reaped: VersionSet | undefined;
+  purged: VersionSet | undefined;
 }
 
 /** `quorum`: the only phase of `ap` and `ca`. `cp` first learns the newest version from a majority, then makes a majority store it or its successor. */
@@ -43,7 +43,7 @@ export interface CoordinatedRequest {
    */
   readonly quorums: readonly (readonly NodeId[])[];
   /** Nodes that will own the key after the pending ring change. */
-  readonly gainers: readonly NodeId[];
+  readonly newOwners: readonly NodeId[];
   /** `cp`, `ca`: the ring version used throughout the request. */
   readonly ring: RequestRing | undefined;
   /** The newer ring version because of which a replica rejected the request, if any. */
@@ -107,8 +107,8 @@ function hasSlotFor(node: NodeId, slots: readonly ReplicaSlot[], counts: (slot: 
 }
 
 /** True if the node receives the write because a ring change is about to make it an owner. */
-export const isNewOwner = ({ gainers }: CoordinatedRequest, { node, standsInFor }: ReplicaSlot): boolean =>
-  standsInFor === undefined && gainers.includes(node);
+export const isNewOwner = ({ newOwners }: CoordinatedRequest, { node, standsInFor }: ReplicaSlot): boolean =>
+  standsInFor === undefined && newOwners.includes(node);
 
 export const replicaStates = (request: CoordinatedRequest): ReplicaState[] => [
   ...request.slots.map((slot) => {

@@ -27,19 +27,19 @@ import { coordinateWrite } from './write';
 /** The number of forwarded request IDs kept to detect duplicate messages. */
 const MAX_REMEMBERED = 4096;
 
-export function forwardWrite(core: Core, asked: ClientWrite, to: NodeId): void {
+export function forwardWrite(core: Core, clientWrite: ClientWrite, to: NodeId): void {
   const write: ForwardedWrite = {
-    clientWrite: asked,
+    clientWrite,
     forwardedTo: [],
     rejectedBy: [],
     forwardedAt: core.now,
     accepted: false,
     response: undefined,
   };
-  core.forwarded.set(asked.request, write);
+  core.forwarded.set(clientWrite.request, write);
   setTimer(core, usFromMs(core.settings.requestTimeoutMs + core.settings.replicaTimeoutMs), {
     kind: 'RequestTimeout',
-    request: asked.request,
+    request: clientWrite.request,
   });
   forwardTo(core, write, to);
 }
@@ -69,7 +69,7 @@ export function onCoordinateWrite(
     return;
   }
   remember(core, request);
-  const asked: ClientWrite = {
+  const clientWrite: ClientWrite = {
     request,
     op: value === undefined ? 'delete' : 'put',
     key,
@@ -80,8 +80,8 @@ export function onCoordinateWrite(
     origin: from,
   };
   const overload = overloadReason(core);
-  if (overload !== undefined) rejectRequest(core, asked, 0, overload);
-  else coordinateWrite(core, asked, planFor(core, key));
+  if (overload !== undefined) rejectRequest(core, clientWrite, 0, overload);
+  else coordinateWrite(core, clientWrite, planFor(core, key));
 }
 
 function remember(core: Core, request: RequestId): void {

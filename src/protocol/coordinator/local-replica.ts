@@ -92,8 +92,8 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
       const seen = counterOf(mergeClocks(stored.clock, context), nameOf(last.epoch));
       if (last.epoch > 0 && seen === last.counter) return;
       if (last.epoch > 0) probe('fallback-actor-renewed');
-      core.standIns = Math.max(core.standIns, last.epoch) + 1;
-      epoch = core.standIns;
+      core.fallbackActors = Math.max(core.fallbackActors, last.epoch) + 1;
+      epoch = core.fallbackActors;
     };
     return {
       stored,
@@ -116,7 +116,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
           trace(core, event());
           traceOverruled(core, key, created.overruled);
         };
-        const counted = { key: FALLBACK_ACTORS_KEY, value: encodeNumber(core.standIns) };
+        const counted = { key: FALLBACK_ACTORS_KEY, value: encodeNumber(core.fallbackActors) };
         const records = [{ key: hintKey(owner, key), value }, actor, ...(epoch === last.epoch ? [] : [counted])];
         lock.write(records, emitStored);
       },

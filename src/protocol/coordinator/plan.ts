@@ -42,7 +42,7 @@ export function planForAll({ ring, settings }: Core, key: string): RequestPlan {
   return {
     preference: walk.slice(0, settings.n),
     targets: contacted.map((node) => ({ node, standsInFor: undefined })),
-    gainers: [],
+    newOwners: [],
     quorums: [contacted],
     skipped: [],
     all: true,

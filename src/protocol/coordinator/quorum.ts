@@ -54,8 +54,8 @@ export function openRequest(
     conditions: quorum && conditionsFor(core, plan, quorum),
     preference: plan.preference,
     quorums: plan.quorums,
-    gainers: plan.gainers,
-    ring: isStrict(core.settings) ? requestRingOf(core.ringMemory.configuration) : undefined,
+    newOwners: plan.newOwners,
+    ring: isStrict(core.settings) ? requestRingOf(core.ringState.configuration) : undefined,
     outdatedBy: undefined,
     all: plan.all === true,
     extendedPreference: core.ring.walk(token),
@@ -74,15 +74,15 @@ export function openRequest(
   core.coordinated.set(request, open);
   const { preference, targets } = plan;
   if (!isMetricsOnly(request)) {
-    const gainers = plan.gainers.length === 0 ? {} : { gainers: plan.gainers };
+    const newOwners = plan.newOwners.length === 0 ? {} : { gainers: plan.newOwners };
     const started = { request, op, key, token: token.toString(), needed, preference, targets };
-    trace(core, { kind: 'CoordinationStarted', ...started, ...gainers });
+    trace(core, { kind: 'CoordinationStarted', ...started, ...newOwners });
   }
-  for (const { node, standIn } of plan.skipped) {
+  for (const { node, fallback } of plan.skipped) {
     const row = core.members.get(node);
     if (row === undefined) continue;
     const because = row.status === 'down' ? 'down' : 'suspected';
-    trace(core, { kind: 'NodeSkipped', request, skipped: node, because, since: row.statusSince, standIn });
+    trace(core, { kind: 'NodeSkipped', request, skipped: node, because, since: row.statusSince, standIn: fallback });
   }
   setTimer(core, usFromMs(core.settings.requestTimeoutMs), { kind: 'RequestTimeout', request });
   return open;
@@ -97,7 +97,7 @@ export function openSlot(core: Core, request: CoordinatedRequest, { node, stands
     diskFull: false,
     since: core.now,
     found: undefined,
-    reaped: undefined,
+    purged: undefined,
   };
   request.slots.push(slot);
   if (node !== core.self) {
@@ -132,7 +132,7 @@ export function sendToReplica(core: Core, request: CoordinatedRequest, slot: Rep
 }
 
 /** A replica's read result: its versions and any purged tombstone that it remembers. */
-type ReplicaResponse = Partial<Pick<ReplicaSlot, 'found' | 'reaped'>>;
+type ReplicaResponse = Partial<Pick<ReplicaSlot, 'found' | 'purged'>>;
 
 /** Records a replica's write acknowledgement or read response. */
 export function recordResponse(
@@ -144,13 +144,13 @@ export function recordResponse(
   const slot = request.slots.find((one) => one.node === node);
   if (slot === undefined || slot.state === 'acknowledged') return;
   if (node === core.self && isOutdatedWrite(core, request.ring)) {
-    markOutdated(core, request, node, core.ringMemory.configuration);
+    markOutdated(core, request, node, core.ringState.configuration);
     return;
   }
   if (slot.state === 'timed-out') probe('response-after-timeout');
   slot.state = 'acknowledged';
   slot.found = response.found;
-  slot.reaped = response.reaped;
+  slot.purged = response.purged;
   if (isMetricsOnly(request.request)) return;
   const answered = countTowardsQuorum(request);
   if (request.conditions === undefined && answered < request.slots.filter(isAcknowledged).length)
@@ -190,7 +190,7 @@ export function mergeResponses(core: Core, request: CoordinatedRequest): Version
   let set = EMPTY_SET;
   for (const slot of request.slots)
     if (isAcknowledged(slot) && slot.found !== undefined) set = core.versioning.merge(set, slot.found);
-  for (const slot of request.slots) if (isAcknowledged(slot)) set = withoutDeleted(core, slot.reaped, set);
+  for (const slot of request.slots) if (isAcknowledged(slot)) set = withoutDeleted(core, slot.purged, set);
   return set;
 }
 

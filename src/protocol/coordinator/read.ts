@@ -55,7 +55,7 @@ export function coordinateRead(
         probe('own-read-after-close');
         return;
       }
-      recordResponse(core, open, core.self, { found, reaped: purgedTombstone(core, key) });
+      recordResponse(core, open, core.self, { found, purged: purgedTombstone(core, key) });
       advanceRead(core, open);
     });
   }

@@ -52,7 +52,7 @@ export function beginLearnPhase(
         return;
       }
       if (isAmnesiac(core)) markAmnesiac(core, request, core.self);
-      else recordResponse(core, request, core.self, { found, reaped: purgedTombstone(core, request.key) });
+      else recordResponse(core, request, core.self, { found, purged: purgedTombstone(core, request.key) });
       advanceLearnPhase(core, request);
     });
   }

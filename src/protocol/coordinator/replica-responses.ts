@@ -29,15 +29,15 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     return;
   }
   if (kind === 'ReturnReplica' && isUnfilled(core, from)) {
-    onReadRejected(core, from, id); // the replica does not know yet that it lacks data
+    onRefuseRead(core, from, id); // the replica does not know yet that it lacks data
     return;
   }
-  recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, reaped: response.reaped } : {});
+  recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});
   advanceRequest(core, request);
 }
 
 /** Handles a write rejected for a hint limit or a full disk, by trying the next node immediately. */
-export function onWriteRejected(core: Core, from: NodeId, { kind, request: id }: RefuseHint | RefuseWrite): void {
+export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: RefuseHint | RefuseWrite): void {
   const isFull = kind === 'RefuseWrite';
   const forwarded = core.forwarded.get(id);
   if (isFull && forwarded !== undefined) {
@@ -50,12 +50,12 @@ export function onWriteRejected(core: Core, from: NodeId, { kind, request: id }:
 }
 
 /** Handles a read rejected by a replica that has lost data. */
-export function onReadRejected(core: Core, from: NodeId, id: RequestId): void {
+export function onRefuseRead(core: Core, from: NodeId, id: RequestId): void {
   const request = core.coordinated.get(id);
   if (request !== undefined && isReadPhase(request) && markAmnesiac(core, request, from)) advanceRequest(core, request);
 }
 
-export function onOutdated(core: Core, from: NodeId, { request: id, ring }: RefuseOutdated): void {
+export function onRefuseOutdated(core: Core, from: NodeId, { request: id, ring }: RefuseOutdated): void {
   adoptRingIfNewer(core, ring, from);
   const request = core.coordinated.get(id);
   if (request !== undefined && markOutdated(core, request, from, ring)) advanceRequest(core, request);

@@ -109,7 +109,7 @@ export interface ReturnReplica {
   /**
    * A purged tombstone that the replica remembers (purged-keys.ts). It suppresses older versions from other replicas.
    */
-  readonly reaped?: VersionSet | undefined;
+  readonly purged?: VersionSet | undefined;
 }
 
 /** `cp`: the replica has lost data and is rebuilding (rebuilding.ts), so it may lack writes that it acknowledged. */

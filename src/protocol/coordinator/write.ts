@@ -49,7 +49,7 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
   const remote = plan.targets.filter((target) => target.node !== core.self);
   const chosen = { ...plan, targets: [own, ...remote] };
   if (isStrict(core.settings) && own.standsInFor !== undefined) {
-    const ring = versionText(core.ringMemory.configuration);
+    const ring = versionText(core.ringState.configuration);
     rejectRequest(core, clientWrite, needed, reasonFor('not-a-home-replica', core.self, key, ring));
     return;
   }

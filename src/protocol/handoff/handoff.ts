@@ -11,7 +11,7 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { isHealthy } from '../membership/health';
 import { hintKey } from '../records';
 import { descends } from '../versions/clock';
-import { endCopying, expireAgedHints, recordHintReplicated } from './hint-expiry';
+import { endReplication, expireAgedHints, recordHintReplicated } from './hint-expiry';
 import type { HeldHint } from './hint-index';
 import type { AcknowledgeHint } from './hint-messages';
 import { decodeHintResult, deleteHint, dropUnreadableHint } from './hint-store';
@@ -58,7 +58,7 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   const hint = core.hints.get(owner, key);
   if (hint === undefined) return;
   core.hints.setInFlight(hint, false);
-  endCopying(core, hint);
+  endReplication(core, hint);
 }
 
 /** Deletes the hint that the owner acknowledged. A hint that has gained versions since is kept and sent again. */

@@ -10,7 +10,7 @@ import { isHealthy } from '../membership/health';
 import { hintKey } from '../records';
 import { mergeIntoReplica } from '../replica/replica';
 import { type Clock, descends } from '../versions/clock';
-import type { HeldHint, HintCopying } from './hint-index';
+import type { HeldHint, HintReplication } from './hint-index';
 import { decodeHintResult, deleteHint, dropUnreadableHint } from './hint-store';
 
 /** The maximum number of overdue hints processed per gossip interval. */
@@ -23,16 +23,16 @@ export function expireAgedHints(core: Core): void {
   if (core.nextRing !== undefined) return; // the home replicas are about to change
   for (const hint of core.hints.takeOlderThan(core.now - windowUs(core), MAX_AGED_HINTS_PER_ROUND)) {
     if (hint.inFlight) continue;
-    const primaries = reachableHomeReplicas(core, hint.key);
-    if (primaries.length < core.settings.w) emitHintKept(core, hint, primaries);
-    else copyToHomeReplicas(core, hint, primaries);
+    const homeReplicas = reachableHomeReplicas(core, hint.key);
+    if (homeReplicas.length < core.settings.w) emitHintKept(core, hint, homeReplicas);
+    else replicateToHomeReplicas(core, hint, homeReplicas);
   }
 }
 
 const reachableHomeReplicas = (core: Core, key: string): readonly NodeId[] =>
   core.ring.preference(core.ring.tokenOf(key), core.settings.n).filter((node) => isHealthy(core, node));
 
-function copyToHomeReplicas(core: Core, hint: HeldHint, primaries: readonly NodeId[]): void {
+function replicateToHomeReplicas(core: Core, hint: HeldHint, homeReplicas: readonly NodeId[]): void {
   const { owner, key } = hint;
   core.hints.setInFlight(hint, true);
   read(core, [hintKey(owner, key)], (result) => {
@@ -43,8 +43,8 @@ function copyToHomeReplicas(core: Core, hint: HeldHint, primaries: readonly Node
       return;
     }
     const { set } = stored;
-    hint.copying = { clock: set.clock, since: core.now, heldBy: new Set() };
-    for (const node of primaries) {
+    hint.replication = { clock: set.clock, since: core.now, heldBy: new Set() };
+    for (const node of homeReplicas) {
       if (node === core.self) continue;
       if (node === owner) {
         hint.attempts += 1;
@@ -53,7 +53,7 @@ function copyToHomeReplicas(core: Core, hint: HeldHint, primaries: readonly Node
       send(core, node, { kind: 'DeliverHint', key, set });
     }
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'HintTimeout', owner, key });
-    if (!primaries.includes(core.self)) return;
+    if (!homeReplicas.includes(core.self)) return;
     mergeIntoReplica(core, key, set, 'hint-delivery', {
       durable: () => recordHintReplicated(core, core.self, key, set.clock),
     });
@@ -67,19 +67,19 @@ function copyToHomeReplicas(core: Core, hint: HeldHint, primaries: readonly Node
 export function recordHintReplicated(core: Core, replica: NodeId, key: string, clock: Clock): void {
   for (const owner of core.hints.ownersOf(key)) {
     const hint = core.hints.get(owner, key);
-    if (hint?.copying === undefined || !descends(clock, hint.copying.clock)) continue;
-    hint.copying.heldBy.add(replica);
-    if (hint.copying.heldBy.size >= core.settings.w) expire(core, hint, hint.copying);
+    if (hint?.replication === undefined || !descends(clock, hint.replication.clock)) continue;
+    hint.replication.heldBy.add(replica);
+    if (hint.replication.heldBy.size >= core.settings.w) expire(core, hint, hint.replication);
   }
 }
 
-function expire(core: Core, { owner, key, storedAt }: HeldHint, copying: HintCopying): void {
+function expire(core: Core, { owner, key, storedAt }: HeldHint, replication: HintReplication): void {
   const remove = (lock: LockedKey): void =>
     lock.read([hintKey(owner, key)], (result) => {
       const stored = decodeHintResult(core, key, result);
-      if (stored === undefined || !descends(copying.clock, stored.set.clock)) return; // deleted, or has newer versions
+      if (stored === undefined || !descends(replication.clock, stored.set.clock)) return; // deleted, or has newer versions
       const ageMs = Math.floor((core.now - storedAt) / 1000);
-      const heldBy = [...copying.heldBy];
+      const heldBy = [...replication.heldBy];
       probe('hint-expired');
       const emitExpired = (): void =>
         trace(core, { kind: 'HintExpired', key, owner, ageMs, heldBy, held: core.hints.held });
@@ -89,19 +89,27 @@ function expire(core: Core, { owner, key, storedAt }: HeldHint, copying: HintCop
 }
 
 /** Ends an expiry attempt once the replica timeout has passed. */
-export function endCopying(core: Core, hint: HeldHint): void {
-  const { copying } = hint;
-  if (copying === undefined || core.now - copying.since < usFromMs(core.settings.replicaTimeoutMs)) return;
-  hint.copying = undefined;
-  if (copying.heldBy.size < core.settings.w) emitHintKept(core, hint, [...copying.heldBy]);
+export function endReplication(core: Core, hint: HeldHint): void {
+  const { replication } = hint;
+  if (replication === undefined || core.now - replication.since < usFromMs(core.settings.replicaTimeoutMs)) return;
+  hint.replication = undefined;
+  if (replication.heldBy.size < core.settings.w) emitHintKept(core, hint, [...replication.heldBy]);
 }
 
 /** Emits HintKept once per hint, instead of in every gossip interval. */
-function emitHintKept(core: Core, hint: HeldHint, primaries: readonly NodeId[]): void {
+function emitHintKept(core: Core, hint: HeldHint, homeReplicas: readonly NodeId[]): void {
   if (hint.hasEmittedKept) return;
   hint.hasEmittedKept = true;
   probe('hint-outlives-window');
   const { owner, key, storedAt } = hint;
   const ageMs = Math.floor((core.now - storedAt) / 1000);
-  trace(core, { kind: 'HintKept', key, owner, ageMs, primaries, needed: core.settings.w, held: core.hints.held });
+  trace(core, {
+    kind: 'HintKept',
+    key,
+    owner,
+    ageMs,
+    primaries: homeReplicas,
+    needed: core.settings.w,
+    held: core.hints.held,
+  });
 }

@@ -13,13 +13,13 @@ export interface HeldHint {
   /** A delivery is under way: sent and neither acknowledged nor timed out. */
   inFlight: boolean;
   /** Set while an overdue hint is being copied to the home replicas so that it can expire. */
-  copying: HintCopying | undefined;
+  replication: HintReplication | undefined;
   /** True once HintKept has been emitted for this hint. */
   hasEmittedKept: boolean;
 }
 
 /** Tracks the home replicas that have stored an overdue hint's versions or newer ones. */
-export interface HintCopying {
+export interface HintReplication {
   readonly clock: Clock;
   readonly since: LabTime;
   readonly heldBy: Set<NodeId>;
@@ -80,7 +80,7 @@ export class HintIndex {
     const known = this.get(owner, key);
     if (known !== undefined) {
       this.setInFlight(known, false);
-      known.copying = undefined;
+      known.replication = undefined;
     }
     const queue = this.#owners.get(owner) ?? { hints: new Map(), inFlight: 0 };
     this.#owners.set(owner, queue);
@@ -94,7 +94,7 @@ export class HintIndex {
       storedAt,
       attempts,
       inFlight: false,
-      copying: undefined,
+      replication: undefined,
       hasEmittedKept: false,
     };
     queue.hints.set(key, hint);

@@ -32,7 +32,7 @@ export function queueAfterSuspension(
   queue: readonly RingChange[],
   pending: readonly NodeId[],
 ): readonly RingChange[] | undefined {
-  const { joint, term } = core.ringMemory.configuration;
+  const { joint, term } = core.ringState.configuration;
   if (joint === undefined || !joint.since.startsWith(`${term}.`)) return undefined;
   for (const change of queue) {
     const node = leavingNodeOf(change);
@@ -45,14 +45,14 @@ export function queueAfterSuspension(
   return undefined;
 }
 
-function isValidOrder({ settings, ringMemory }: Core, queue: readonly RingChange[]): boolean {
-  const { changes } = ringMemory.configuration;
+function isValidOrder({ settings, ringState }: Core, queue: readonly RingChange[]): boolean {
+  const { changes } = ringState.configuration;
   return queue.every((change, i) => canFollow(settings, [...changes, ...queue.slice(0, i)], change));
 }
 
 function canFinish(core: Core, change: RingChange): boolean {
-  const { settings, ring, ringMemory } = core;
-  const next = sharedRing(settings, [...ringMemory.configuration.changes, change]);
+  const { settings, ring, ringState } = core;
+  const next = sharedRing(settings, [...ringState.configuration.changes, change]);
   const newOwners = [...movesBetween(ring, next, settings.n).gains.keys()];
   // Without a majority, suspending is the only way forward. A dead new owner can then be skipped.
   return hasLiveMajority(core, next) && (lacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
@@ -64,8 +64,8 @@ export function unfilledAfterSkipping(
   queue: readonly RingChange[],
   pending: readonly NodeId[],
 ): RingConfiguration['unfilled'] {
-  const { settings, ringMemory, members } = core;
-  const { unfilled = [], abandoned = [] } = ringMemory.configuration;
+  const { settings, ringState, members } = core;
+  const { unfilled = [], abandoned = [] } = ringState.configuration;
   const leaving = queue.map(leavingNodeOf);
   if (!pending.every((node) => isDown(core, node) && leaving.includes(node))) return undefined;
   const all = [...new Set([...unfilled, ...pending])];

@@ -11,7 +11,7 @@ import { freshNode } from '../testing/fresh-node';
 
 interface Asked {
   readonly term: number;
-  readonly life: number;
+  readonly incarnation: number;
 }
 
 function startedNode(): ProtocolNode {
@@ -23,9 +23,9 @@ function startedNode(): ProtocolNode {
 /** Sends the claims from n2 to n3 in order, and returns whether each was granted. */
 function answersTo(claims: readonly Asked[]): boolean[] {
   const node = startedNode();
-  return claims.flatMap(({ term, life }, i) => {
+  return claims.flatMap(({ term, incarnation }, i) => {
     const now = labTime(1000 * (i + 1));
-    const message = { kind: 'ClaimRing' as const, term, life };
+    const message = { kind: 'ClaimRing' as const, term, incarnation };
     const first = node.step({ kind: 'Message', from: nodeId('n2'), message }, now, i);
     const later = first.flatMap((output) =>
       output.kind === 'Write'
@@ -42,8 +42,8 @@ describe('rule 33: no term is won twice', () => {
   it('repeats its promise when the candidate retries', () => {
     expect(
       answersTo([
-        { term: 1, life: 1 },
-        { term: 1, life: 1 },
+        { term: 1, incarnation: 1 },
+        { term: 1, incarnation: 1 },
       ]),
     ).toEqual([true, true]);
   });
@@ -51,7 +51,7 @@ describe('rule 33: no term is won twice', () => {
   it('ignores a duplicate claim until the promise is durable', () => {
     const node = startedNode();
     const outputs = [1, 2].flatMap((ms) => {
-      const message = { kind: 'ClaimRing' as const, term: 1, life: 1 };
+      const message = { kind: 'ClaimRing' as const, term: 1, incarnation: 1 };
       return node.step({ kind: 'Message', from: nodeId('n2'), message }, labTime(1000 * ms), ms);
     });
     expect(outputs.map(({ kind }) => kind)).toEqual(['Write']);
@@ -60,9 +60,9 @@ describe('rule 33: no term is won twice', () => {
   it('denies a node that lost its disk its previous term, in which it may have written epochs', () => {
     expect(
       answersTo([
-        { term: 1, life: 1 },
-        { term: 1, life: 2 },
-        { term: 2, life: 2 },
+        { term: 1, incarnation: 1 },
+        { term: 1, incarnation: 2 },
+        { term: 2, incarnation: 2 },
       ]),
     ).toEqual([true, false, true]);
   });
@@ -85,8 +85,8 @@ describe('rule 33: no term is won twice', () => {
       kind: 'PromiseRing',
       term: 1,
       granted: false,
-      life: 1,
-      lives: {},
+      incarnation: 1,
+      incarnations: {},
       ring: initialConfiguration(settingsFrom({})),
     };
     node.step({ kind: 'Message', from: nodeId('n2'), message: refusal }, labTime(1000), 1);
@@ -120,8 +120,8 @@ describe('rule 33: a promise from a node that then lost its disk', () => {
           : [output],
       );
     };
-    const promise = (from: string, life: number, lives: Record<string, number> = {}): Output[] => {
-      const message = { kind: 'PromiseRing', term: 1, granted: true, life, lives, ring } as const;
+    const promise = (from: string, incarnation: number, incarnations: Record<string, number> = {}): Output[] => {
+      const message = { kind: 'PromiseRing', term: 1, granted: true, incarnation, incarnations, ring } as const;
       return step({ kind: 'Message', from: nodeId(from), message });
     };
     const takesOffice = (outputs: readonly Output[]): boolean =>

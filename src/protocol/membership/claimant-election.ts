@@ -28,24 +28,24 @@ const MAX_BACKOFF_INTERVALS = 16;
 /** Starts or continues an election if this node should be the candidate. Called every gossip interval. */
 export function tickElection(core: Core): void {
   if (!shouldBeCandidate(core)) return;
-  const { ringMemory } = core;
-  if (ringMemory.claim?.isOutbid === true) ringMemory.claim = undefined;
-  const { claim } = ringMemory;
+  const { ringState } = core;
+  if (ringState.claim?.isOutbid === true) ringState.claim = undefined;
+  const { claim } = ringState;
   if (claim !== undefined && claim.term <= abandonedTerm(core)) beginClaim(core);
   else if (claim !== undefined) requestPromises(core, claim);
-  else if (ringMemory.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
+  else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
 }
 
 // Competing candidates wait for a random time. It has to grow beyond a round trip, or they outbid each other forever.
-function backoffIntervals({ ringMemory: { claimCount } }: Core): number {
+function backoffIntervals({ ringState: { claimCount } }: Core): number {
   if (claimCount > 1) probe('election-backed-off');
   return Math.min(2 ** Math.max(1, claimCount), MAX_BACKOFF_INTERVALS);
 }
 
 function shouldBeCandidate(core: Core): boolean {
-  const { self, ring, ringMemory } = core;
-  const { configuration, promised, promisedTo, voting } = ringMemory;
-  if (!isMember(core) || isDiskFull(core) || ringMemory.isAbandoned) return false;
+  const { self, ring, ringState } = core;
+  const { configuration, promised, promisedTo, voting } = ringState;
+  if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
   if (!voting) return true; // regain the vote now, before a majority can lose theirs
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
@@ -63,34 +63,34 @@ function shouldBeCandidate(core: Core): boolean {
 // True if a promise keeps this node from adopting a newer ring, and its candidate is down or removed from that ring.
 // The node cannot defer to the first live member, because the two rings may disagree on which member that is.
 function isBlockedByFailedCandidate(core: Core): boolean {
-  const { rejectedRing, promisedTo } = core.ringMemory;
+  const { rejectedRing, promisedTo } = core.ringState;
   if (rejectedRing === undefined) return false;
   return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
 }
 
 function beginClaim(core: Core): void {
-  const { ringMemory, self } = core;
-  const { configuration, promised, highestTerm } = ringMemory;
+  const { ringState, self } = core;
+  const { configuration, promised, highestTerm } = ringState;
   const claim: Claim = {
     term: Math.max(promised, configuration.term, highestTerm, abandonedTerm(core)) + 1,
-    life: core.incarnation,
+    incarnation: core.incarnation,
     promises: new Map(),
     isOutbid: false,
   };
-  ringMemory.claim = claim;
-  ringMemory.claimCount++;
-  ringMemory.writing = undefined;
-  ringMemory.promised = claim.term;
-  ringMemory.promisedTo = self;
-  ringMemory.promisedLife = claim.life;
+  ringState.claim = claim;
+  ringState.claimCount++;
+  ringState.writing = undefined;
+  ringState.promised = claim.term;
+  ringState.promisedTo = self;
+  ringState.promisedIncarnation = claim.incarnation;
   const instead = configuration.claimant;
   saveRing(
     core,
     () => trace(core, { kind: 'ClaimantSought', term: claim.term, instead }),
     () => {
-      if (ringMemory.claim !== claim) return;
-      const { configuration: ring, lives, voting } = ringMemory;
-      claim.promises.set(self, { ring, life: claim.life, lives, voteless: !voting });
+      if (ringState.claim !== claim) return;
+      const { configuration: ring, incarnations, voting } = ringState;
+      claim.promises.set(self, { ring, incarnation: claim.incarnation, incarnations, voteless: !voting });
       requestPromises(core, claim);
       becomeClaimantIfElected(core, claim);
     },
@@ -101,56 +101,67 @@ function beginClaim(core: Core): void {
 // node.
 function requestPromises(core: Core, claim: Claim): void {
   const { settings, self } = core;
-  const { term, life, promises } = claim;
+  const { term, incarnation, promises } = claim;
   const voters = electorates(settings, newestRing(core, claim)).flat();
   for (const node of new Set([...otherMembers(core), ...voters])) {
-    if (node !== self && !promises.has(node)) send(core, node, { kind: 'ClaimRing', term, life });
+    if (node !== self && !promises.has(node)) send(core, node, { kind: 'ClaimRing', term, incarnation });
   }
 }
 
 /** Returns the newest configuration among this node's and those in the promises. */
-function newestRing({ ringMemory }: Core, { promises }: Claim): RingConfiguration {
-  let newest = ringMemory.configuration;
+function newestRing({ ringState }: Core, { promises }: Claim): RingConfiguration {
+  let newest = ringState.configuration;
   for (const { ring } of promises.values()) if (isNewerRing(ring, newest)) newest = ring;
   return newest;
 }
 
-export function onClaimRing(core: Core, from: NodeId, { term, life }: ClaimRing): void {
-  const { ringMemory } = core;
-  recordIncarnation(core, from, life);
+export function onClaimRing(core: Core, from: NodeId, { term, incarnation }: ClaimRing): void {
+  const { ringState } = core;
+  recordIncarnation(core, from, incarnation);
   const respond = (): void => {
-    const { promised, promisedTo, promisedLife, lives, configuration: ring, voting } = ringMemory;
-    const granted = promised === term && promisedTo === from && promisedLife === life;
+    const { promised, promisedTo, promisedIncarnation, incarnations, configuration: ring, voting } = ringState;
+    const granted = promised === term && promisedTo === from && promisedIncarnation === incarnation;
     const vote = voting ? {} : { voteless: true };
-    send(core, from, { kind: 'PromiseRing', term: promised, granted, ...vote, life: core.incarnation, lives, ring });
+    send(core, from, {
+      kind: 'PromiseRing',
+      term: promised,
+      granted,
+      ...vote,
+      incarnation: core.incarnation,
+      incarnations,
+      ring,
+    });
   };
-  if (term <= ringMemory.promised) {
-    if (ringMemory.saves === 0) respond(); // otherwise the promise may not be durable yet; the candidate retries
+  if (term <= ringState.promised) {
+    if (ringState.saves === 0) respond(); // otherwise the promise may not be durable yet; the candidate retries
     return;
   }
   if (isDiskFull(core)) return; // the promise could not be persisted
-  ringMemory.promised = term;
-  ringMemory.promisedTo = from;
-  ringMemory.promisedLife = life;
-  ringMemory.lives = { ...ringMemory.lives, [from]: Math.max(life, ringMemory.lives[from] ?? 0) };
-  ringMemory.claim = undefined;
-  ringMemory.writing = undefined;
+  ringState.promised = term;
+  ringState.promisedTo = from;
+  ringState.promisedIncarnation = incarnation;
+  ringState.incarnations = {
+    ...ringState.incarnations,
+    [from]: Math.max(incarnation, ringState.incarnations[from] ?? 0),
+  };
+  ringState.claim = undefined;
+  ringState.writing = undefined;
   saveRing(core, () => {}, respond);
 }
 
 export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): void {
-  const { term, granted, life, lives, ring, voteless = false } = promise;
-  const { ringMemory } = core;
-  const { claim } = ringMemory;
+  const { term, granted, incarnation, incarnations, ring, voteless = false } = promise;
+  const { ringState } = core;
+  const { claim } = ringState;
   if (isDiskFull(core)) return;
   if (voteless && !granted) {
     if (claim === undefined || term < claim.term) return;
-    ringMemory.highestTerm = Math.max(ringMemory.highestTerm, term);
+    ringState.highestTerm = Math.max(ringState.highestTerm, term);
     claim.isOutbid = true; // a majority may still promise before the next gossip interval
     return;
   }
   if (claim === undefined) {
-    if (!granted && term > ringMemory.configuration.term && isClaimant(core)) claimHigherTerm(core, term);
+    if (!granted && term > ringState.configuration.term && isClaimant(core)) claimHigherTerm(core, term);
     return;
   }
   if (!granted) {
@@ -160,22 +171,22 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
       probe('election-outlasted-rejection');
       return;
     }
-    ringMemory.highestTerm = Math.max(ringMemory.highestTerm, term);
-    ringMemory.claim = undefined;
+    ringState.highestTerm = Math.max(ringState.highestTerm, term);
+    ringState.claim = undefined;
     return;
   }
   if (term !== claim.term) return;
-  claim.promises.set(from, { ring, life, lives, voteless });
+  claim.promises.set(from, { ring, incarnation, incarnations, voteless });
   dropStalePromises(core, claim);
   becomeClaimantIfElected(core, claim);
 }
 
 // Discards promises from outdated incarnations, which may have been lost with a disk. A node that lost its disk cannot
 // vote or write epochs until a majority knows its new incarnation, so any majority of promises reveals it.
-function dropStalePromises({ ringMemory }: Core, { promises }: Claim): void {
-  const known = [ringMemory.lives, ...[...promises.values()].map(({ lives }) => lives)];
-  for (const [node, { life }] of promises) {
-    if (!known.some((lives) => (lives[node] ?? 0) > life)) continue;
+function dropStalePromises({ ringState }: Core, { promises }: Claim): void {
+  const known = [ringState.incarnations, ...[...promises.values()].map(({ incarnations }) => incarnations)];
+  for (const [node, { incarnation }] of promises) {
+    if (!known.some((incarnations) => (incarnations[node] ?? 0) > incarnation)) continue;
     probe('promise-forgotten');
     promises.delete(node); // the promise is requested again
   }
@@ -183,14 +194,14 @@ function dropStalePromises({ ringMemory }: Core, { promises }: Claim): void {
 
 // Starts a new election, because a member promised a higher term to a failed candidate and now rejects this claimant.
 function claimHigherTerm(core: Core, term: number): void {
-  core.ringMemory.highestTerm = Math.max(core.ringMemory.highestTerm, term);
+  core.ringState.highestTerm = Math.max(core.ringState.highestTerm, term);
   beginClaim(core);
 }
 
 function becomeClaimantIfElected(core: Core, claim: Claim): void {
-  const { self, settings, ringMemory } = core;
+  const { self, settings, ringState } = core;
   const { term, promises } = claim;
-  if (ringMemory.writing !== undefined || term <= abandonedTerm(core)) return;
+  if (ringState.writing !== undefined || term <= abandonedTerm(core)) return;
   const newest = newestRing(core, claim);
   const lists = electorates(settings, newest);
   if (!lists.every((nodes) => hasMajority(core, nodes, promises))) return;
@@ -198,25 +209,25 @@ function becomeClaimantIfElected(core: Core, claim: Claim): void {
     abandonElection(core, newest);
     return;
   }
-  ringMemory.voting = true;
+  ringState.voting = true;
   writeEpoch(core, { ...newest, term, epoch: newest.epoch + 1, claimant: self });
 }
 
 // A voter counts itself, while a non-voter needs a majority of the others. Promises from all members always suffice.
 function hasMajority(core: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
-  const { self, ringMemory } = core;
+  const { self, ringState } = core;
   if (nodes.every((node) => promises.has(node) || isAbandoned(core, node))) return true;
-  const voters = ringMemory.voting ? nodes : nodes.filter((node) => node !== self);
+  const voters = ringState.voting ? nodes : nodes.filter((node) => node !== self);
   const votes = voters.filter((node) => promises.get(node)?.voteless === false);
   return voters.length === 0 || votes.length > voters.length / 2;
 }
 
 // Abandons the election because this node was removed from the ring. Its promise to itself can be withdrawn safely.
 function abandonElection(core: Core, newest: RingConfiguration): void {
-  const { ringMemory } = core;
-  ringMemory.claim = undefined;
-  ringMemory.promised = newest.term;
-  ringMemory.promisedTo = newest.claimant;
-  ringMemory.promisedLife = undefined;
+  const { ringState } = core;
+  ringState.claim = undefined;
+  ringState.promised = newest.term;
+  ringState.promisedTo = newest.claimant;
+  ringState.promisedIncarnation = undefined;
   adoptRingIfNewer(core, newest, newest.claimant);
 }

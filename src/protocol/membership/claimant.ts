@@ -56,13 +56,13 @@ const MAX_RESENDS_PER_ROUND = 64;
  */
 const MAX_PENDING_REJECTIONS = 64;
 
-export const isClaimant = ({ self, ringMemory: { configuration, promised, voting } }: Core): boolean =>
+export const isClaimant = ({ self, ringState: { configuration, promised, voting } }: Core): boolean =>
   voting && configuration.claimant === self && promised === configuration.term;
 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function advanceRing(core: Core): void {
-  if (isDiskFull(core) || !isClaimant(core) || core.ringMemory.writing !== undefined) return;
-  if (core.ringMemory.configuration.term < abandonedTerm(core)) return; // it must win a higher term first
+  if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
+  if (core.ringState.configuration.term < abandonedTerm(core)) return; // it must win a higher term first
   const next = isRingCommitted(core) ? nextConfiguration(core) : withoutStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -78,13 +78,13 @@ export function writeEpoch(core: Core, ring: RingConfiguration): void {
 }
 
 export function onAcknowledgeRing(core: Core, from: NodeId, { ring, voting }: AcknowledgeRing): void {
-  if (!isSameRing(ring, core.ringMemory.configuration)) return;
-  (voting ? core.ringMemory.followers : core.ringMemory.voteless).add(from);
+  if (!isSameRing(ring, core.ringState.configuration)) return;
+  (voting ? core.ringState.followers : core.ringState.voteless).add(from);
   advanceRing(core);
 }
 
 function nextConfiguration(core: Core): RingConfiguration | undefined {
-  const { configuration: now, amendment } = core.ringMemory;
+  const { configuration: now, amendment } = core.ringState;
   const epoch = now.epoch + 1;
   const { queue, isUnsure } = queueWithProposals(core);
   if (amendment !== undefined && !isAmended(now, amendment))
@@ -110,9 +110,9 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
 // A change that leaves no live majority is never committed. Suspending it needs only a majority of the current members.
 function withoutStalledChange(core: Core): RingConfiguration | undefined {
   if (!lacksMajority(core)) return undefined;
-  const { configuration: now } = core.ringMemory;
+  const { configuration: now } = core.ringState;
   const queue = [...now.queue];
-  for (const change of pendingProposals(core.ringMemory))
+  for (const change of pendingProposals(core.ringState))
     if (canFollow(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
   const reordered = queueAfterSuspension(core, queue, []);
   return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered };
@@ -126,27 +126,27 @@ const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendme
 
 /** Asks the claimant for an amendment, unless the configuration has it. The caller repeats this until then. */
 export function requestAmendment(core: Core, amendment: Amendment): void {
-  const { configuration } = core.ringMemory;
+  const { configuration } = core.ringState;
   if (isAmended(configuration, amendment)) return;
   if (configuration.claimant === core.self) onAmendRing(core, { amendment });
   else send(core, configuration.claimant, { kind: 'AmendRing', amendment });
 }
 
 /** The claimant writes the amendment in its next epoch. */
-export function onAmendRing({ ringMemory }: Core, { amendment }: Pick<AmendRing, 'amendment'>): void {
-  if (!isAmended(ringMemory.configuration, amendment)) ringMemory.amendment = amendment;
+export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 'amendment'>): void {
+  if (!isAmended(ringState.configuration, amendment)) ringState.amendment = amendment;
 }
 
 // Adds valid proposals to the queue. An invalid one is rejected only after `mayReject` confirms it; until then
 // `isUnsure` forces a no-op epoch. A change waits if it needs another that may be pending on some other node, as a
 // removal that would leave fewer than N nodes does.
 function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]; readonly isUnsure: boolean } {
-  const { settings, ringMemory } = core;
-  const { configuration: now } = ringMemory;
+  const { settings, ringState } = core;
+  const { configuration: now } = ringState;
   const known = [...knownChanges(now)];
   const queue = [...now.queue];
   let isUnsure = false;
-  for (const change of pendingProposals(ringMemory)) {
+  for (const change of pendingProposals(ringState)) {
     const reason = ringChangeError(settings, knownChanges(now), change);
     if (reason !== undefined && !mayReject(core, change)) {
       isUnsure = true;
@@ -154,7 +154,7 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
       probe('change-out-of-order');
     } else if (reason !== undefined) {
       trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
-      ringMemory.proposals = ringMemory.proposals.filter((one) => one !== change);
+      ringState.proposals = ringState.proposals.filter((one) => one !== change);
     } else if (canFollow(settings, known, change) && !queueIsFull({ ...now, queue })) {
       queue.push(change);
       known.push(change);
@@ -165,22 +165,22 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
 
 // A claimant may have been replaced without knowing it. It can be sure that its view is current only after committing
 // an epoch that it wrote after receiving the proposal.
-function mayReject({ ringMemory: { pendingRejections: doubts, configuration } }: Core, change: RingChange): boolean {
+function mayReject({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
   const name = JSON.stringify(change);
-  const since = doubts.get(name);
+  const since = pendingRejections.get(name);
   if (since !== undefined) return isNewerRing(configuration, since);
-  if (doubts.size >= MAX_PENDING_REJECTIONS) doubts.clear();
-  doubts.set(name, versionOf(configuration));
+  if (pendingRejections.size >= MAX_PENDING_REJECTIONS) pendingRejections.clear();
+  pendingRejections.set(name, versionOf(configuration));
   return false;
 }
 
 function pendingNewOwners(core: Core): NodeId[] {
-  const { ring, nextRing, settings, ringMemory, members } = core;
+  const { ring, nextRing, settings, ringState, members } = core;
   if (nextRing === undefined) return [];
   const newOwners = [...movesBetween(ring, nextRing, settings.n).gains.keys()];
   return newOwners.filter((node) => {
-    const life = ringMemory.received.get(node);
-    return life === undefined || (members.get(node)?.incarnation ?? 0) > life;
+    const incarnation = ringState.received.get(node);
+    return incarnation === undefined || (members.get(node)?.incarnation ?? 0) > incarnation;
   });
 }
 
@@ -192,8 +192,8 @@ function claimantAfter(core: Core, changes: readonly RingChange[]): NodeId {
 }
 
 function traceMoves(core: Core, change: RingChange): void {
-  const { settings, ringMemory } = core;
-  const { changes } = ringMemory.configuration;
+  const { settings, ringState } = core;
+  const { changes } = ringState.configuration;
   const before = sharedRing(settings, changes);
   const { ownedShare, share, gains } = movesBetween(before, sharedRing(settings, [...changes, change]), settings.n);
   const each = [...gains].map(([node, gain]) => ({ node, share: gain.share, ranges: gain.ranges }));
@@ -205,7 +205,7 @@ function traceMoves(core: Core, change: RingChange): void {
  * gossip interval.
  */
 export function resendRing(core: Core): void {
-  const { configuration: ring } = core.ringMemory;
+  const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
   // A non-member receives no gossip, so its membership view is stale.
   const mayHear = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
@@ -218,19 +218,19 @@ export function resendRing(core: Core): void {
  * receive its new ranges.
  */
 export function traceRingChangeBlocked(core: Core, transferBlocker: Reason | undefined): void {
-  const { ringMemory } = core;
-  const { joint, queue } = ringMemory.configuration;
-  const change = joint?.change ?? queue[0] ?? pendingProposals(ringMemory)[0];
+  const { ringState } = core;
+  const { joint, queue } = ringState.configuration;
+  const change = joint?.change ?? queue[0] ?? pendingProposals(ringState)[0];
   if (change === undefined) return;
   const reason = transferBlocker ?? reasonForWaiting(core);
-  if (reason === undefined || hashedText(reason) === ringMemory.lastTracedReason) return;
-  ringMemory.lastTracedReason = hashedText(reason);
+  if (reason === undefined || hashedText(reason) === ringState.lastTracedReason) return;
+  ringState.lastTracedReason = hashedText(reason);
   trace(core, { kind: 'RingChangeWaits', change, ...reasonFields(reason) });
 }
 
 function reasonForWaiting(core: Core): Reason | undefined {
-  const { ringMemory, settings } = core;
-  const { configuration, followers, claim } = ringMemory;
+  const { ringState, settings } = core;
+  const { configuration, followers, claim } = ringState;
   if (claim !== undefined) {
     const votes = [...claim.promises.values()].filter(({ voteless }) => !voteless).length;
     if (votes === 0) return undefined;
@@ -244,7 +244,7 @@ function reasonForWaiting(core: Core): Reason | undefined {
     return reasonFor('awaiting-majority', versionText(configuration), late);
   }
   const missing = pendingNewOwners(core);
-  const [first] = pendingProposals(ringMemory);
+  const [first] = pendingProposals(ringState);
   if (configuration.joint === undefined && first !== undefined) {
     const known = knownChanges(configuration);
     return (
@@ -256,8 +256,8 @@ function reasonForWaiting(core: Core): Reason | undefined {
 }
 
 // A joining node knows only its seed, until it falls back to other contacts (proposal-delivery.ts).
-function unresponsiveSeedReason({ self, now, lastHeardAt, ringMemory, settings }: Core): Reason | undefined {
-  const { seed, configuration, isMember: isIn } = ringMemory;
+function unresponsiveSeedReason({ self, now, lastHeardAt, ringState, settings }: Core): Reason | undefined {
+  const { seed, configuration, isMember: isIn } = ringState;
   if (seed === undefined || isIn || !isInitialRing(configuration)) return undefined;
   if (now - lastHeardAt < usFromMs(settings.suspectAfterMs)) return undefined;
   return reasonFor('awaiting-contact', self, seed);
@@ -268,7 +268,7 @@ function unresponsiveSeedReason({ self, now, lastHeardAt, ringMemory, settings }
  * conflict with committed state, which every later claimant also knows. The sender retries until it gets a response.
  */
 export function onProposeRingChange(core: Core, from: NodeId, { change }: ProposeRingChange): void {
-  const { configuration } = core.ringMemory;
+  const { configuration } = core.ringState;
   if (includesChange(configuration, change)) {
     send(core, from, { kind: 'AdoptRing', ring: configuration });
     return;
@@ -297,11 +297,11 @@ export function propose(core: Core, change: RingChange, emit: () => void): void 
 
 /** Drops a rejected proposal. A node whose own join is rejected shuts down. */
 export function onRefuseRingChange(core: Core, { change }: RefuseRingChange): void {
-  const { ringMemory } = core;
+  const { ringState } = core;
   if (isDiskFull(core)) return; // cannot be persisted, so the change will be proposed again
-  const left = ringMemory.proposals.filter((one) => !sameChange(one, change));
-  if (left.length === ringMemory.proposals.length) return;
-  ringMemory.proposals = left;
+  const left = ringState.proposals.filter((one) => !sameChange(one, change));
+  if (left.length === ringState.proposals.length) return;
+  ringState.proposals = left;
   saveRing(
     core,
     () => {},
@@ -323,16 +323,16 @@ export const onReportRangesReceived = (core: Core, from: NodeId, report: ReportR
 export function recordRangesReceived(
   core: Core,
   node: NodeId,
-  { since, life }: Pick<ReportRangesReceived, 'since' | 'life'>,
+  { since, incarnation }: Pick<ReportRangesReceived, 'since' | 'incarnation'>,
 ): void {
-  const { configuration, received } = core.ringMemory;
-  if (configuration.joint?.since !== since || (received.get(node) ?? 0) >= life) return;
-  received.set(node, life);
+  const { configuration, received } = core.ringState;
+  if (configuration.joint?.since !== since || (received.get(node) ?? 0) >= incarnation) return;
+  received.set(node, incarnation);
   advanceRing(core);
 }
 
 /** True while a ring change is in progress, queued or proposed. */
-export const hasChanges = ({ ringMemory }: Core): boolean =>
-  ringMemory.configuration.joint !== undefined ||
-  ringMemory.configuration.queue.length > 0 ||
-  pendingProposals(ringMemory).length > 0;
+export const hasChanges = ({ ringState }: Core): boolean =>
+  ringState.configuration.joint !== undefined ||
+  ringState.configuration.queue.length > 0 ||
+  pendingProposals(ringState).length > 0;

@@ -21,37 +21,37 @@ import type { Settings } from '../settings';
 import { isAbandoned } from './health';
 import { encodeRingState, MAX_PROPOSALS, withProposal } from './ring-state';
 
-export const hasTooManyProposals = ({ ringMemory }: Core): boolean => ringMemory.proposals.length >= MAX_PROPOSALS;
+export const hasTooManyProposals = ({ ringState }: Core): boolean => ringState.proposals.length >= MAX_PROPOSALS;
 
 /** Returns false if the change is already proposed or the proposal list is full. */
-export function addProposal({ ringMemory }: Core, change: RingChange): boolean {
-  const before = ringMemory.proposals;
-  ringMemory.proposals = withProposal(before, change);
-  return ringMemory.proposals !== before;
+export function addProposal({ ringState }: Core, change: RingChange): boolean {
+  const before = ringState.proposals;
+  ringState.proposals = withProposal(before, change);
+  return ringState.proposals !== before;
 }
 
 /** Persists the ring state. Outputs of `release` are held until it is durable, then `then` runs. */
 export function saveRing(core: Core, release: () => void, then: () => void): void {
-  const { ringMemory } = core;
-  const configuration = ringMemory.writing ?? ringMemory.configuration;
-  ringMemory.saves++;
-  write(core, [{ key: RING_KEY, value: encodeRingState({ ...ringMemory, configuration }) }], release, () => {
-    ringMemory.saves--;
-    ringMemory.durable = configuration;
+  const { ringState } = core;
+  const configuration = ringState.writing ?? ringState.configuration;
+  ringState.saves++;
+  write(core, [{ key: RING_KEY, value: encodeRingState({ ...ringState, configuration }) }], release, () => {
+    ringState.saves--;
+    ringState.durable = configuration;
     then();
   });
 }
 
 /** Persists the ring state once the disk has space. REQUIRES: the disk is full. */
 export const deferRingSave = (core: Core): void =>
-  deferWrite(core, { key: RING_KEY, value: encodeRingState(core.ringMemory) });
+  deferWrite(core, { key: RING_KEY, value: encodeRingState(core.ringState) });
 
 /** True if the node has not acknowledged the current configuration. */
-export const isUnacknowledged = ({ ringMemory: { followers, voteless } }: Core, node: NodeId): boolean =>
+export const isUnacknowledged = ({ ringState: { followers, voteless } }: Core, node: NodeId): boolean =>
   !followers.has(node) && !voteless.has(node);
 
 /** True if this node is in the current ring or in the new ring of a pending change. */
-export const isMember = ({ ringMemory }: Core): boolean => ringMemory.isMember;
+export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 
 /** All other nodes that the configuration has as members, before or after the change under way. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
@@ -74,8 +74,8 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
 }
 
 /** Returns the highest term in which abandoned nodes may have written a configuration, or 0 if there are none. */
-export const abandonedTerm = ({ ringMemory }: Core): number =>
-  ringMemory.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
+export const abandonedTerm = ({ ringState }: Core): number =>
+  ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
 
 /** True if `supports` holds for a majority of the nodes, or for all that are not abandoned. */
 export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
@@ -83,7 +83,7 @@ export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node:
 
 /** True if the configuration is durable on a quorum, so that no other of the same or a lower term can replace it. */
 export function isRingCommitted(core: Core): boolean {
-  const { configuration, followers, durable } = core.ringMemory;
+  const { configuration, followers, durable } = core.ringState;
   if (isInitialRing(configuration)) return true;
   if (!isSameRing(configuration, durable)) return false;
   return electorates(core.settings, configuration).every((nodes) =>
@@ -92,23 +92,23 @@ export function isRingCommitted(core: Core): boolean {
 }
 
 /** True if a `cp` or `ca` request uses an older ring than this node and must be rejected. */
-export const isOutdated = ({ ringMemory }: Core, ring: RequestRing | undefined): boolean =>
-  ring !== undefined && supersedesRequestRing(ringMemory.configuration, ring);
+export const isOutdated = ({ ringState }: Core, ring: RequestRing | undefined): boolean =>
+  ring !== undefined && supersedesRequestRing(ringState.configuration, ring);
 
 /** Like `isOutdated`, but also rejects rings that this node may have rejected before it lost data. */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
   if (isOutdated(core, ring)) return true;
-  if (ring === undefined || !isBehind(ring, core.ringMemory.fence)) return false;
+  if (ring === undefined || !isBehind(ring, core.ringState.fence)) return false;
   probe('behind-after-data-loss');
   return true;
 }
 
 /** Returns the datacenter of a current, former or joining member; undefined in a cluster without datacenters. */
-export function datacenterOf({ ring, ringMemory }: Core, node: NodeId): string | undefined {
+export function datacenterOf({ ring, ringState }: Core, node: NodeId): string | undefined {
   if (ring.datacenters.size === 0) return undefined;
   return (
     ring.datacenters.get(node) ??
-    [...knownChanges(ringMemory.configuration), ...ringMemory.proposals]
+    [...knownChanges(ringState.configuration), ...ringState.proposals]
       .map(joiningNodeOf)
       .find((joining) => joining?.id === node)?.dc
   );

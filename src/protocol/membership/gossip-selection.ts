@@ -25,7 +25,7 @@ function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, 
  * Builds a gossip message with all rows (small cluster) or the status updates (large cluster). Always includes `about`.
  */
 export function buildGossip(core: Core, about?: MembershipRow): Gossip {
-  const { self, incarnation, heartbeat, members, ringMemory } = core;
+  const { self, incarnation, heartbeat, members, ringState } = core;
   const table: GossipRow[] = [{ node: self, incarnation, heartbeat, down: false }];
   const rows = members.isLarge ? core.gossipUpdates.next(core.now, core.random) : members.rows();
   for (const row of rows) {
@@ -33,7 +33,7 @@ export function buildGossip(core: Core, about?: MembershipRow): Gossip {
     if (row !== about && (row.incarnation > 0 || row.status === 'down')) table.push(toGossipRow(row));
   }
   if (about !== undefined) table.push(toGossipRow(about));
-  const { term, epoch } = ringMemory.configuration;
+  const { term, epoch } = ringState.configuration;
   return { kind: 'Gossip', table, ring: { term, epoch } };
 }
 

@@ -9,7 +9,7 @@ export const isDown = (core: Core, node: NodeId): boolean =>
   core.members.get(node)?.status === 'down' || (isAbandoned(core, node) && !isHealthy(core, node));
 
 /** True if the user has given the node up by removing it a second time. It never votes again (rule 33). */
-export const isAbandoned = ({ ringMemory: { configuration, requests } }: Core, node: NodeId): boolean =>
+export const isAbandoned = ({ ringState: { configuration, requests } }: Core, node: NodeId): boolean =>
   configuration.abandoned?.includes(node) === true || requests.some(({ abandons }) => abandons === node);
 
 /** True if the node is healthy and may become claimant. */

@@ -29,11 +29,11 @@ const fallbackAfterMs = ({ settings }: Core): number => FALLBACK_AFTER_PERIODS *
 
 /** Sends pending proposals to the last known claimant. A joining node initially knows only its seed. */
 export function sendProposals(core: Core): void {
-  const { self, ringMemory } = core;
-  const { configuration, seed } = ringMemory;
+  const { self, ringState } = core;
+  const { configuration, seed } = ringState;
   if (isDiskFull(core) && !isMember(core)) return; // it could not store its ranges and would block the change
   tryOtherContacts(core);
-  const proposals = pendingProposals(ringMemory);
+  const proposals = pendingProposals(ringState);
   if (proposals.length === 0) return;
   const known =
     seed !== undefined && isInitialRing(configuration) ? [seed] : [configuration.claimant, likelySuccessor(core), seed];
@@ -45,27 +45,27 @@ export function sendProposals(core: Core): void {
 
 // If the claimant is down, returns the first live member, which will take over.
 function likelySuccessor(core: Core): NodeId | undefined {
-  const { members, ringMemory } = core;
-  return isDown(core, ringMemory.configuration.claimant)
+  const { members, ringState } = core;
+  return isDown(core, ringState.configuration.claimant)
     ? members.others().find((node) => canLead(core, node))
     : undefined;
 }
 
 // Repeats the join even if this node's configuration has queued it, because that configuration may never be committed.
 function tryOtherContacts(core: Core): void {
-  const { self, ringMemory } = core;
+  const { self, ringState } = core;
   if (isMember(core) || core.now - core.lastHeardAt < usFromMs(fallbackAfterMs(core))) return;
-  const change = ringMemory.proposals.find((one) => joiningNodeOf(one)?.id === self);
+  const change = ringState.proposals.find((one) => joiningNodeOf(one)?.id === self);
   if (change === undefined) return;
   probe('join-through-other-contacts');
-  for (const node of core.random.sample(ringMemory.otherContacts, CONTACTS_PER_ROUND))
+  for (const node of core.random.sample(ringState.otherContacts, CONTACTS_PER_ROUND))
     send(core, node, { kind: 'ProposeRingChange', change });
 }
 
 /** Replaces the list of changes that the user has requested and that are not complete. */
-export function onRingRequests({ ringMemory }: Core, requests: readonly RingRequest[]): void {
-  const known = ringMemory.requests;
-  ringMemory.requests = requests.map((request) => ({
+export function onRingRequests({ ringState }: Core, requests: readonly RingRequest[]): void {
+  const known = ringState.requests;
+  ringState.requests = requests.map((request) => ({
     ...request,
     missingMs: known.find(({ change }) => sameChange(change, request.change))?.missingMs ?? 0,
   }));
@@ -73,11 +73,11 @@ export function onRingRequests({ ringMemory }: Core, requests: readonly RingRequ
 
 /** Proposes requested changes that have not reached the ring in time. Called every gossip interval. */
 export function tickRingRequests(core: Core): void {
-  const { ringMemory, settings } = core;
-  const { configuration } = ringMemory;
-  if (ringMemory.requests.length === 0) return;
-  ringMemory.requests = ringMemory.requests.filter(({ change }) => !isChangeComplete(configuration, change));
-  for (const request of ringMemory.requests) {
+  const { ringState, settings } = core;
+  const { configuration } = ringState;
+  if (ringState.requests.length === 0) return;
+  ringState.requests = ringState.requests.filter(({ change }) => !isChangeComplete(configuration, change));
+  for (const request of ringState.requests) {
     const { change, abandons } = request;
     request.missingMs = includesChange(configuration, change) ? 0 : request.missingMs + settings.gossipIntervalMs;
     if (backupsFor(core, change)[0] !== core.self) continue;
@@ -100,7 +100,7 @@ function backupsFor(core: Core, change: RingChange): readonly NodeId[] {
 
 /** True if a requested change is missing from the ring and this node may have to propose it. */
 export const hasMissingRequests = (core: Core): boolean =>
-  core.ringMemory.requests.some(
+  core.ringState.requests.some(
     ({ change }) =>
-      !includesChange(core.ringMemory.configuration, change) && backupsFor(core, change).includes(core.self),
+      !includesChange(core.ringState.configuration, change) && backupsFor(core, change).includes(core.self),
   );

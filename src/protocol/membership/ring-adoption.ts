@@ -18,14 +18,14 @@ import type { AdoptRing } from './ring-messages';
 
 /** Adopts a newer configuration, unless this node is a voter that has promised a higher term. */
 export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: NodeId): void {
-  const { ringMemory } = core;
+  const { ringState } = core;
   if (isDiskFull(core) || !mayAdopt(core, ring)) return; // with a full disk, keep the persisted ring
   adopt(core, ring);
   saveRing(
     core,
     () => traceRing(core),
     () => {
-      ringMemory.isNew = true;
+      ringState.isNew = true;
       acknowledgeRing(core, ring, from);
     },
   );
@@ -41,67 +41,67 @@ export function writeRing(
   ring: RingConfiguration,
   { beforeBroadcast, afterBroadcast }: { readonly beforeBroadcast: () => void; readonly afterBroadcast: () => void },
 ): void {
-  const { ringMemory } = core;
-  ringMemory.writing = ring;
+  const { ringState } = core;
+  ringState.writing = ring;
   saveRing(
     core,
     () => {},
     () => {
-      if (ringMemory.writing !== ring) return; // this node has since promised a higher term
+      if (ringState.writing !== ring) return; // this node has since promised a higher term
       adopt(core, ring);
       beforeBroadcast();
       traceRing(core);
       for (const node of otherMembers(core)) send(core, node, { kind: 'AdoptRing', ring });
-      ringMemory.isNew = true;
+      ringState.isNew = true;
       acknowledgeRing(core, ring, undefined);
       afterBroadcast();
     },
   );
 }
 
-const mayAdopt = ({ ringMemory: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
+const mayAdopt = ({ ringState: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
   (!voting || ring.term >= promised) && isNewerRing(ring, configuration);
 
 function adopt(core: Core, ring: RingConfiguration): void {
-  const { ringMemory } = core;
-  if (ring.joint?.since !== ringMemory.configuration.joint?.since) ringMemory.received.clear();
-  ringMemory.configuration = ring;
-  ringMemory.writing = undefined;
-  ringMemory.highestTerm = Math.max(ringMemory.highestTerm, ringMemory.promised);
-  ringMemory.promised = ring.term;
-  ringMemory.promisedTo = ring.claimant;
-  ringMemory.promisedLife = undefined;
-  ringMemory.claim = undefined;
-  ringMemory.claimCount = 0;
-  ringMemory.rejectedRing = undefined;
-  ringMemory.contact = undefined;
-  ringMemory.followers.clear();
-  ringMemory.voteless.clear();
-  ringMemory.lastTracedReason = undefined;
-  ringMemory.proposals = ringMemory.proposals.filter((change) => !isChangeComplete(ring, change));
+  const { ringState } = core;
+  if (ring.joint?.since !== ringState.configuration.joint?.since) ringState.received.clear();
+  ringState.configuration = ring;
+  ringState.writing = undefined;
+  ringState.highestTerm = Math.max(ringState.highestTerm, ringState.promised);
+  ringState.promised = ring.term;
+  ringState.promisedTo = ring.claimant;
+  ringState.promisedIncarnation = undefined;
+  ringState.claim = undefined;
+  ringState.claimCount = 0;
+  ringState.rejectedRing = undefined;
+  ringState.contact = undefined;
+  ringState.followers.clear();
+  ringState.voteless.clear();
+  ringState.lastTracedReason = undefined;
+  ringState.proposals = ringState.proposals.filter((change) => !isChangeComplete(ring, change));
   applyRingConfiguration(core);
 }
 
 export function traceRing(core: Core): void {
-  const { term, epoch, claimant, changes, joint, queue } = core.ringMemory.configuration;
+  const { term, epoch, claimant, changes, joint, queue } = core.ringState.configuration;
   trace(core, { kind: 'RingAdopted', term, epoch, claimant, changes, change: joint?.change, queue });
 }
 
 /** Updates the rings and the membership table to match the configuration. */
 export function applyRingConfiguration(core: Core): void {
-  const { settings, self, members, ringMemory } = core;
-  const { changes, joint } = ringMemory.configuration;
+  const { settings, self, members, ringState } = core;
+  const { changes, joint } = ringState.configuration;
   core.ring = sharedRing(settings, changes);
   core.nextRing = joint === undefined ? undefined : sharedRing(settings, [...changes, joint.change]);
   const membership = membershipOf(core.ring, core.nextRing);
-  ringMemory.isMember = membership.places.has(self);
+  ringState.isMember = membership.places.has(self);
   members.setMembership(membership, core.now);
 }
 
 function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | undefined): void {
-  const { self, ringMemory } = core;
-  const { voting } = ringMemory;
-  if (voting && isSameRing(ring, ringMemory.configuration)) ringMemory.followers.add(self);
+  const { self, ringState } = core;
+  const { voting } = ringState;
+  if (voting && isSameRing(ring, ringState.configuration)) ringState.followers.add(self);
   const version = { term: ring.term, epoch: ring.epoch };
   for (const node of new Set([ring.claimant, from ?? ring.claimant])) {
     if (node !== self) send(core, node, { kind: 'AcknowledgeRing', ring: version, voting });
@@ -109,17 +109,23 @@ function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | und
 }
 
 export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void {
-  const { configuration, durable, voting, promised } = core.ringMemory;
+  const { configuration, durable, voting, promised } = core.ringState;
   if (isDiskFull(core) && isNewerRing(ring, configuration)) {
     send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting: false });
     return;
   }
   if (isNewerRing(ring, configuration) && voting && ring.term < promised) {
-    core.ringMemory.rejectedRing = ring;
+    core.ringState.rejectedRing = ring;
     // The candidate for the promised term may never win, so notify the claimant that it needs a higher term.
     if (ring.claimant !== core.self) {
-      const { lives } = core.ringMemory;
-      const rejection = { term: promised, granted: false, life: core.incarnation, lives, ring: configuration };
+      const { incarnations } = core.ringState;
+      const rejection = {
+        term: promised,
+        granted: false,
+        incarnation: core.incarnation,
+        incarnations,
+        ring: configuration,
+      };
       send(core, ring.claimant, { kind: 'PromiseRing', rejectsRing: true, ...rejection });
     }
   } else if (isNewerRing(ring, configuration)) adoptRingIfNewer(core, ring, from);
@@ -130,11 +136,11 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
 }
 
 export const onAskRing = (core: Core, from: NodeId): void =>
-  send(core, from, { kind: 'AdoptRing', ring: core.ringMemory.configuration });
+  send(core, from, { kind: 'AdoptRing', ring: core.ringState.configuration });
 
 /** Returns true if the peer has the same ring version. Otherwise sends or requests the newer configuration. */
 export function compareRings(core: Core, from: NodeId, theirs: RingVersion): boolean {
-  const mine = core.ringMemory.configuration;
+  const mine = core.ringState.configuration;
   if (isSameRing(mine, theirs)) return true;
   if (isNewerRing(mine, theirs)) send(core, from, { kind: 'AdoptRing', ring: mine });
   else send(core, from, { kind: 'AskRing' });

@@ -89,7 +89,7 @@ export function onTransferMessage(core: Core, from: NodeId, message: TransferMes
 
 /** Called at the end of a step in which a new ring became durable. */
 export function beginTransfers(core: Core): void {
-  core.ringMemory.isNew = false;
+  core.ringState.isNew = false;
   beginRangeTransfer(core);
   tickRangeStreams(core);
   beginUnownedScan(core);
@@ -107,18 +107,18 @@ export function proposeHere(core: Core, change: RingChange): void {
 
 /** Called at start-up: traces the current ring unless it is the initial one, and resumes any election or join. */
 export function startRing(core: Core): void {
-  const { configuration, seed, voting } = core.ringMemory;
+  const { configuration, seed, voting } = core.ringState;
   if (!isInitialRing(configuration)) traceRing(core);
   if (!voting) tickElection(core);
   requestRingFromContact(core);
   if (seed === undefined || isMember(core)) return;
-  for (const change of pendingProposals(core.ringMemory)) trace(core, { kind: 'RingChangeProposed', change });
+  for (const change of pendingProposals(core.ringState)) trace(core, { kind: 'RingChangeProposed', change });
   sendProposals(core);
 }
 
 /** Called every gossip interval. */
 export function tickRing(core: Core): void {
-  if (isExpired(core.ringMemory.configuration, core.self)) {
+  if (isExpired(core.ringState.configuration, core.self)) {
     probe('expired-node-ignored');
     trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(reasonFor('removal-expired')) });
     leave(core);
@@ -141,13 +141,13 @@ export function tickRing(core: Core): void {
 }
 
 function requestRingFromContact(core: Core): void {
-  const { contact } = core.ringMemory;
+  const { contact } = core.ringState;
   if (contact !== undefined) send(core, contact, { kind: 'AskRing' });
 }
 
 /** Drops data from a removed node that has expired, and tells it so. Returns true if the message was dropped. */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
-  const { configuration: ring } = core.ringMemory;
+  const { configuration: ring } = core.ringState;
   if (!isExpired(ring, from) || ELECTION_MESSAGES.has(kind)) return false;
   send(core, from, { kind: 'AdoptRing', ring });
   return true;
@@ -163,7 +163,7 @@ const ELECTION_MESSAGES: ReadonlySet<Message['kind']> = new Set([
 
 /** True if this node has been removed from the ring. */
 const isLeaving = (core: Core): boolean =>
-  !isMember(core) && core.ringMemory.configuration.changes.some((change) => leavingNodeOf(change) === core.self);
+  !isMember(core) && core.ringState.configuration.changes.some((change) => leavingNodeOf(change) === core.self);
 
 /**
  * True while this node has ring change or transfer work. Elections and work blocked by a full disk do not count,
@@ -179,6 +179,6 @@ const hasRingWork = (core: Core): boolean =>
   (isClaimant(core) && hasLateFollowers(core));
 
 function hasLateFollowers(core: Core): boolean {
-  if (isInitialRing(core.ringMemory.configuration)) return false;
+  if (isInitialRing(core.ringState.configuration)) return false;
   return otherMembers(core).some((node) => isUnacknowledged(core, node) && core.members.isUp(node));
 }

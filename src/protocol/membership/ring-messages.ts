@@ -60,7 +60,7 @@ export interface ClaimRing {
    * The sender's incarnation when the election began. A promise is valid for one incarnation, because a later one may
    * have lost its state.
    */
-  readonly life: number;
+  readonly incarnation: number;
 }
 
 /** The latest known incarnation of each node, by name. */
@@ -77,9 +77,9 @@ export interface PromiseRing {
   /** True if the sender has lost its disk. Its promise then counts only in a unanimous election. */
   readonly voteless?: boolean;
   /** The sender's incarnation. A later one may have lost the promise with its disk. */
-  readonly life: number;
+  readonly incarnation: number;
   /** The incarnations in which other nodes requested promises from the sender. */
-  readonly lives: Incarnations;
+  readonly incarnations: Incarnations;
   /** The sender's current configuration. */
   readonly ring: RingConfiguration;
 }

@@ -18,7 +18,7 @@ import type { Amendment, Incarnations } from './ring-messages';
 export interface Claim {
   readonly term: number;
   /** This node's incarnation when the election began. Distinguishes a retry from a new request after a disk loss. */
-  readonly life: number;
+  readonly incarnation: number;
   /** The promises received so far. */
   readonly promises: Map<NodeId, ElectionPromise>;
   /** True if a non-voter has promised a higher term, so that this election cannot be unanimous. */
@@ -29,8 +29,8 @@ export interface ElectionPromise {
   /** The peer's configuration when it promised. */
   readonly ring: RingConfiguration;
   /** The peer's incarnation when it promised. */
-  readonly life: number;
-  readonly lives: Incarnations;
+  readonly incarnation: number;
+  readonly incarnations: Incarnations;
   readonly voteless: boolean;
 }
 
@@ -47,17 +47,17 @@ export interface NodeRingState {
   /** The candidate or claimant of the promised term. */
   promisedTo: NodeId;
   /** The incarnation of the candidate that requested the promise; undefined once the election is over. */
-  promisedLife: number | undefined;
+  promisedIncarnation: number | undefined;
   /**
    * The latest incarnation in which each peer obtained a promise from this node. A node that lost its disk needs
    * promises from a majority before it votes again, so every majority includes a node that knows its new incarnation.
    */
-  lives: Incarnations;
+  incarnations: Incarnations;
   /**
    * False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins a term of its own.
    */
   voting: boolean;
-  /** See `RingBriefing`. Such a node neither votes nor starts elections. */
+  /** See `RingBootSpec`. Such a node neither votes nor starts elections. */
   readonly isAbandoned: boolean;
   /**
    * Changes proposed through this node, persisted until they complete or are rejected. Bounded. They stay here even
@@ -116,6 +116,7 @@ export interface RingRequest {
 /** Beyond this limit, user requests are rejected and peers have to retry. */
 export const MAX_PROPOSALS = 32;
 
+/** The JSON of the record m/ring, whose field names cannot change. */
 interface StoredRingState {
   readonly configuration: RingConfiguration;
   readonly promised: number;
@@ -133,7 +134,7 @@ export interface JoinSpec {
 }
 
 /** What the lab tells a starting node about the ring. */
-export interface RingBriefing {
+export interface RingBootSpec {
   /** Set for a node that was added after the cluster was created. */
   readonly joining: JoinSpec | undefined;
   /** For such a node: the other nodes that it may join through. */
@@ -166,19 +167,23 @@ export function recoverRingState(
   settings: Settings,
   record: Uint8Array | undefined,
   hasLostDisk: boolean,
-  { joining, contact, otherContacts = [], newestRing, ringRequests = [], isAbandoned = false }: RingBriefing,
+  { joining, contact, otherContacts = [], newestRing, ringRequests = [], isAbandoned = false }: RingBootSpec,
 ): NodeRingState {
   const first = initialConfiguration(settings);
   const known: StoredRingState =
     record === undefined
       ? { configuration: first, promised: 0, promisedTo: first.claimant, voting: true, proposals: [] }
       : decodeRingState(record);
-  const stored: StoredRingState = hasLostDisk || isAbandoned ? { ...known, voting: false, proposals: [] } : known;
+  const {
+    promisedLife,
+    lives = {},
+    ...stored
+  }: StoredRingState = hasLostDisk || isAbandoned ? { ...known, voting: false, proposals: [] } : known;
   const proposals = joining === undefined ? stored.proposals : withProposal(stored.proposals, joining.change);
   return {
     ...stored,
-    promisedLife: stored.promisedLife,
-    lives: stored.lives ?? {},
+    promisedIncarnation: promisedLife,
+    incarnations: lives,
     durable: stored.configuration,
     writing: undefined,
     saves: 0,
@@ -216,14 +221,17 @@ export const withProposal = (proposals: readonly RingChange[], change: RingChang
     ? proposals
     : [...proposals, change];
 
-export function encodeRingState(state: StoredRingState): Uint8Array {
-  const { configuration, promised, promisedTo, promisedLife, lives = {}, voting, proposals } = state;
+export function encodeRingState(
+  state: Omit<StoredRingState, 'promisedLife' | 'lives'> &
+    Partial<Pick<NodeRingState, 'promisedIncarnation' | 'incarnations'>>,
+): Uint8Array {
+  const { configuration, promised, promisedTo, promisedIncarnation, incarnations = {}, voting, proposals } = state;
   const stored = {
     configuration,
     promised,
     promisedTo,
-    promisedLife,
-    lives,
+    promisedLife: promisedIncarnation,
+    lives: incarnations,
     voting,
     proposals,
   } satisfies StoredRingState;

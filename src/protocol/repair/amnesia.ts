@@ -16,8 +16,8 @@ export const mustRebuild = ({ consistency, n }: Settings): boolean => consistenc
 export const isAmnesiac = (core: Core): boolean => core.rebuilding !== undefined || isUnfilled(core, core.self);
 
 /** True if a `cp` node became an owner without receiving its ranges. It stays amnesiac until it is removed. */
-export const isUnfilled = ({ settings, ringMemory }: Core, node: NodeId): boolean =>
-  ringMemory.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
+export const isUnfilled = ({ settings, ringState }: Core, node: NodeId): boolean =>
+  ringState.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
 
 /**
  * True if this node's ranges in the current ring are not rebuilt yet, so that it is not a complete source for others.
@@ -34,32 +34,32 @@ export const rangesFingerprint = ({ ring, self, settings }: Core): string =>
 
 /** Starts a rebuild and discards earlier progress. Called whenever data loss is detected, at start-up or later. */
 export function beginRebuilding(core: Core, because: DataLossCause): void {
-  const askFrom = core.now + requestTailUs(core.settings);
-  if (core.rebuilding !== undefined && core.now < core.rebuilding.askFrom) {
-    core.rebuilding.askFrom = askFrom;
+  const startsAt = core.now + requestTailUs(core.settings);
+  if (core.rebuilding !== undefined && core.now < core.rebuilding.startsAt) {
+    core.rebuilding.startsAt = startsAt;
     return;
   }
-  core.rebuilding = newRebuilding(core, because, askFrom);
+  core.rebuilding = newRebuilding(core, because, startsAt);
   trace(core, { kind: 'CopiesForgotten', because });
 }
 
-export function newRebuilding(core: Core, because: DataLossCause, askFrom: number): RebuildState {
+export function newRebuilding(core: Core, because: DataLossCause, startsAt: number): RebuildState {
   const { ring, self, settings, incarnation } = core;
   core.rebuildCount += 1;
   const sources = rangesOf(ring, settings.n)
     .ofNode(self)
-    .flatMap(({ primaries }) => primaries.filter((node) => node !== self));
+    .flatMap(({ homeReplicas }) => homeReplicas.filter((node) => node !== self));
   const newStream = (): RebuildStream => ({
     after: '',
-    askedAt: undefined,
+    requestedAt: undefined,
     storing: false,
     ended: false,
-    forgetful: false,
+    isIncomplete: false,
   });
   return {
     because,
     name: `${incarnation}.${core.rebuildCount}`,
-    askFrom,
+    startsAt,
     ranges: rangesFingerprint(core),
     streams: new Map(sources.map((source) => [source, newStream()])),
     keys: 0,

@@ -14,7 +14,7 @@ const FAST_INTERVAL_FRACTION = 0.1;
 
 /** Schedules the first round. The delay is derived from the node's name, so that nodes are staggered. */
 export function startAntiEntropy(core: Core, hasLostData: boolean): void {
-  if (core.copies === undefined) return;
+  if (core.merkleIndex === undefined) return;
   const intervalUs = usFromMs(core.settings.antiEntropyIntervalMs);
   const part = Number(BigInt.asUintN(64, murmur3Token(utf8(core.self))) % BigInt(intervalUs));
   setTick(core, 1 + (hasLostData ? 0 : part));
@@ -81,13 +81,14 @@ const nextUrgentPair = (core: Core): RangePeerPair | undefined =>
 const rangesOfSelf = ({ ring, settings, self }: Core): readonly KeyRange[] => rangesOf(ring, settings.n).ofNode(self);
 
 /** Counts the (range, peer) pairs. All ranges have the same number of home replicas. */
-const cycleLength = (ranges: readonly KeyRange[]): number => ranges.length * ((ranges[0]?.primaries.length ?? 1) - 1);
+const cycleLength = (ranges: readonly KeyRange[]): number =>
+  ranges.length * ((ranges[0]?.homeReplicas.length ?? 1) - 1);
 
 /** Visits every range once before repeating any with another peer, so that a wiped node recovers in the first pass. */
 function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
   const range = ranges[place % ranges.length] as KeyRange;
   const distance = 1 + Math.floor(place / ranges.length);
-  const peer = range.primaries[(range.primaries.indexOf(self) + distance) % range.primaries.length] as NodeId;
+  const peer = range.homeReplicas[(range.homeReplicas.indexOf(self) + distance) % range.homeReplicas.length] as NodeId;
   return { range, peer };
 }
 

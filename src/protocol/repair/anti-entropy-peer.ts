@@ -25,7 +25,7 @@ export function onCompareMerkle(core: Core, from: NodeId, request: CompareMerkle
 }
 
 export function onListBucket(core: Core, from: NodeId, request: ListBucket): void {
-  const { round, step, bucket, after, copies } = request;
+  const { round, step, bucket, after, entries } = request;
   const tree = sameRange(core, request)?.tree;
   if (tree === undefined) {
     send(core, from, { kind: 'AnswerBucket', round, step, upTo: undefined, differing: undefined, listed: 0 });
@@ -36,7 +36,7 @@ export function onListBucket(core: Core, from: NodeId, request: ListBucket): voi
   const all = tree.list(bucket).filter(({ key }) => isWithin(key, request.upTo));
   const own = all.slice(0, MAX_KEYS_PER_LISTING);
   const upTo = own.length < all.length ? own.at(-1)?.key : request.upTo;
-  const theirs = copies.filter(({ key }) => isWithin(key, upTo));
+  const theirs = entries.filter(({ key }) => isWithin(key, upTo));
   send(core, from, {
     kind: 'AnswerBucket',
     round,
@@ -71,25 +71,25 @@ function sameRange(
   const range = rangesOf(core.ring, core.settings.n)
     .ofNode(core.self)
     .find((one) => one.name === name && one.layout === layout);
-  return range === undefined ? undefined : core.copies?.treeFor(core.ring, range);
+  return range === undefined ? undefined : core.merkleIndex?.treeFor(core.ring, range);
 }
 
 /** Merges the received versions and, once they are durable, responds with those that the initiator lacks. */
-export function onExchangeCopies(core: Core, from: NodeId, { round, step, copies }: ExchangeCopies): void {
+export function onExchangeCopies(core: Core, from: NodeId, { round, step, entries }: ExchangeCopies): void {
   const responses = new Map<string, ReplicaEntry>();
   let repaired = 0;
-  let outstanding = copies.length;
+  let outstanding = entries.length;
   const done = (): void => {
     outstanding -= 1;
     if (outstanding > 0) return;
-    const { fitting, rest } = splitBatch(copies.flatMap(({ key }) => responses.get(key) ?? []));
+    const { fitting, rest } = splitBatch(entries.flatMap(({ key }) => responses.get(key) ?? []));
     const left = rest.map(({ key }) => key);
-    send(core, from, { kind: 'ReturnCopies', round, step, copies: fitting, repaired, left });
+    send(core, from, { kind: 'ReturnCopies', round, step, entries: fitting, repaired, left });
   };
-  for (const { key, set } of copies) {
+  for (const { key, set } of entries) {
     if (set === undefined) {
-      readReplicaBatch(core, [{ key, read: true }], ([copy]) => {
-        if (copy?.set !== undefined) responses.set(key, copy);
+      readReplicaBatch(core, [{ key, read: true }], ([entry]) => {
+        if (entry?.set !== undefined) responses.set(key, entry);
         done();
       });
       continue;

@@ -30,15 +30,15 @@ const MAX_ATTEMPTS = 3;
 
 /** Begins a round with the next pair of the cycle whose peer is healthy; without one, waits for the next tick. */
 export function onAntiEntropyTick(core: Core, number: number): void {
-  const { copies, antiEntropy } = core;
-  if (copies === undefined || number !== antiEntropy.tick || antiEntropy.round !== undefined) return;
+  const { merkleIndex, antiEntropy } = core;
+  if (merkleIndex === undefined || number !== antiEntropy.tick || antiEntropy.round !== undefined) return;
   const pair = isDiskFull(core) ? undefined : nextPair(core); // with a full disk, only respond to other nodes' rounds
   if (pair === undefined) waitForPeers(core);
-  else beginRound(core, copies, pair);
+  else beginRound(core, merkleIndex, pair);
 }
 
-function beginRound(core: Core, copies: MerkleIndex, { range, peer }: RangePeerPair): void {
-  const { tree, sizeBytes } = copies.treeFor(core.ring, range);
+function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: RangePeerPair): void {
+  const { tree, sizeBytes } = merkleIndex.treeFor(core.ring, range);
   core.antiEntropy.rounds += 1;
   const round: Round = {
     range,
@@ -73,7 +73,8 @@ const nameOf = ({ round, peer, range }: Round): { round: string; peer: NodeId; r
   range: range.name,
 });
 
-const treeOf = (core: Core, round: Round): MerkleTree | undefined => core.copies?.treeFor(round.ring, round.range).tree;
+const treeOf = (core: Core, round: Round): MerkleTree | undefined =>
+  core.merkleIndex?.treeFor(round.ring, round.range).tree;
 
 function compare(core: Core, round: Round, level: number, nodes: readonly MerkleNode[]): void {
   round.nodes = nodes;
@@ -129,7 +130,7 @@ export function onRoundResponse(core: Core, from: NodeId, response: AnswerMerkle
       if (pendingRequest.kind === 'CompareMerkle') onHashes(core, round, pendingRequest.level, response);
       return;
     case 'AnswerBucket':
-      if (pendingRequest.kind === 'ListBucket') onList(core, round, pendingRequest.copies, response);
+      if (pendingRequest.kind === 'ListBucket') onList(core, round, pendingRequest.entries, response);
       return;
     case 'ReturnCopies':
       onReturnedVersions(core, round, response);
@@ -180,8 +181,8 @@ function listNext(core: Core, round: Round): void {
     return;
   }
   const all = tree.list(bucket).filter(({ key }) => key > round.after);
-  const copies = all.slice(0, MAX_KEYS_PER_LISTING);
-  const upTo = copies.length < all.length ? copies.at(-1)?.key : undefined;
+  const entries = all.slice(0, MAX_KEYS_PER_LISTING);
+  const upTo = entries.length < all.length ? entries.at(-1)?.key : undefined;
   const { name, layout } = round.range;
   startRequest(core, round, {
     kind: 'ListBucket',
@@ -192,7 +193,7 @@ function listNext(core: Core, round: Round): void {
     bucket,
     after: round.after,
     upTo,
-    copies,
+    entries,
   });
 }
 
@@ -226,16 +227,16 @@ function exchangeNext(core: Core, round: Round): void {
   const wanted = next.map(({ key, heldBy }) => ({ key, read: heldBy !== 'peer' }));
   readReplicaBatch(core, wanted, (read) => {
     if (core.antiEntropy.round !== round) return;
-    const copies = splitBatch(read).fitting;
-    round.differing = round.differing.slice(copies.length);
-    startRequest(core, round, { kind: 'ExchangeCopies', round: round.round, step: round.step + 1, copies });
+    const entries = splitBatch(read).fitting;
+    round.differing = round.differing.slice(entries.length);
+    startRequest(core, round, { kind: 'ExchangeCopies', round: round.round, step: round.step + 1, entries });
   });
 }
 
-function onReturnedVersions(core: Core, round: Round, { copies, repaired, left }: ReturnCopies): void {
+function onReturnedVersions(core: Core, round: Round, { entries, repaired, left }: ReturnCopies): void {
   round.repairedThere += repaired;
   round.differing = [...left.map((key): DifferingKey => ({ key, heldBy: 'peer' })), ...round.differing];
-  const theirs = copies.filter((copy): copy is ReplicaEntry & Required<ReplicaEntry> => copy.set !== undefined);
+  const theirs = entries.filter((entry): entry is ReplicaEntry & Required<ReplicaEntry> => entry.set !== undefined);
   let outstanding = theirs.length;
   if (outstanding === 0) {
     exchangeNext(core, round);

@@ -19,7 +19,7 @@ interface Entry {
   /** The encoded size of the key and its versions. */
   sizeBytes: number;
   /** The key's tree and bucket, once trees exist. Cached because finding them costs as much as the digest. */
-  place: { readonly copies: RangeTree; readonly bucket: number } | undefined;
+  place: { readonly rangeTree: RangeTree; readonly bucket: number } | undefined;
 }
 
 interface PendingChange {
@@ -86,8 +86,8 @@ export class MerkleIndex {
       else {
         if (entry.place === undefined) entry.digest.set(digest);
         else {
-          entry.place.copies.tree.put(entry.place.bucket, key, digest); // also updates entry.digest
-          entry.place.copies.sizeBytes += sizeBytes - entry.sizeBytes;
+          entry.place.rangeTree.tree.put(entry.place.bucket, key, digest); // also updates entry.digest
+          entry.place.rangeTree.sizeBytes += sizeBytes - entry.sizeBytes;
         }
         entry.sizeBytes = sizeBytes;
       }
@@ -105,8 +105,8 @@ export class MerkleIndex {
     const entry = this.#entries.get(key);
     this.#entries.delete(key);
     if (entry?.place === undefined) return;
-    entry.place.copies.tree.delete(entry.place.bucket, key);
-    entry.place.copies.sizeBytes -= entry.sizeBytes;
+    entry.place.rangeTree.tree.delete(entry.place.bucket, key);
+    entry.place.rangeTree.sizeBytes -= entry.sizeBytes;
   }
 
   /** Returns a range's Merkle tree and data size. Rebuilds all trees if the ring has changed. */
@@ -123,13 +123,13 @@ export class MerkleIndex {
   #addToTree(ring: Ring, key: string, entry: Entry): void {
     const token = ring.tokenOf(key);
     const range = rangesOf(ring, this.#n).rangeOf(token);
-    let copies = this.#trees.get(range.name);
-    if (copies === undefined) {
-      copies = { tree: new MerkleTree(this.#buckets), sizeBytes: 0 };
-      this.#trees.set(range.name, copies);
+    let rangeTree = this.#trees.get(range.name);
+    if (rangeTree === undefined) {
+      rangeTree = { tree: new MerkleTree(this.#buckets), sizeBytes: 0 };
+      this.#trees.set(range.name, rangeTree);
     }
-    entry.place = { copies, bucket: range.bucketOf(token, this.#buckets) };
-    copies.tree.put(entry.place.bucket, key, entry.digest);
-    copies.sizeBytes += entry.sizeBytes;
+    entry.place = { rangeTree, bucket: range.bucketOf(token, this.#buckets) };
+    rangeTree.tree.put(entry.place.bucket, key, entry.digest);
+    rangeTree.sizeBytes += entry.sizeBytes;
   }
 }

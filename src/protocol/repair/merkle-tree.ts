@@ -42,7 +42,7 @@ export const hashText = (hash: Hash): string => (hash === undefined ? '' : hexOf
 
 interface Bucket {
   /** The digest of each key. */
-  readonly copies: Map<string, Uint8Array>;
+  readonly digests: Map<string, Uint8Array>;
   /** Exclusive or of the digests. */
   readonly sum: Uint8Array;
 }
@@ -73,14 +73,14 @@ export class MerkleTree {
   put(bucket: number, key: string, digest: Uint8Array): void {
     let at = this.#buckets.get(bucket);
     if (at === undefined) {
-      at = { copies: new Map(), sum: new Uint8Array(32) };
+      at = { digests: new Map(), sum: new Uint8Array(32) };
       this.#buckets.set(bucket, at);
     }
-    const known = at.copies.get(key);
+    const known = at.digests.get(key);
     if (known !== undefined) xorInto(at.sum, known);
     xorInto(at.sum, digest);
     if (known === undefined) {
-      at.copies.set(key, digest);
+      at.digests.set(key, digest);
       this.#keys++;
     } else known.set(digest); // retaining a new array would cost as much as hashing
     this.#invalidate(bucket);
@@ -88,11 +88,11 @@ export class MerkleTree {
 
   delete(bucket: number, key: string): void {
     const at = this.#buckets.get(bucket);
-    const old = at?.copies.get(key);
+    const old = at?.digests.get(key);
     if (at === undefined || old === undefined) return;
     xorInto(at.sum, old);
-    at.copies.delete(key);
-    if (at.copies.size === 0) this.#buckets.delete(bucket);
+    at.digests.delete(key);
+    if (at.digests.size === 0) this.#buckets.delete(bucket);
     this.#keys--;
     this.#invalidate(bucket);
   }
@@ -104,8 +104,8 @@ export class MerkleTree {
 
   /** A bucket's keys with their digests, in the order of the keys. */
   list(bucket: number): readonly { readonly key: string; readonly digest: Uint8Array }[] {
-    const copies = this.#buckets.get(bucket)?.copies ?? [];
-    return [...copies]
+    const digests = this.#buckets.get(bucket)?.digests ?? [];
+    return [...digests]
       .map(([key, digest]) => ({ key, digest: digest.slice() }))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }

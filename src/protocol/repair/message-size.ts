@@ -20,18 +20,18 @@ export function sizeOfMessage(message: RoundMessage): number {
     case 'AnswerMerkle':
       return HEADER_BYTES + (message.differing ?? []).length * (INDEX_BYTES + HASH_BYTES);
     case 'ListBucket':
-      return HEADER_BYTES + total(message.copies, ({ key }) => keyBytes(key) + HASH_BYTES);
+      return HEADER_BYTES + total(message.entries, ({ key }) => keyBytes(key) + HASH_BYTES);
     case 'AnswerBucket':
       return HEADER_BYTES + total(message.differing ?? [], ({ key }) => keyBytes(key) + 1);
     case 'ExchangeCopies':
-      return HEADER_BYTES + total(message.copies, entryBytes);
+      return HEADER_BYTES + total(message.entries, entryBytes);
     case 'ReturnCopies':
-      return HEADER_BYTES + total(message.copies, entryBytes) + total(message.left, keyBytes);
+      return HEADER_BYTES + total(message.entries, entryBytes) + total(message.left, keyBytes);
   }
 }
 
 /** Returns the encoded size of a key and its versions. */
-export const entryBytes = ({ key, set }: Extract<Message, { kind: 'ExchangeCopies' }>['copies'][number]): number =>
+export const entryBytes = ({ key, set }: Extract<Message, { kind: 'ExchangeCopies' }>['entries'][number]): number =>
   keyBytes(key) + (set === undefined ? 0 : encodeSet(set).length);
 
 const keyBytes = (key: string): number => utf8(key).length + 1;

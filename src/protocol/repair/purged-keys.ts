@@ -21,44 +21,44 @@ const preventsResurrection = ({ tombstoneReap }: Settings): boolean => tombstone
 
 /** Remembers a purged tombstone. Returns the records to write in the same batch as the purge. */
 export const rememberPurged = (core: Core, key: string, tombstone: VersionSet): readonly WriteEntry[] =>
-  remember(core, key, { tombstone, at: core.now, changes: core.ringMemory.configuration.changes.length });
+  remember(core, key, { tombstone, at: core.now, changes: core.ringState.configuration.changes.length });
 
 function remember(core: Core, key: string, purge: PurgedKey): readonly WriteEntry[] {
-  const { reapedKeys } = core;
-  const known = reapedKeys.get(key);
+  const { purgedKeys } = core;
+  const known = purgedKeys.get(key);
   const tombstone = known === undefined ? purge.tombstone : core.versioning.merge(known.tombstone, purge.tombstone);
-  reapedKeys.delete(key);
-  reapedKeys.set(key, { ...purge, tombstone, changes: Math.max(purge.changes, known?.changes ?? 0) });
+  purgedKeys.delete(key);
+  purgedKeys.set(key, { ...purge, tombstone, changes: Math.max(purge.changes, known?.changes ?? 0) });
   const writes: WriteEntry[] = [
     { key: purgedKey(key), value: encodePurged({ atMs: Math.floor(purge.at / 1000), tombstone }) },
   ];
-  for (const [oldest, entry] of reapedKeys) {
-    if (reapedKeys.size <= core.limits.purgedKeys || firstRemovalBefore(core, entry) !== -1) break;
-    reapedKeys.delete(oldest);
+  for (const [oldest, entry] of purgedKeys) {
+    if (purgedKeys.size <= core.limits.purgedKeys || firstRemovalBefore(core, entry) !== -1) break;
+    purgedKeys.delete(oldest);
     writes.push({ key: purgedKey(oldest), value: undefined });
   }
   return preventsResurrection(core.settings) ? writes : [];
 }
 
 /** Returns the index of the first change whose leaving node may still return with the deleted value, or -1. */
-function firstRemovalBefore({ settings, ringMemory }: Core, purge: PurgedKey): number {
-  const { changes, expired = 0 } = ringMemory.configuration;
+function firstRemovalBefore({ settings, ringState }: Core, purge: PurgedKey): number {
+  const { changes, expired = 0 } = ringState.configuration;
   if (!preventsResurrection(settings)) return -1;
   return changes.findIndex((change, i) => i >= expired && i < purge.changes && change.kind !== 'add');
 }
 
 /** If the list is full and its oldest entry is still needed, returns how many ring changes must expire first. */
 export function expiryNeededToPurge(core: Core): number | undefined {
-  if (core.reapedKeys.size < core.limits.purgedKeys) return undefined;
-  const [oldest] = core.reapedKeys.values();
+  if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
+  const [oldest] = core.purgedKeys.values();
   return oldest !== undefined && firstRemovalBefore(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
 /** Returns the needed entries for keys that may lose the last of the owners that purged them in the current change. */
 export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
-  const { settings, ringMemory, nextRing } = core;
-  const { changes } = ringMemory.configuration;
-  return [...core.reapedKeys].filter(([key, purge]) => {
+  const { settings, ringState, nextRing } = core;
+  const { changes } = ringState.configuration;
+  return [...core.purgedKeys].filter(([key, purge]) => {
     const removal = firstRemovalBefore(core, purge);
     if (removal === -1 || nextRing === undefined) return false;
     const token = nextRing.tokenOf(key);
@@ -89,11 +89,11 @@ export function recoverPurged(
 
 /** Emits KeyResurrected, once, if the set has values that a purged tombstone had deleted. */
 export function traceResurrection(core: Core, key: string, { siblings }: VersionSet): void {
-  const purged = core.reapedKeys.get(key);
+  const purged = core.purgedKeys.get(key);
   if (purged === undefined) return;
   const resurrected = siblings.filter((one) => one.value !== undefined && isDeletedBy(core, purged.tombstone, one));
   if (resurrected.length === 0) return;
-  core.reapedKeys.delete(key);
+  core.purgedKeys.delete(key);
   trace(core, { kind: 'KeyResurrected', key, dots: resurrected.map(({ dot }) => dot), reapedAt: purged.at });
 }
 
@@ -107,8 +107,8 @@ export function isPurged(core: Core, key: string, { siblings }: VersionSet): boo
  * Returns the purged tombstone that suppresses old versions of the key. Undefined if there is none, or with
  * `grace-only`.
  */
-export const purgedTombstone = ({ reapedKeys, settings }: Core, key: string): VersionSet | undefined =>
-  preventsResurrection(settings) ? reapedKeys.get(key)?.tombstone : undefined;
+export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): VersionSet | undefined =>
+  preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined;
 
 /**
  * Removes the versions that a purged tombstone had deleted, and merges in its clock. If none remain, restores the

@@ -8,12 +8,12 @@ export interface RebuildStream {
   /** The stream's cursor. All keys up to it are durable here. */
   after: string;
   /** When the pending batch was requested; undefined if none is pending. */
-  askedAt: number | undefined;
+  requestedAt: number | undefined;
   /** True while a batch is being stored. */
   storing: boolean;
   ended: boolean;
   /** True if the source has also lost data. */
-  forgetful: boolean;
+  isIncomplete: boolean;
 }
 
 export interface RebuildState {
@@ -21,7 +21,7 @@ export interface RebuildState {
   /** A unique ID, made of the node's incarnation and rebuild count. */
   readonly name: string;
   /** The earliest time at which data may be requested. */
-  askFrom: number;
+  startsAt: number;
   /** A fingerprint of the node's ranges and their owners. The rebuild restarts only if a new epoch changes it. */
   readonly ranges: string;
   readonly streams: ReadonlyMap<NodeId, RebuildStream>;

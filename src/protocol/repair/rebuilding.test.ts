@@ -43,7 +43,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
     const { rebuilding } = (asked[0] as Asked).message;
     const records = [{ key: 'k', set: EMPTY_SET }];
     const batch = { kind: 'SendCopies', rebuilding, after: '', records, next: undefined } as const;
-    const outputs = take(node, 'n2', { ...batch, forgetful: false, counterFloor: 0 } satisfies SendCopies, 2002);
+    const outputs = take(node, 'n2', { ...batch, isIncomplete: false, counterFloor: 0 } satisfies SendCopies, 2002);
     expect(outputs).toEqual([{ kind: 'Event', event: { kind: 'KeyOverloaded', key: 'k', limit: MAX_WAITING } }]);
     expect(sent(tick(3000), 'StreamCopies').map(({ to }) => to)).toEqual(['n2', 'n3']);
   });
@@ -78,7 +78,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
       after: '',
       records: [],
       next: 'k',
-      forgetful: false,
+      isIncomplete: false,
       counterFloor: 0,
     };
     const [next] = sent(take(node, 'n2', batch as SendCopies, 2002), 'StreamCopies');
@@ -108,7 +108,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
       { kind: 'CopiesForgotten', because: 'unreadable' },
     ]);
     expect(sent(first, 'SendCopies')).toMatchObject([
-      { to: 'n3', message: { records: [{ key: 'm' }], next: 'm', forgetful: true } },
+      { to: 'n3', message: { records: [{ key: 'm' }], next: 'm', isIncomplete: true } },
     ]);
     expect(eventsOf(answer(20))).toEqual([]); // each damaged block is reported once
   });

@@ -25,10 +25,10 @@ import type { SendCopies, StreamCopies } from './repair-messages';
 /** Requests outstanding batches, and finishes when enough sources are complete. Called every gossip interval. */
 export function tickRebuild(core: Core): void {
   const { rebuilding } = core;
-  if (rebuilding === undefined || core.now < rebuilding.askFrom || isDiskFull(core)) return;
+  if (rebuilding === undefined || core.now < rebuilding.startsAt || isDiskFull(core)) return;
   if (rebuilding.ranges !== rangesFingerprint(core)) {
     probe('rebuild-restarted');
-    core.rebuilding = newRebuilding(core, rebuilding.because, rebuilding.askFrom);
+    core.rebuilding = newRebuilding(core, rebuilding.because, rebuilding.startsAt);
     tickRebuild(core);
     return;
   }
@@ -38,11 +38,11 @@ export function tickRebuild(core: Core): void {
 }
 
 function requestBatch(core: Core, { name }: RebuildState, source: NodeId, stream: RebuildStream): void {
-  const { ended, storing, after, askedAt } = stream;
-  const isAwaited = askedAt !== undefined && core.now - askedAt < usFromMs(core.settings.replicaTimeoutMs);
+  const { ended, storing, after, requestedAt } = stream;
+  const isAwaited = requestedAt !== undefined && core.now - requestedAt < usFromMs(core.settings.replicaTimeoutMs);
   if (ended || storing || isAwaited) return;
-  stream.askedAt = core.now;
-  const { term, epoch, changes } = core.ringMemory.configuration;
+  stream.requestedAt = core.now;
+  const { term, epoch, changes } = core.ringState.configuration;
   const ring = { term, epoch };
   send(core, source, { kind: 'StreamCopies', rebuilding: name, ring, changes: changes.length, after });
 }
@@ -53,12 +53,12 @@ export function onSendCopies(core: Core, from: NodeId, batch: SendCopies): void 
   if (rebuilding === undefined || stream === undefined || stream.ended || stream.storing) return;
   if (stream.after !== batch.after) return;
   stream.storing = true;
-  if (batch.forgetful) stream.forgetful = true;
+  if (batch.isIncomplete) stream.isIncomplete = true;
   let left = batch.records.length + 1;
   const durable = (): void => {
     left -= 1;
     if (left > 0 || core.rebuilding !== rebuilding) return;
-    Object.assign(stream, { storing: false, askedAt: undefined, after: batch.next ?? stream.after });
+    Object.assign(stream, { storing: false, requestedAt: undefined, after: batch.next ?? stream.after });
     stream.ended = batch.next === undefined;
     rebuilding.keys += batch.records.length;
     if (stream.ended) endIfRebuilt(core, rebuilding);
@@ -79,11 +79,11 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
   if (rebuilding.ending || rebuilding.ranges !== rangesFingerprint(core)) return;
   rebuilding.hasOwned = rangesOf(ring, settings.n)
     .ofNode(self)
-    .every(({ primaries }) =>
+    .every(({ homeReplicas }) =>
       hasEnough(
         core,
         rebuilding,
-        primaries.filter((node) => node !== self),
+        homeReplicas.filter((node) => node !== self),
       ),
     );
   if (!rebuilding.hasOwned || !hasReceivedRanges(core)) return;
@@ -105,8 +105,8 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
 }
 
 // A node that may not know the current ring cannot tell which ranges it has lost.
-function mayOwnOtherRanges({ ringMemory, rangeTransfer, ring, nextRing, settings }: Core): boolean {
-  if (isBehind(requestRingOf(ringMemory.configuration), ringMemory.fence)) return true;
+function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
+  if (isBehind(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
   // The change may have completed elsewhere, and this node may have acknowledged writes under the new ring alone. Those
   // reached a previous owner, unless the range has several new ones. Once it learns the new ring, it rebuilds by that.
@@ -114,22 +114,22 @@ function mayOwnOtherRanges({ ringMemory, rangeTransfer, ring, nextRing, settings
   return !hasAllSources || movesBetween(ring, nextRing, settings.n).maxNewOwners >= Math.min(settings.r, settings.w);
 }
 
-function hasEnough({ settings, ringMemory }: Core, { streams }: RebuildState, owners: readonly NodeId[]): boolean {
+function hasEnough({ settings, ringState }: Core, { streams }: RebuildState, owners: readonly NodeId[]): boolean {
   const { n, r, w } = settings;
   const others = owners.filter(
-    (node) => streams.get(node)?.ended || !ringMemory.configuration.abandoned?.includes(node),
+    (node) => streams.get(node)?.ended || !ringState.configuration.abandoned?.includes(node),
   );
   const ended = others.filter((node) => streams.get(node)?.ended === true);
-  const whole = ended.filter((node) => streams.get(node)?.forgetful === false);
-  if (ended.length === others.length && whole.length < others.length) probe('rebuilt-from-all');
-  return ended.length === others.length || whole.length >= n - Math.min(r, w) + 1;
+  const intact = ended.filter((node) => streams.get(node)?.isIncomplete === false);
+  if (ended.length === others.length && intact.length < others.length) probe('rebuilt-from-all');
+  return ended.length === others.length || intact.length >= n - Math.min(r, w) + 1;
 }
 
 /** The stateless source side: sends one batch, if the requester has the same members. */
 export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, changes, after }: StreamCopies): void {
-  const hasSameRing = (): boolean => changes === core.ringMemory.configuration.changes.length;
+  const hasSameRing = (): boolean => changes === core.ringState.configuration.changes.length;
   if (!hasSameRing()) {
-    const { configuration } = core.ringMemory;
+    const { configuration } = core.ringState;
     if (isNewerRing(configuration, ring)) send(core, from, { kind: 'AdoptRing', ring: configuration });
     return;
   }
@@ -146,7 +146,7 @@ export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, cha
       after,
       records,
       next,
-      forgetful: hasIncompleteRanges(core),
+      isIncomplete: hasIncompleteRanges(core),
       counterFloor,
     });
   });

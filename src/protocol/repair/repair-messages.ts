@@ -57,7 +57,7 @@ export interface ListBucket extends RoundStep, RangeReference {
   readonly bucket: number;
   readonly after: string;
   readonly upTo: string | undefined;
-  readonly copies: readonly { readonly key: string; readonly digest: Uint8Array }[];
+  readonly entries: readonly { readonly key: string; readonly digest: Uint8Array }[];
 }
 
 export interface AnswerBucket extends RoundStep {
@@ -73,7 +73,7 @@ export interface AnswerBucket extends RoundStep {
 /** Versions for the peer to merge. An entry without a set requests a key that the sender lacks. */
 export interface ExchangeCopies extends RoundStep {
   readonly kind: 'ExchangeCopies';
-  readonly copies: readonly ReplicaEntry[];
+  readonly entries: readonly ReplicaEntry[];
 }
 
 export interface ReplicaEntry {
@@ -84,7 +84,7 @@ export interface ReplicaEntry {
 /** The responder's durable versions of the keys that still differ from what it received. */
 export interface ReturnCopies extends RoundStep {
   readonly kind: 'ReturnCopies';
-  readonly copies: readonly ReplicaEntry[];
+  readonly entries: readonly ReplicaEntry[];
   /** The number of keys that the responder repaired. */
   readonly repaired: number;
   /** Keys that did not fit in this message and must be requested again. */
@@ -110,7 +110,7 @@ export interface SendCopies {
   /** See `SendRange.next`. */
   readonly next: string | undefined;
   /** True if the sender has also lost data. */
-  readonly forgetful: boolean;
+  readonly isIncomplete: boolean;
   /** See `SendRange.counterFloor`. */
   readonly counterFloor: number;
 }

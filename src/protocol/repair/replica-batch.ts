@@ -12,13 +12,13 @@ const MAX_BYTES = 256 * 1024;
 export function readReplicaBatch(
   core: Core,
   wanted: readonly { readonly key: string; readonly read: boolean }[],
-  then: (copies: readonly ReplicaEntry[]) => void,
+  then: (entries: readonly ReplicaEntry[]) => void,
 ): void {
-  const copies: ReplicaEntry[] = wanted.map(({ key }) => ({ key, set: undefined }));
+  const entries: ReplicaEntry[] = wanted.map(({ key }) => ({ key, set: undefined }));
   let outstanding = 1;
   const done = (): void => {
     outstanding -= 1;
-    if (outstanding === 0) then(copies);
+    if (outstanding === 0) then(entries);
   };
   wanted.forEach(({ key, read: toRead }, i) => {
     if (!toRead) return;
@@ -26,7 +26,7 @@ export function readReplicaBatch(
     read(core, [dataKey(key)], (result) => {
       if (result.kind === 'Read') {
         const [bytes] = result.values;
-        if (bytes !== undefined) copies[i] = { key, set: decodeSet(bytes) };
+        if (bytes !== undefined) entries[i] = { key, set: decodeSet(bytes) };
       } else {
         treatAsAbsent(core, key, result);
       }
@@ -37,16 +37,16 @@ export function readReplicaBatch(
 }
 
 /** Splits off as many entries as fit in one message, and at least one. */
-export function splitBatch(copies: readonly ReplicaEntry[]): {
+export function splitBatch(entries: readonly ReplicaEntry[]): {
   readonly fitting: readonly ReplicaEntry[];
   readonly rest: readonly ReplicaEntry[];
 } {
   let bytes = 0;
-  const tooMany = copies.findIndex((copy, i) => {
-    bytes += entryBytes(copy);
+  const tooMany = entries.findIndex((entry, i) => {
+    bytes += entryBytes(entry);
     return i > 0 && bytes > MAX_BYTES;
   });
   return tooMany < 0
-    ? { fitting: copies, rest: [] }
-    : { fitting: copies.slice(0, tooMany), rest: copies.slice(tooMany) };
+    ? { fitting: entries, rest: [] }
+    : { fitting: entries.slice(0, tooMany), rest: entries.slice(tooMany) };
 }

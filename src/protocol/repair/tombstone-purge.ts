@@ -81,7 +81,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
   const [first] = homeReplicas;
   const delayUs = first === core.self ? 0 : NON_LEADER_WAIT_PERIODS * usFromMs(core.settings.suspectAfterMs);
   postpone(core, key);
-  if (core.ringMemory.configuration.joint !== undefined || readyFor < delayUs) return;
+  if (core.ringState.configuration.joint !== undefined || readyFor < delayUs) return;
   if (!homeReplicas.includes(core.self) || !participants.every((node) => isHealthy(core, node))) return;
   read(core, [dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
@@ -100,7 +100,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
 // Returns the nodes that must confirm: the other home replicas, or all other members if they may hold hints or data
 // from before a ring change.
 const nodesToConfirm = (core: Core, homeReplicas: readonly NodeId[]): readonly NodeId[] =>
-  isSloppy(core.settings) || core.ringMemory.configuration.changes.length > 0
+  isSloppy(core.settings) || core.ringState.configuration.changes.length > 0
     ? core.members.others()
     : homeReplicas.filter((node) => node !== core.self);
 
@@ -166,13 +166,13 @@ const keepsHint = ({ hints }: Core, key: string): boolean => hints.ownersOf(key)
  * Returns a fingerprint of the key's range and the membership. The number of completed changes identifies the
  * membership. It includes `expired`, so that a node evicts an entry only when all members ignore the expired nodes.
  */
-function layoutOf({ ring, ringMemory, settings }: Core, key: string): string {
-  const { changes, expired = 0 } = ringMemory.configuration;
+function layoutOf({ ring, ringState, settings }: Core, key: string): string {
+  const { changes, expired = 0 } = ringState.configuration;
   return `${changes.length} ${expired} ${rangesOf(ring, settings.n).rangeOf(ring.tokenOf(key)).layout}`;
 }
 
 const isSameRange = (core: Core, key: string, layout: string): boolean =>
-  core.ringMemory.configuration.joint === undefined && layoutOf(core, key) === layout;
+  core.ringState.configuration.joint === undefined && layoutOf(core, key) === layout;
 
 const isHomeReplica = (core: Core, key: string): boolean =>
   core.ring.preference(core.ring.tokenOf(key), core.settings.n).includes(core.self);

@@ -83,7 +83,7 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
     return;
   }
   const found = new Set(records.map(({ key }) => key));
-  for (const key of core.copies?.keysBetween(after, next) ?? []) {
+  for (const key of core.merkleIndex?.keysBetween(after, next) ?? []) {
     if (!found.has(dataKey(key))) traceUnreadable(core, key, 'copy', failures[0] as StorageResult);
   }
 }
@@ -114,7 +114,7 @@ function reasonOf(result: StorageResult): Reason {
 export function traceUnreadable(core: Core, key: string, what: UnreadableRecord, result: StorageResult): void {
   probe('copy-unreadable');
   if (what === 'copy') {
-    core.copies?.delete(key);
+    core.merkleIndex?.delete(key);
     core.unreadableKeys.add(key);
     dropOldest(core.unreadableKeys, MAX_UNREADABLE_KEYS);
   }

@@ -10,8 +10,8 @@ export interface TruncatedReplica {
   readonly emitTruncation: () => void;
 }
 
-export function truncateForStorage(core: Core, key: string, whole: VersionSet): TruncatedReplica {
-  const { set, dropped } = core.versioning.truncate(whole);
+export function truncateForStorage(core: Core, key: string, untruncated: VersionSet): TruncatedReplica {
+  const { set, dropped } = core.versioning.truncate(untruncated);
   const emitTruncation = (): void => {
     if (dropped.length > 0) trace(core, { kind: 'ClockTruncated', key, dropped, kept: set.clock });
   };

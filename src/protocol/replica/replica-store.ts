@@ -27,8 +27,8 @@ export function writeReplica(
   };
   lock.write([entry, ...also], emit, () => {
     core.unreadableKeys.delete(key);
-    if (set === undefined) core.copies?.delete(key);
-    else core.copies?.put(key, set, entry.value?.length ?? 0);
+    if (set === undefined) core.merkleIndex?.delete(key);
+    else core.merkleIndex?.put(key, set, entry.value?.length ?? 0);
     indexTombstone(core, key, set);
   });
 }
@@ -41,7 +41,7 @@ export function indexTombstone(core: Core, key: string, set: VersionSet | undefi
 
 /** Adds a key back to the indexes if an earlier failed read removed it. */
 export function reindexReplica(core: Core, key: string, set: VersionSet): void {
-  if (core.copies?.has(key) !== false) return;
-  core.copies.put(key, set, encodeSet(set).length);
+  if (core.merkleIndex?.has(key) !== false) return;
+  core.merkleIndex.put(key, set, encodeSet(set).length);
   indexTombstone(core, key, set);
 }

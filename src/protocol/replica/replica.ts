@@ -50,7 +50,7 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
   readReplicaAndHints(core, key, (set) => {
     if (rejectIf(isOutdated(core, ring), core, from, request)) return;
     if (isAmnesiac(core)) send(core, from, { kind: 'RefuseRead', request });
-    else send(core, from, { kind: 'ReturnReplica', request, key, set, reaped: purgedTombstone(core, key) });
+    else send(core, from, { kind: 'ReturnReplica', request, key, set, purged: purgedTombstone(core, key) });
   });
 }
 
@@ -58,7 +58,7 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
 // during a disk read.
 function rejectIf(outdated: boolean, core: Core, from: NodeId, request: RequestId): boolean {
   if (!outdated) return false;
-  send(core, from, { kind: 'RefuseOutdated', request, ring: core.ringMemory.configuration });
+  send(core, from, { kind: 'RefuseOutdated', request, ring: core.ringState.configuration });
   return true;
 }
 
@@ -88,12 +88,15 @@ export function mergeIntoReplica(
   const mergeIn = (lock: LockedKey): void =>
     readOwn(lock, (own) => {
       if (refused?.() === true) return;
-      const whole = core.versioning.merge(own ?? EMPTY_SET, withoutDeleted(core, purgedTombstone(core, key), set, own));
-      const { set: merged, emitTruncation } = truncateForStorage(core, key, whole);
+      const untruncated = core.versioning.merge(
+        own ?? EMPTY_SET,
+        withoutDeleted(core, purgedTombstone(core, key), set, own),
+      );
+      const { set: merged, emitTruncation } = truncateForStorage(core, key, untruncated);
       if (own !== undefined && sameSets(own, merged) && !core.unreadableKeys.has(key)) {
         probe('nothing-new');
         reindexReplica(core, key, own);
-        release?.(whole.clock);
+        release?.(untruncated.clock);
         lock.whenFree(() => durable?.(merged, false));
         return;
       }
@@ -114,9 +117,9 @@ export function mergeIntoReplica(
           });
         traceOverruled(core, key, overruled);
         emitTruncation();
-        release?.(whole.clock);
+        release?.(untruncated.clock);
       };
-      writeReplica(lock, merged, emitStored, raiseFloor(core, whole.clock, merged.clock));
+      writeReplica(lock, merged, emitStored, raiseFloor(core, untruncated.clock, merged.clock));
       lock.whenFree(() => durable?.(merged, true));
     });
   withKeyLock(core, key, mergeIn, () => full?.(undefined));

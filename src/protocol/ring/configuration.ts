@@ -49,7 +49,7 @@ export interface RingConfiguration extends RingVersion {
  * A ring member. Its tokens are hashed from `seat`, which is its own name or is inherited from the node it replaced.
  */
 export interface RingMember extends NodeSettings {
-  readonly seat: NodeId;
+  readonly tokenSeed: NodeId;
 }
 
 /** Further changes are rejected, because every node stores the whole list. */
@@ -118,11 +118,12 @@ export const sameChange = (a: RingChange, b: RingChange): boolean =>
 
 /** Returns the members after the changes, in join order. A replacement takes the position of the node it replaces. */
 export function membersAfter(nodes: readonly NodeSettings[], changes: readonly RingChange[]): readonly RingMember[] {
-  let members: RingMember[] = nodes.map((node) => ({ ...node, seat: node.id }));
+  let members: RingMember[] = nodes.map((node) => ({ ...node, tokenSeed: node.id }));
   for (const change of changes) {
-    if (change.kind === 'add') members = [...members, { ...change.member, seat: change.member.id }];
+    if (change.kind === 'add') members = [...members, { ...change.member, tokenSeed: change.member.id }];
     else if (change.kind === 'remove') members = members.filter(({ id }) => id !== change.node);
-    else members = members.map((one) => (one.id === change.node ? { ...change.member, seat: one.seat } : one));
+    else
+      members = members.map((one) => (one.id === change.node ? { ...change.member, tokenSeed: one.tokenSeed } : one));
   }
   return members;
 }

@@ -6,6 +6,6 @@ import { murmur3Token } from './murmur3';
 import { type Placement, sortTokens } from './placement';
 
 export const consistentHashPlacement = (nodes: readonly RingMember[]): Placement => ({
-  tokens: sortTokens(nodes.map(({ id, seat }) => ({ token: murmur3Token(utf8(seat)), node: id }))),
+  tokens: sortTokens(nodes.map(({ id, tokenSeed }) => ({ token: murmur3Token(utf8(tokenSeed)), node: id }))),
   placeOf: (token) => token,
 });

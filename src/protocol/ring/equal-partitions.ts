@@ -56,9 +56,9 @@ function ownersOf(nodes: readonly NodeSettings[], changes: readonly RingChange[]
   return owners.map((unit) => assignment.units[unit]?.node as NodeId);
 }
 
-function addUnits(assignment: Assignment, node: NodeId, seat: string, from: number, to: number): void {
+function addUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from: number, to: number): void {
   for (let i = from; i < to; i++) {
-    const name = `${seat}#${i}`;
+    const name = `${tokenSeed}#${i}`;
     if (assignment.units.length === 0) assignment.units.push({ node, name, load: assignment.owners.length });
     else join(assignment, node, name);
   }

@@ -26,7 +26,7 @@ it('rule 5: a node that joins ten thousand others takes only its fair share', ()
   const { tokens, arcOf } = createRing(settings);
   let taken = 0;
   for (let i = 1; i <= 100; i++) {
-    const newcomer = { ...settings.nodes[0], id: `newcomer ${i}`, seat: `newcomer ${i}` } as never;
+    const newcomer = { ...settings.nodes[0], id: `newcomer ${i}`, tokenSeed: `newcomer ${i}` } as never;
     for (const { token } of virtualNodesPlacement([newcomer], settings.tokensPerNode).tokens) {
       const before = tokens.at(arcOf(token) - 1)?.token ?? token;
       taken += Number(BigInt.asUintN(64, token - before)) / 2 ** 64;

@@ -28,7 +28,7 @@ function change(config: SettingsInput, changes: readonly RingChange[]): { before
   return { before, after, moves: movesBetween(before, after, settings.n) };
 }
 
-const gainers = ({ gains }: Moves): NodeId[] => [...gains.keys()];
+const newOwners = ({ gains }: Moves): NodeId[] => [...gains.keys()];
 const keys = Array.from({ length: 2000 }, (_, i) => `key ${i}`);
 
 describe.each(PLACEMENTS)('%s', (placement) => {
@@ -62,7 +62,7 @@ describe.each(PLACEMENTS)('%s', (placement) => {
 describe('rule 5: data moves only to a joining node or from a leaving node', () => {
   it.each(MOVING_RANGES)('%s', (placement) => {
     const joined = change({ nodes: 6, placement }, [add('x')]);
-    expect(gainers(joined.moves)).toEqual(['x']);
+    expect(newOwners(joined.moves)).toEqual(['x']);
     const left = change({ nodes: 7, placement }, [remove('n3')]);
     for (const key of keys) {
       const had = left.before.preference(left.before.tokenOf(key), 3);
@@ -74,7 +74,7 @@ describe('rule 5: data moves only to a joining node or from a leaving node', () 
 
   it.each(PLACEMENTS)('%s: a replacement with equal capacity takes over exactly the same ranges', (placement) => {
     const { before, after, moves } = change({ nodes: 5, placement }, [replace('n2', 'x')]);
-    expect(gainers(moves)).toEqual(['x']);
+    expect(newOwners(moves)).toEqual(['x']);
     const renamed = before.tokens.map(({ token, node }) => ({ token, node: node === 'n2' ? 'x' : node }));
     expect(after.tokens).toEqual(renamed);
   });
@@ -82,7 +82,7 @@ describe('rule 5: data moves only to a joining node or from a leaving node', () 
   it('modulo moves nearly all keys, even between remaining nodes', () => {
     const { moves } = change({ nodes: 6, placement: 'modulo' }, [add('x')]);
     expect(moves.ownedShare).toBeGreaterThan(0.85);
-    expect(gainers(moves)).toHaveLength(7);
+    expect(newOwners(moves)).toHaveLength(7);
   });
 });
 

@@ -15,14 +15,14 @@ export interface RequestPlan {
   /** The distinct nodes to contact, home replicas first. */
   readonly targets: readonly Target[];
   /** Healthy new owners in a pending ring change. They also receive every write. */
-  readonly gainers: readonly NodeId[];
+  readonly newOwners: readonly NodeId[];
   /**
    * The request needs a quorum in each list: the home replicas and, for strict quorums during a ring change, those of
    * the new ring.
    */
   readonly quorums: readonly (readonly NodeId[])[];
   /** Unhealthy home replicas, each with its fallback if one is available. */
-  readonly skipped: readonly { readonly node: NodeId; readonly standIn: NodeId | undefined }[];
+  readonly skipped: readonly { readonly node: NodeId; readonly fallback: NodeId | undefined }[];
   /** A read waits for every target, and not only for its quorum. */
   readonly all?: true;
 }
@@ -45,14 +45,14 @@ export function planTargets(
   const targets: Target[] = preference.filter(healthy).map((node) => ({ node, standsInFor: undefined }));
   const skipped = absent.map((node) => {
     const i = fallbacks.findIndex((fallback) => datacenters.get(fallback) === datacenters.get(node));
-    return { node, standIn: i === -1 ? undefined : fallbacks.splice(i, 1)[0] };
+    return { node, fallback: i === -1 ? undefined : fallbacks.splice(i, 1)[0] };
   });
-  for (const { node, standIn } of skipped) {
-    if (standIn !== undefined) targets.push({ node: standIn, standsInFor: node });
+  for (const { node, fallback } of skipped) {
+    if (fallback !== undefined) targets.push({ node: fallback, standsInFor: node });
   }
-  const gainers = (next?.preference ?? []).filter((node) => !preference.includes(node) && healthy(node));
+  const newOwners = (next?.preference ?? []).filter((node) => !preference.includes(node) && healthy(node));
   const quorums = next?.mustAgree === true ? [preference, next.preference] : [preference];
-  return { preference, targets, gainers, quorums, skipped };
+  return { preference, targets, newOwners, quorums, skipped };
 }
 
 /** Caches the common case by preference list. A ring has one list object per range. */
@@ -82,13 +82,13 @@ export function countReachable(plan: RequestPlan): number {
   return fewest;
 }
 
-function isReached(owner: NodeId, { targets, gainers }: RequestPlan): boolean {
+function isReached(owner: NodeId, { targets, newOwners }: RequestPlan): boolean {
   for (const { node, standsInFor } of targets) if ((standsInFor ?? node) === owner) return true;
-  return gainers.includes(owner);
+  return newOwners.includes(owner);
 }
 
 /** Returns the new owners that are not already targeted as fallbacks. */
-export const newOwnerTargets = ({ gainers, targets }: RequestPlan): Target[] =>
-  gainers
+export const newOwnerTargets = ({ newOwners, targets }: RequestPlan): Target[] =>
+  newOwners
     .filter((node) => !targets.some((target) => target.node === node))
     .map((node) => ({ node, standsInFor: undefined }));

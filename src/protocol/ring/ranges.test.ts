@@ -24,7 +24,7 @@ describe('rule 29: the key ranges that nodes share', () => {
     for (const key of keys) {
       const token = ring.tokenOf(key);
       const range = ranges.rangeOf(token);
-      expect(range.primaries).toEqual([...ring.walk(token).slice(0, n)].sort());
+      expect(range.homeReplicas).toEqual([...ring.walk(token).slice(0, n)].sort());
       expect(range.bucketOf(token, 16)).toBeGreaterThanOrEqual(0);
       expect(range.bucketOf(token, 16)).toBeLessThan(16);
     }
@@ -34,7 +34,7 @@ describe('rule 29: the key ranges that nodes share', () => {
     const { ranges, ring } = ringOf({ nodes: 5, tokensPerNode: 64 });
     const all = new Set(ring.nodes.flatMap((node) => ranges.ofNode(node).map(({ name }) => name)));
     expect(all.size).toBeLessThanOrEqual(10);
-    expect(ranges.ofNode('n1' as NodeId).every(({ primaries }) => primaries.includes('n1' as NodeId))).toBe(true);
+    expect(ranges.ofNode('n1' as NodeId).every(({ homeReplicas }) => homeReplicas.includes('n1' as NodeId))).toBe(true);
   });
 
   it('spread their keys over all buckets', () => {

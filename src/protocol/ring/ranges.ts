@@ -9,7 +9,7 @@ import type { Ring } from './ring';
 export interface KeyRange {
   /** The sorted home replicas: `n1,n2,n4`. */
   readonly name: string;
-  readonly primaries: readonly NodeId[];
+  readonly homeReplicas: readonly NodeId[];
   /** A hash of the boundaries, which distinguishes ranges with the same name in different rings. */
   readonly layout: string;
   /**
@@ -41,9 +41,9 @@ function computeRanges(ring: Ring, n: number): Ranges {
   const byName = new Map<string, ArcsOfRange>();
   const ofArc: ArcsOfRange[] = [];
   for (let arc = 0; arc < ring.tokens.length; arc++) {
-    const primaries = [...ring.primariesOf(arc, n)].sort();
-    const name = primaries.join(',');
-    const range = byName.get(name) ?? new ArcsOfRange(ring, name, primaries);
+    const homeReplicas = [...ring.homeReplicasOf(arc, n)].sort();
+    const name = homeReplicas.join(',');
+    const range = byName.get(name) ?? new ArcsOfRange(ring, name, homeReplicas);
     byName.set(name, range);
     range.add(arc);
     ofArc.push(range);
@@ -51,7 +51,7 @@ function computeRanges(ring: Ring, n: number): Ranges {
   const ofNode = new Map<NodeId, KeyRange[]>();
   for (const name of [...byName.keys()].sort()) {
     const range = byName.get(name) as ArcsOfRange;
-    for (const node of range.primaries) {
+    for (const node of range.homeReplicas) {
       const list = ofNode.get(node);
       if (list === undefined) ofNode.set(node, [range]);
       else list.push(range);
@@ -72,7 +72,7 @@ class ArcsOfRange implements KeyRange {
   constructor(
     private readonly ring: Ring,
     readonly name: string,
-    readonly primaries: readonly NodeId[],
+    readonly homeReplicas: readonly NodeId[],
   ) {}
 
   add(arc: number): void {

@@ -27,7 +27,7 @@ export interface Ring extends Placement {
   /** Returns the arc that contains the token, as the index of the ring token that ends it. */
   arcOf(token: bigint): number;
   /** Returns the `n` home replicas of an arc. */
-  primariesOf(arc: number, n: number): readonly NodeId[];
+  homeReplicasOf(arc: number, n: number): readonly NodeId[];
   /**
    * Returns the extended preference list: every node once, clockwise from the token, distinct racks first. The first N
    * are the home replicas and the rest are fallbacks (rules 4, 41).
@@ -75,7 +75,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   const keyTokens = new Map<string, bigint>();
   let lists: (readonly NodeId[] | undefined)[] = [];
   let lengthOfLists = 0;
-  const primariesOf = (arc: number, n: number): readonly NodeId[] => {
+  const homeReplicasOf = (arc: number, n: number): readonly NodeId[] => {
     if (n !== lengthOfLists) {
       lists = Array.from({ length: tokens.length });
       lengthOfLists = n;
@@ -102,8 +102,8 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     },
     arcOf,
     ownerOf: (token) => owners[arcOf(token)] as NodeId,
-    primariesOf,
-    preference: (token, n) => primariesOf(arcOf(token), n),
+    homeReplicasOf,
+    preference: (token, n) => homeReplicasOf(arcOf(token), n),
     walk: (token) => walkFrom(arcOf(token)),
   };
 }

@@ -8,9 +8,9 @@ import { type Placement, sortTokens } from './placement';
 
 export const virtualNodesPlacement = (nodes: readonly RingMember[], tokensPerNode: number): Placement => ({
   tokens: sortTokens(
-    nodes.flatMap(({ id, seat, capacity }) =>
+    nodes.flatMap(({ id, tokenSeed, capacity }) =>
       Array.from({ length: tokensPerNode * capacity }, (_, i) => ({
-        token: murmur3Token(utf8(`${seat}#${i}`)),
+        token: murmur3Token(utf8(`${tokenSeed}#${i}`)),
         node: id,
       })),
     ),

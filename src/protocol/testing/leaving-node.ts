@@ -31,7 +31,13 @@ export function createLeavingNode(
   records: readonly { readonly key: string; readonly value: Uint8Array }[],
   respond: (command: Exclude<StorageCommand, { readonly kind: 'Write' }>) => StorageResult,
 ): LeavingNode {
-  const promise = { promised: 0, promisedTo: first.claimant, promisedLife: undefined, voting: true, proposals: [] };
+  const promise = {
+    promised: 0,
+    promisedTo: first.claimant,
+    promisedIncarnation: undefined,
+    voting: true,
+    proposals: [],
+  };
   const recovered = [
     { key: INCARNATION_KEY, value: encodeNumber(1) },
     { key: IDENTITY_KEY, value: encodeText('n4') },

@@ -16,8 +16,8 @@ const leavingNode = (): LeavingNode =>
       : { kind: 'Read', values: [copy.value] },
   );
 
-const acknowledge = ({ take }: LeavingNode, owner: NodeId, ms: number, life = 1): void =>
-  take(owner, { kind: 'AcknowledgeHandOff', ring: RING_AFTER_REMOVAL, key: 'k', clock: set.clock, life }, ms);
+const acknowledge = ({ take }: LeavingNode, owner: NodeId, ms: number, incarnation = 1): void =>
+  take(owner, { kind: 'AcknowledgeHandOff', ring: RING_AFTER_REMOVAL, key: 'k', clock: set.clock, incarnation }, ms);
 
 const sentTo = ({ outputs }: LeavingNode): string[] =>
   outputs.flatMap((output) => (output.kind === 'Send' && output.message.kind === 'HandOffKey' ? [output.to] : []));
@@ -73,7 +73,7 @@ it('rule 32: hands off more keys than its table holds, then leaves', () => {
       const { key } = output.message;
       node.take(
         output.to,
-        { kind: 'AcknowledgeHandOff', ring: RING_AFTER_REMOVAL, key, clock: set.clock, life: 1 },
+        { kind: 'AcknowledgeHandOff', ring: RING_AFTER_REMOVAL, key, clock: set.clock, incarnation: 1 },
         ms,
       );
     }

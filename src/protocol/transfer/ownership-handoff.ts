@@ -64,7 +64,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
       if (set === undefined) stopTracking(core, unowned);
       return;
     }
-    const { term, epoch } = core.ringMemory.configuration;
+    const { term, epoch } = core.ringState.configuration;
     for (const owner of ownersOf(core, key)) {
       if (hasAcknowledged(core, unowned, owner, set)) continue;
       if (owner === core.self) keepHere(core, unowned, set);
@@ -72,14 +72,14 @@ function handOff(core: Core, unowned: UnownedKey): void {
     }
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), {
       kind: 'HandOffTimeout',
-      stray: unownedKeyId(key, hintFor),
+      id: unownedKeyId(key, hintFor),
     });
   });
 }
 
 // Merges a hint for a removed node into the local replica, because this node owns the key.
 function keepHere(core: Core, unowned: UnownedKey, set: VersionSet): void {
-  const { configuration: ring } = core.ringMemory;
+  const { configuration: ring } = core.ringState;
   const { key } = unowned;
   const durable = (): void =>
     recordAcknowledgement(core, core.self, {
@@ -87,7 +87,7 @@ function keepHere(core: Core, unowned: UnownedKey, set: VersionSet): void {
       ring,
       key,
       clock: set.clock,
-      life: core.incarnation,
+      incarnation: core.incarnation,
     });
   mergeIntoReplica(core, key, set, 'handed-off', { durable });
 }
@@ -116,7 +116,7 @@ export function onHandOffTimeout(core: Core, name: string): void {
 export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandOffKey): void {
   if (!compareRings(core, from, ring) || core.nextRing !== undefined || !owns(core, key)) return;
   const release = (): void =>
-    send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, life: core.incarnation });
+    send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
   if (isPurged(core, key, set)) {
     probe('handed-off-purged');
     release();
@@ -133,15 +133,19 @@ export function onAcknowledgeHandOff(core: Core, from: NodeId, message: Acknowle
 // cannot be detected.
 function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId, set: VersionSet): boolean {
   const acknowledgement = acknowledged.get(owner);
-  const life = core.members.get(owner)?.incarnation ?? 0;
-  return acknowledgement !== undefined && acknowledgement.life >= life && descends(acknowledgement.clock, set.clock);
+  const incarnation = core.members.get(owner)?.incarnation ?? 0;
+  return (
+    acknowledgement !== undefined &&
+    acknowledgement.incarnation >= incarnation &&
+    descends(acknowledgement.clock, set.clock)
+  );
 }
 
-function recordAcknowledgement(core: Core, owner: NodeId, { ring, key, clock, life }: AcknowledgeHandOff): void {
-  if (!isSameRing(ring, core.ringMemory.configuration)) return;
+function recordAcknowledgement(core: Core, owner: NodeId, { ring, key, clock, incarnation }: AcknowledgeHandOff): void {
+  if (!isSameRing(ring, core.ringState.configuration)) return;
   for (const unowned of [...core.unownedKeys.table.values()]) {
     if (unowned.key !== key) continue;
-    unowned.acknowledged.set(owner, { clock, life });
+    unowned.acknowledged.set(owner, { clock, incarnation });
     if (ownersOf(core, key).every((one) => unowned.acknowledged.has(one))) deleteIfHandedOff(core, unowned);
   }
 }
@@ -149,11 +153,11 @@ function recordAcknowledgement(core: Core, owner: NodeId, { ring, key, clock, li
 // Deletes the record if the owners' acknowledgements cover all its versions and the ring is unchanged.
 function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
   const { key, hintFor } = unowned;
-  const { configuration: ring } = core.ringMemory;
+  const { configuration: ring } = core.ringState;
   const remove = (lock: LockedKey): void =>
     lock.read([recordOf(unowned)], (result) => {
       const set = decodeUnowned(core, unowned, result);
-      const isUnowned = isSameRing(ring, core.ringMemory.configuration) && !belongsHere(core, unowned);
+      const isUnowned = isSameRing(ring, core.ringState.configuration) && !belongsHere(core, unowned);
       const isSafe =
         set !== undefined && ownersOf(core, key).every((owner) => hasAcknowledged(core, unowned, owner, set));
       if (!isUnowned || !isSafe) {

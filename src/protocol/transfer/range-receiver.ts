@@ -38,7 +38,7 @@ interface StoredStream extends Pick<RangeStream, 'source' | 'after' | 'keys' | '
  */
 export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
   const { ring, nextRing, settings, self } = core;
-  const since = core.ringMemory.configuration.joint?.since;
+  const since = core.ringState.configuration.joint?.since;
   const gain = nextRing === undefined ? undefined : movesBetween(ring, nextRing, settings.n).gains.get(self);
   if (since === undefined || gain === undefined) {
     core.rangeTransfer = undefined;
@@ -62,7 +62,7 @@ export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
 // A `cp` node that has lost data may also have lost acknowledged writes in its new ranges. It must restart the
 // transfer, after the same delay as the rebuild.
 const isCurrent = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
-  rebuilding === undefined || begunAt >= rebuilding.askFrom;
+  rebuilding === undefined || begunAt >= rebuilding.startsAt;
 
 function restartAfterDataLoss(core: Core): void {
   const { rangeTransfer, rebuilding, now } = core;
@@ -70,7 +70,7 @@ function restartAfterDataLoss(core: Core): void {
     rangeTransfer === undefined ||
     rebuilding === undefined ||
     isCurrent(core, rangeTransfer) ||
-    now < rebuilding.askFrom
+    now < rebuilding.startsAt
   )
     return;
   probe('transfer-restarted');
@@ -148,16 +148,16 @@ function onBatchStored(core: Core, rangeTransfer: RangeTransfer, stream: RangeSt
   const bytes = stream.bytes + batch.bytes;
   const isComplete = batch.next === undefined;
   const damage = stream.damage ?? batch.damage;
-  Object.assign(stream, { after: batch.next ?? stream.after, keys, bytes, damage, asked: true, ended: isComplete });
+  Object.assign(stream, { after: batch.next ?? stream.after, keys, bytes, damage, ended: isComplete });
   const emitProgress = (): void => {
     const missing = damage === undefined ? {} : { unreadable: describeReason(damage), reasonData: damage };
     if (isComplete) trace(core, { kind: 'RangeStreamEnded', source, keys, bytes, ...missing });
     else trace(core, { kind: 'RangeStreamProgressed', source, keys, bytes });
   };
-  const taken = { key: STREAM_KEY, value: encodeStreams(rangeTransfer) };
+  const cursors = { key: STREAM_KEY, value: encodeStreams(rangeTransfer) };
   write(
     core,
-    [taken, ...adoptFloor(core, batch.counterFloor), ...inheritPurges(core, batch.purges ?? [])],
+    [cursors, ...adoptFloor(core, batch.counterFloor), ...inheritPurges(core, batch.purges ?? [])],
     emitProgress,
     () => {
       stream.isBatchPending = false;
@@ -192,23 +192,23 @@ function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
  * `cp` with N > 1 such a source rebuilds first; see amnesia.ts.)
  */
 function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: readonly RangeStream[]): boolean {
-  const { settings, ringMemory } = core;
-  const { joint, abandoned = [] } = ringMemory.configuration;
+  const { settings, ringState } = core;
+  const { joint, abandoned = [] } = ringState.configuration;
   const have = (node: NodeId): boolean => complete.some(({ source }) => source === node);
-  const whole = complete.filter(({ source, damage }) => owners.includes(source) && damage === undefined).length;
+  const intact = complete.filter(({ source, damage }) => owners.includes(source) && damage === undefined).length;
   let withoutDead: boolean;
   if (settings.consistency === 'cp') {
-    if (whole > owners.length / 2 || (!mustRebuild(settings) && owners.every(have))) return true;
+    if (intact > owners.length / 2 || (!mustRebuild(settings) && owners.every(have))) return true;
     const isGivenUp = (node: NodeId): boolean => abandoned.includes(node);
     withoutDead =
       owners.some(isGivenUp) && owners.every((node) => have(node) || isGivenUp(node) || isUnfilled(core, node));
     withoutDead ||=
       owners.some((node) => isDeadAndLeaving(core, node) || isUnfilled(core, node)) &&
-      overlapsEveryQuorum(settings, whole);
+      overlapsEveryQuorum(settings, intact);
   } else {
     const leavingNode = joint && leavingNodeOf(joint.change);
     const present = owners.filter((node) => node !== leavingNode || core.members.isUp(node));
-    if (whole > owners.length - settings.w || present.every(have)) return true;
+    if (intact > owners.length - settings.w || present.every(have)) return true;
     withoutDead = present.every((node) => have(node) || isDeadAndLeaving(core, node));
   }
   if (withoutDead) probe('dead-source-skipped');
@@ -218,16 +218,16 @@ function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: reado
 const overlapsEveryQuorum = ({ n, r, w }: Settings, sources: number): boolean => sources > n - Math.min(r, w);
 
 const isDeadAndLeaving = (core: Core, node: NodeId): boolean =>
-  isDown(core, node) && knownChanges(core.ringMemory.configuration).some((change) => leavingNodeOf(change) === node);
+  isDown(core, node) && knownChanges(core.ringState.configuration).some((change) => leavingNodeOf(change) === node);
 
 /** `cp`: returns the dead, leaving sources without which some range cannot be transferred. */
 function indispensableSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
-  const { settings, ringMemory } = core;
+  const { settings, ringState } = core;
   if (settings.consistency !== 'cp') return [];
   const isMissing = (node: NodeId): boolean => streams.get(node)?.state !== 'complete' && isDeadAndLeaving(core, node);
   const missing = gain.from.map((owners) => owners.filter(isMissing));
   const needed = missing.filter(({ length }) => !overlapsEveryQuorum(settings, settings.n - length)).flat();
-  return [...new Set(needed)].filter((node) => !ringMemory.configuration.abandoned?.includes(node));
+  return [...new Set(needed)].filter((node) => !ringState.configuration.abandoned?.includes(node));
 }
 
 /** Returns a reason if the transfer is blocked by sources that are dead or must rebuild first. */
@@ -243,8 +243,8 @@ export function transferBlockedReason(core: Core): Reason | undefined {
 }
 
 function report(core: Core, { since }: RangeTransfer): void {
-  const { claimant } = core.ringMemory.configuration;
-  const received = { since, life: core.incarnation };
+  const { claimant } = core.ringState.configuration;
+  const received = { since, incarnation: core.incarnation };
   if (claimant !== core.self) send(core, claimant, { kind: 'ReportRangesReceived', ...received });
   else recordRangesReceived(core, core.self, received);
 }

@@ -16,9 +16,9 @@ const SCAN_BYTES = 256 * 1024;
 const DATA = dataKey('');
 
 export function onStreamRange(core: Core, from: NodeId, { since, after }: StreamRange): void {
-  const hasSameChange = (): boolean => core.ringMemory.configuration.joint?.since === since;
+  const hasSameChange = (): boolean => core.ringState.configuration.joint?.since === since;
   if (!hasSameChange()) {
-    send(core, from, { kind: 'AdoptRing', ring: core.ringMemory.configuration });
+    send(core, from, { kind: 'AdoptRing', ring: core.ringState.configuration });
     return;
   }
   scanReplicas(

@@ -39,7 +39,7 @@ export interface SendRange {
 export interface ReportRangesReceived {
   readonly kind: 'ReportRangesReceived';
   /** The sender's incarnation. A later one may have lost its disk and must report again. */
-  readonly life: number;
+  readonly incarnation: number;
   readonly since: string;
 }
 
@@ -58,5 +58,5 @@ export interface AcknowledgeHandOff {
   /** The clock of the handed-off versions, which are now durable on the owner. */
   readonly clock: Clock;
   /** The sender's incarnation. A later one may have lost the key with its disk. */
-  readonly life: number;
+  readonly incarnation: number;
 }

@@ -9,7 +9,7 @@ export interface UnownedKey {
   /** The hint's owner, if the record is a hint. */
   readonly hintFor: NodeId | undefined;
   /** The clock that each owner has acknowledged under the current ring, with the owner's incarnation. */
-  readonly acknowledged: Map<NodeId, { readonly clock: Clock; readonly life: number }>;
+  readonly acknowledged: Map<NodeId, { readonly clock: Clock; readonly incarnation: number }>;
   inFlight: boolean;
 }
 

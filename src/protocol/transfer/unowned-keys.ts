@@ -10,7 +10,7 @@ const SCAN_BYTES = 256 * 1024;
 
 export const unownedKeyId = (key: string, hintFor: NodeId | undefined): string => `${hintFor ?? ''}/${key}`;
 
-const hasChanged = ({ ringMemory: { configuration } }: Core): boolean =>
+const hasChanged = ({ ringState: { configuration } }: Core): boolean =>
   configuration.changes.length > 0 || configuration.joint !== undefined;
 
 /** True if this node is a home replica of the key in the current or the pending ring. */
@@ -44,7 +44,7 @@ export function beginUnownedScan(core: Core): void {
   const { unownedKeys } = core;
   for (const unowned of unownedKeys.table.values()) unowned.acknowledged.clear();
   unownedKeys.unreadable = undefined;
-  if (core.ringMemory.configuration.changes.length > 0) unownedKeys.sweepFrom = '';
+  if (core.ringState.configuration.changes.length > 0) unownedKeys.sweepFrom = '';
 }
 
 /** Continues the scan and collects hints that need a handoff. Called every gossip interval. */

@@ -41,14 +41,14 @@ function play(
   renews: boolean,
 ): { readonly survivors: string[]; readonly expected: string[] } {
   const copies: VersionSet[] = Array.from({ length: NODES }, () => EMPTY_SET);
-  const lives: number[] = Array.from({ length: NODES }, () => 1);
+  const incarnations: number[] = Array.from({ length: NODES }, () => 1);
   const copy = (at: number): VersionSet => copies[at] ?? EMPTY_SET;
   const writes: Write[] = [];
   history.forEach((step, i) => {
     switch (step.kind) {
       case 'put': {
         const context = step.from === undefined ? EMPTY_CLOCK : copy(step.from).clock;
-        const actor = renews ? `n${step.at}~${lives[step.at]}` : `n${step.at}`;
+        const actor = renews ? `n${step.at}~${incarnations[step.at]}` : `n${step.at}`;
         const { set, dot } = createVersion(copy(step.at), {
           context,
           value: valueFrom(`${i}`),
@@ -69,7 +69,7 @@ function play(
         const others = copies.filter((_, at) => at !== step.at).reduce(mergeSets, EMPTY_SET);
         if (!sameSets(mergeSets(others, copy(step.at)), others)) return;
         copies[step.at] = EMPTY_SET;
-        lives[step.at] = (lives[step.at] ?? 0) + 1;
+        incarnations[step.at] = (incarnations[step.at] ?? 0) + 1;
         return;
       }
     }

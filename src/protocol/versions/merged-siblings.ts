@@ -70,11 +70,11 @@ export function mergeSiblings(
   const combine = customMerge === undefined ? mergeContents : combineBy(customMerge);
   if (siblings.length < 2) return undefined;
   if (siblings.length > MAX_MERGED_SIBLINGS) return { outcome: 'too-many', ancestors: [] };
-  const whole = siblings.filter(hasLineage).filter(({ lineage }) => lineage.past.length < clockLimit);
-  if (whole.length < siblings.length) return { outcome: 'no-ancestor', ancestors: [] };
-  const kept = [...whole, ...superseded.filter(hasLineage)];
+  const untruncated = siblings.filter(hasLineage).filter(({ lineage }) => lineage.past.length < clockLimit);
+  if (untruncated.length < siblings.length) return { outcome: 'no-ancestor', ancestors: [] };
+  const kept = [...untruncated, ...superseded.filter(hasLineage)];
   const used = new Set<VersionWithLineage>();
-  const [first, ...rest] = withoutDuplicateWrites(whole).map((one) => mergeOf(one, kept));
+  const [first, ...rest] = withoutDuplicateWrites(untruncated).map((one) => mergeOf(one, kept));
   if (first === undefined) return undefined;
   let merged = first;
   for (const next of rest) {

@@ -50,7 +50,7 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'acknowledges a write that its full disk rejected',
     file: 'protocol/replica/replica.ts',
     from: "probe('not-stored-on-full-disk');",
-    to: "probe('not-stored-on-full-disk'); release?.(whole.clock);",
+    to: "probe('not-stored-on-full-disk'); release?.(untruncated.clock);",
     kind: 'statement',
     config: LOSES_DATA,
   },
@@ -73,7 +73,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'expires a hint that too few home replicas have',
     file: 'protocol/handoff/hint-expiry.ts',
-    from: 'emitHintKept(core, hint, primaries)',
+    from: 'emitHintKept(core, hint, homeReplicas)',
     to: "withKeyLock(core, hint.key, (lock) => deleteHint(lock, hint.owner, () => trace(core, { kind: 'HintExpired', key: hint.key, owner: hint.owner, ageMs: Math.floor((core.now - hint.storedAt) / 1000), heldBy: [], held: core.hints.held })), () => {})",
     kind: 'expression',
     config: { ...LOSES_DATA, nodes: 6, n: 3, r: 1, w: 2, hintedHandoff: true, placement: 'virtual-nodes' },
@@ -82,7 +82,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'forgets purged tombstones',
     file: 'protocol/repair/purged-keys.ts',
-    from: 'preventsResurrection(settings) ? reapedKeys.get(key)?.tombstone : undefined',
+    from: 'preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined',
     to: 'undefined',
     kind: 'expression',
     config: { ...LOSES_DATA, nodes: 5, n: 3, r: 2, w: 3, tombstoneReap: 'confirmed', tombstoneGraceMs: 500 },
@@ -275,8 +275,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'rebuilds a register from only one other home replica',
     file: 'protocol/repair/rebuilding.ts',
-    from: 'whole.length >= n - Math.min(r, w) + 1',
-    to: 'whole.length >= 1',
+    from: 'intact.length >= n - Math.min(r, w) + 1',
+    to: 'intact.length >= 1',
     kind: 'expression',
     config: { ...REGISTERS, nodes: 3, antiEntropy: false, hintedHandoff: false },
     firstSeed: 232,

@@ -29,9 +29,9 @@ export function* startNodes(
 ): Steps<void> {
   const damaged = yield* tryToStart(state, records, at, neededBytes);
   if (damaged.length === 0) return;
-  const { dataLoss: lostDisks, options, recorder } = state;
-  for (const { record } of damaged) lostDisks.recordDiskLoss(record.node);
-  const lost = lostDisks.nodes;
+  const { dataLoss, options, recorder } = state;
+  for (const { record } of damaged) dataLoss.recordDiskLoss(record.node);
+  const lost = dataLoss.nodes;
   const replaced: NodeRecord[] = [];
   for (const { record, damage } of damaged) {
     const subject = record.node;
@@ -106,13 +106,10 @@ function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaul
  * Schedules one restart of a node that crashed on a full disk, as a supervisor would. It loses its in-memory state but
  * can serve reads. The delay is one lookahead, so that no other node has run past the restart.
  */
-export function scheduleRestart(
-  { restarts: revivals, links }: ClusterState,
-  { record, at: crashedAt, failure }: Crash,
-): void {
+export function scheduleRestart({ restarts, links }: ClusterState, { record, at: crashedAt, failure }: Crash): void {
   const at = addTime(crashedAt, links.lookaheadUs);
-  const place = revivals.findIndex((other) => other.at > at);
-  revivals.splice(place === -1 ? revivals.length : place, 0, { at, record, neededBytes: failure.neededBytes });
+  const place = restarts.findIndex((other) => other.at > at);
+  restarts.splice(place === -1 ? restarts.length : place, 0, { at, record, neededBytes: failure.neededBytes });
 }
 
 /** REQUIRES: a restart is due. */

@@ -142,8 +142,8 @@ export class DataLossTracker {
   #hasCompared(node: NodeId, ring: Ring): boolean {
     return rangesOf(ring, this.#settings.n)
       .ofNode(node)
-      .every(({ name, primaries }) =>
-        primaries.every((peer) => peer === node || this.#compared.has(pairOf(name, node, peer))),
+      .every(({ name, homeReplicas }) =>
+        homeReplicas.every((peer) => peer === node || this.#compared.has(pairOf(name, node, peer))),
       );
   }
 }

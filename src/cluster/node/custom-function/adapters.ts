@@ -85,8 +85,8 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
       const isSkipped = (home: NodeId) => down.includes(home) && !targets.some(({ node }) => node === home);
       const skipped = preference
         .filter(isSkipped)
-        .map((node) => ({ node, standIn: targets.find(({ standsInFor }) => standsInFor === node)?.node }));
-      return { preference, targets, gainers: [], quorums: [preference], skipped };
+        .map((node) => ({ node, fallback: targets.find(({ standsInFor }) => standsInFor === node)?.node }));
+      return { preference, targets, newOwners: [], quorums: [preference], skipped };
     },
   }),
   readRepairTargets: (_, decide) => ({

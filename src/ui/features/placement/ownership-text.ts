@@ -17,10 +17,10 @@ export function explainOwnership(
     describePosition(settings, ring, ownership, token),
     describeSuccessors(settings, ownership),
     ...describeSkippedNodes(ownership),
-    ...ownership.absent.map(({ node, standIn }) =>
-      standIn === undefined
+    ...ownership.absent.map(({ node, fallback }) =>
+      fallback === undefined
         ? `${node} is unavailable and has no fallback.`
-        : `${node} is unavailable, so the next node clockwise, ${standIn}, accepts its writes as a fallback and stores hints for it.`,
+        : `${node} is unavailable, so the next node clockwise, ${fallback}, accepts its writes as a fallback and stores hints for it.`,
     ),
   ];
 }
