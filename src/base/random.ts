@@ -21,6 +21,10 @@ export function pick<const T>(random: RandomStream, items: readonly T[]): T {
   return items[random.integer(0, items.length - 1)] as T;
 }
 
+/** Returns a log-uniform integer: 1 to 10 is as likely as 10 to 100. */
+export const logUniform = (random: RandomStream, low: number, high: number): number =>
+  Math.round(low * (high / low) ** (random.integer(0, 1_000_000) / 1_000_000));
+
 /**
  * A class instead of closures: every network link has a stream, and per-instance functions would dominate memory use.
  */

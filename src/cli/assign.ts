@@ -12,9 +12,8 @@ import {
   sumPoints,
 } from '../course/assignments/assignment';
 import { verifyAssignment } from '../course/assignments/verify-assignment';
+import { readText, writeText } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
-import { readText } from './input';
-import { writeText } from './output';
 import type { SubcommandMain } from './subcommand';
 
 /** The Node.js of Gradescope's default image is too old. */

@@ -4,9 +4,8 @@ import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import { conflictText } from '../analysis/merging/checker/report';
 import { isObject } from '../analysis/merging/model/field';
 import { LabError } from '../base/lab-error';
-import { parseJsonInput, readText } from './input';
+import { parseJsonInput, readText, writeText } from './files';
 import { checkModule } from './merge-module';
-import { writeText } from './output';
 import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;

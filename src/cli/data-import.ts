@@ -11,7 +11,7 @@ import { putEntries } from '../interop/data/put-entries';
 import { type DetectedFile, detectFile } from '../interop/files/detect-file';
 import { INPUT_FORMATS, type InputFormat } from '../interop/files/input-formats';
 import type { Lab } from '../lab/api/lab-api';
-import { readBytes } from './input';
+import { readBytes } from './files';
 
 export interface DataOptions {
   readonly encoding?: string | undefined;

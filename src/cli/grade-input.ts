@@ -11,7 +11,7 @@ import {
   MAX_FILES,
 } from '../interop/gradebook/collect-files';
 import type { FileEntry } from '../interop/gradebook/zip-entries';
-import { readBytes } from './input';
+import { readBytes } from './files';
 
 /** Searches folders recursively, without following links to other folders. */
 export async function readUploads(

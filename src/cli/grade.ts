@@ -14,11 +14,10 @@ import { withSheet } from '../interop/gradebook/match-rows';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
 import { parseSheet, sheetError } from '../interop/gradebook/sheet';
+import { readBytes, readText, writeText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { DEFAULT_DEADLINE_SECONDS, gradeForGradescope } from './gradescope';
-import { readBytes, readText } from './input';
-import { writeText } from './output';
 import type { SubcommandMain } from './subcommand';
 
 const COLUMNS: Readonly<Record<keyof Verdict, string>> = {

@@ -9,10 +9,9 @@ import type { GradingJob, Outcome } from '../course/grading/grading-job';
 import { type Gradebook, gradeClass, type StudentGrade } from '../interop/gradebook/gradebook';
 import { isOtherName } from '../interop/gradebook/participant';
 import { buildRoster } from '../interop/gradebook/roster';
+import { readText, writeText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
-import { readText } from './input';
-import { writeText } from './output';
 
 const optionalText = z.union([z.string(), z.number().transform(String)]).nullish();
 const metadataSchema = z.object({

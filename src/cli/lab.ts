@@ -27,8 +27,8 @@ import { parseScript, runScript, type ScriptStep } from '../lab/scripts/script';
 import { type LoadFigures, type LoadResult, loadResultOf } from '../trace/projections/load-metrics';
 import { spanText } from '../trace/text/units';
 import { type Data, type DataOptions, putData, readData, readDataFile, readInputFile } from './data-import';
+import { writeText } from './files';
 import { printHistoryReport } from './history-report';
-import { writeText } from './output';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
 

@@ -7,7 +7,7 @@ import { type SettingsInput, settingsFrom } from '../protocol/settings';
 import type { PlanOptions } from '../swarm/generate-plan';
 import { type Plan, planFrom } from '../swarm/plan';
 import { SCENARIO_NAMES } from '../swarm/scenarios';
-import { parseJsonInput, readText } from './input';
+import { parseJsonInput, readText } from './files';
 import type { Invocation } from './subcommand';
 
 const DEFAULT_OPERATIONS = '300';

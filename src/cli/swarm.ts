@@ -9,7 +9,7 @@ import { generatePlan, type PlanOptions } from '../swarm/generate-plan';
 import { minimise } from '../swarm/minimise';
 import type { Plan } from '../swarm/plan';
 import { checkPlan, reportOf, runSeed, type SeedReport } from '../swarm/run-seed';
-import { writeText } from './output';
+import { writeText } from './files';
 import type { Invocation, SubcommandMain } from './subcommand';
 import { parseSwarmArguments, readPlanFile, type SwarmArguments, wholeNumber } from './swarm-arguments';
 

@@ -2,7 +2,7 @@
 import { LabError } from '../base/lab-error';
 import { realClock } from '../cluster/wall-clock';
 import type { Lab, LabClient, OperationResult } from '../lab/api/lab-api';
-import { warnOnSetupOptions } from '../lab/warnings/option-warnings';
+import { warnOnSetupOptions } from '../lab/warnings/warnings';
 
 export interface RingsideStoreOptions {
   /** The client name used for requests. Default `app`. */

@@ -9,7 +9,7 @@ import { create } from '../lab/node-lab';
 import { commandText } from '../lab/runs/command-text';
 import { captureRun, type Run, runText } from '../lab/runs/run-file';
 import { encodeRunLink } from '../lab/runs/run-link';
-import { warnOnSetupOptions } from '../lab/warnings/option-warnings';
+import { warnOnSetupOptions } from '../lab/warnings/warnings';
 import type { SettingsInput } from '../protocol/settings';
 
 export type { MergeCheckInput, MergeCheckOptions, MergeReport };

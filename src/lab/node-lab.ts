@@ -10,7 +10,7 @@ import { ConductorService } from './conductor-client/conductor-service';
 import { createInProcessExecutor } from './conductor-client/in-process';
 import { RingLab } from './facade/ring-lab';
 import type { Run } from './runs/run-file';
-import { rejectMisplacedOptions, warnOnSetupOptions } from './warnings/option-warnings';
+import { rejectMisplacedOptions, warnOnSetupOptions } from './warnings/warnings';
 
 /**
  * Creates a lab whose clock advances only while a call is awaited. Throws LabError `bad-config`, `bad-seed`,

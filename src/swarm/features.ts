@@ -1,7 +1,7 @@
 // Swarm testing (Groce et al. 2012): each seed enables a random subset of faults and workload features, because faults
 // that are always on mask each other's bugs. For example, a permanently partitioned cluster never has two coordinators
 // racing on the same replicas.
-import type { RandomStream } from '../base/random';
+import { pick, type RandomStream } from '../base/random';
 
 const FEATURES = [
   'kill',
@@ -60,7 +60,7 @@ const isQuiet = (feature: Feature): boolean => QUIET.includes(feature);
 
 /** Returns a random subset. The inclusion probability is itself random, so seeds range from few faults to many. */
 export function generateFeatures(random: RandomStream): Features {
-  const share = [0.15, 0.3, 0.5, 0.7][random.integer(0, 3)] ?? 0.5;
+  const share = pick(random, [0.15, 0.3, 0.5, 0.7]);
   const features = new Set<Feature>(FEATURES.filter(() => random.chance(share)));
   // Without ring changes, the guarantees tolerate more disk losses.
   if (features.has('rot-and-wipe') && random.chance(0.5)) {

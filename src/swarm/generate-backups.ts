@@ -1,9 +1,8 @@
 // Generates backups and restores (rule 31) for nodes that may lose their disks. Uses a separate random stream.
 
 import type { NodeId } from '../base/ids';
-import type { RandomStream } from '../base/random';
+import { pick, type RandomStream } from '../base/random';
 import type { PlanStep } from './plan';
-import { pick } from './random-choice';
 
 const PROBABILITY = 0.2;
 const MAX_BACKUPS = 3;

@@ -1,8 +1,7 @@
 // Generates random cluster settings. Intervals are short, so that failure detection, hinted handoff and repair all
 // happen within seconds of lab time.
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import { type SettingsInput, settingsFrom } from '../protocol/settings';
-import { logUniform, pick } from './random-choice';
 
 /** `given` overrides the random settings. Throws LabError `bad-config` if the combination is invalid. */
 export function generateConfig(random: RandomStream, given: SettingsInput = {}): SettingsInput {

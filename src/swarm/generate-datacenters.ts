@@ -1,10 +1,9 @@
 // Spreads a generated cluster over datacenters, and generates faults that affect a whole datacenter.
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
 import type { Settings, SettingsInput } from '../protocol/settings';
 import { type GeneratorContext, randomFaultTime } from './generate-faults';
 import type { PlanStep } from './plan';
-import { logUniform, pick } from './random-choice';
 
 /** The settings that a generated topology replaces. If the user fixes any of them, none is generated. */
 const TOPOLOGY_SETTINGS = ['nodes', 'n', 'r', 'w', 'replicaTimeoutMs', 'requestTimeoutMs'] as const;

@@ -1,6 +1,6 @@
 // Generates fault episodes. Each starts at a random time, often just after a request, and has a random duration.
 import { type NodeId, nodeId } from '../base/ids';
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command, Link } from '../cluster/conductor/commands/command';
 import type { LinkSettings } from '../cluster/wire/link';
 import type { Settings } from '../protocol/settings';
@@ -8,7 +8,6 @@ import type { DiskFault } from '../storage/disk/faulty-disk';
 import { LOG_END } from '../storage/format/integrity-records';
 import type { Feature, Features } from './features';
 import type { PlanStep } from './plan';
-import { logUniform, pick } from './random-choice';
 import { restoreLinks } from './restore-links';
 
 const MAX_EPISODES = 12;

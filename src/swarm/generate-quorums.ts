@@ -1,9 +1,8 @@
 // Gives the requests of a workload their own quorums. Some are too weak for `cp` or `ca`, and the lab must reject those.
-import type { RandomStream } from '../base/random';
+import { pick, type RandomStream } from '../base/random';
 import { QUORUM_NAMES, type QuorumLevel, quorumField, resolveQuorum } from '../protocol/quorum-levels';
 import type { Settings } from '../protocol/settings';
 import type { PlanStep } from './plan';
-import { pick } from './random-choice';
 
 /** Every write keeps a W above `diskLosses`, so that all acknowledged writes must survive the plan. */
 export function withRandomQuorums(

@@ -3,13 +3,12 @@
 
 import { dcField } from '../base/dc-field';
 import { type NodeId, nodeId } from '../base/ids';
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
 import { datacentersOf } from '../protocol/ring/datacenters';
 import type { Settings } from '../protocol/settings';
 import type { Features } from './features';
 import type { PlanStep } from './plan';
-import { logUniform, pick } from './random-choice';
 
 /** Larger clusters slow a run down without adding coverage. */
 const MAX_MEMBERS = 14;

@@ -1,13 +1,12 @@
 // Generates a workload of concurrent clients that access a few keys through different nodes.
 import { type NodeId, requestId } from '../base/ids';
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
 import type { ClientRequest } from '../protocol/inputs';
 import type { Settings } from '../protocol/settings';
 import type { Value } from '../protocol/value';
 import type { Features } from './features';
 import type { PlanStep } from './plan';
-import { logUniform, pick } from './random-choice';
 
 const MAX_LARGE_BYTES = 20_000;
 /** More blind writes would create so many siblings that they dominate the run. */

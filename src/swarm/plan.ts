@@ -4,8 +4,9 @@ import { z } from 'zod';
 import type { ErrorCode } from '../base/error-code';
 import { type NodeId, nodeId } from '../base/ids';
 import { LabError } from '../base/lab-error';
-import { exactObject, firstIssue, issueText } from '../base/text/exact-object';
+import { exactObject } from '../base/text/exact-object';
 import { type PathLocator, pathText } from '../base/text/locator';
+import { validate } from '../base/text/parse-file';
 import type { Command } from '../cluster/conductor/commands/command';
 import { commandSchema } from '../lab/runs/command-schema';
 import type { Limits } from '../protocol/limits';
@@ -77,14 +78,12 @@ const planSchema = exactObject('field', {
 
 /** Validates a plan written by `--minimise`. Throws LabError `bad-plan` or `bad-config` with the position of the error. */
 export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
-  const parse = <T>(schema: z.ZodType<T>, value: unknown, ...prefix: PropertyKey[]): T => {
-    const parsed = schema.safeParse(value);
-    if (parsed.success) return parsed.data;
-    const first = firstIssue(parsed.error.issues);
-    const path = [...prefix, ...(first?.path ?? [])];
-    const detail = first === undefined ? '' : ` (${where(path)}: ${pathText(path)} ${issueText(first.issue)})`;
-    throw new LabError('bad-plan', `Invalid swarm plan${detail}. Use a file written by --minimise.`);
-  };
+  const parse = <T>(schema: z.ZodType<T>, value: unknown, ...prefix: PropertyKey[]): T =>
+    validate(schema, value, (inner, message) => {
+      const path = [...prefix, ...inner];
+      const detail = `${where(path)}: ${pathText(path)} ${message}`;
+      throw new LabError('bad-plan', `Invalid swarm plan (${detail}). Use a file written by --minimise.`);
+    });
   const plan = parse(planSchema, given);
   settingsFrom(plan.config, 'in-process', (path) => where(['config', ...path]));
   // A union of the three schemas could not name the invalid field.

@@ -1,12 +1,11 @@
 // Scenarios target bugs that random faults miss, because those faults are all healed before the checks. Each scenario
 // adjusts the settings of a random plan and replaces its ring changes with steps of its own.
 import { type NodeId, nodeId, requestId, usFromMs } from '../base/ids';
-import type { RandomStream } from '../base/random';
+import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
 import { lossBudget } from '../protocol/loss-budget';
 import type { Settings, SettingsInput } from '../protocol/settings';
 import type { Plan, PlanStep } from './plan';
-import { logUniform, pick } from './random-choice';
 
 interface Scene {
   readonly random: RandomStream;

@@ -1,5 +1,6 @@
 // Monte Carlo estimate of the probability that a read sees a write acknowledged some time earlier.
 // Source: Bailis et al., “Probabilistically bounded staleness for practical partial quorums”, 2012, section 3 (WARS).
+import { countUpTo } from '../../base/collections';
 
 /** Latencies in ms of one write and one independent read, with an entry for each of the N replicas. */
 export interface Trial {
@@ -76,13 +77,5 @@ export const quantile = (ascending: Float64Array, share: number): number =>
   ascending[Math.min(ascending.length - 1, Math.floor(share * ascending.length))] ?? 0;
 
 /** Returns the fraction of values at or below `timeMs`. */
-export function shareWithin(ascending: Float64Array, timeMs: number): number {
-  let low = 0;
-  let high = ascending.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ascending[middle] ?? 0) <= timeMs) low = middle + 1;
-    else high = middle;
-  }
-  return low / ascending.length;
-}
+export const shareWithin = (ascending: Float64Array, timeMs: number): number =>
+  countUpTo(ascending, timeMs) / ascending.length;

@@ -15,18 +15,6 @@ export const exactObject = <Shape extends z.core.$ZodLooseShape>(what: string, s
 const unknownFieldMessage = (what: string, given: string, known: readonly string[]): string =>
   `there is no ${what} '${given}'${didYouMean(given, known)}`;
 
-interface LocatedIssue {
-  readonly issue: z.core.$ZodIssue;
-  readonly path: readonly PropertyKey[];
-}
-
-/** Picks the issue to report, with its path. Unknown fields come first, because they often cause the other issues. */
-export function firstIssue(issues: readonly z.core.$ZodIssue[]): LocatedIssue | undefined {
-  const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
-  if (issue === undefined) return undefined;
-  return { issue, path: issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path };
-}
-
 /** Describes the violated constraint. Uses the schema's custom message if it has one. */
 export function issueText(issue: z.core.$ZodIssue): string {
   if (!ZOD_DEFAULT_MESSAGE.test(issue.message)) return issue.message;

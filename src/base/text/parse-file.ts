@@ -2,13 +2,44 @@
 import type { z } from 'zod';
 import type { ErrorCode } from '../error-code';
 import { LabError } from '../lab-error';
-import { firstIssue, issueText } from './exact-object';
+import { issueText } from './exact-object';
 import { parseJsonFile } from './json-text';
+import type { PathLocator } from './locator';
+
+/** Throws a validation error for the value at `path`. */
+export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
+
+/** Error messages begin with `invalid`, such as "Invalid script", and give the location. */
+export const rejectingAt =
+  (code: ErrorCode, invalid: string, where: PathLocator): RejectAt =>
+  (path, message) => {
+    const place = where(path);
+    throw new LabError(code, `${invalid}${place === '' ? '' : ` at ${place}`}: ${message}.`);
+  };
 
 /**
- * Error messages begin with `invalid`, such as "Invalid assignment". A wrong format or version is reported before the
- * errors that follow from it, and `otherFormat` replaces the message for a file of another kind.
+ * Returns the valid value, or passes one issue to `reject`. A wrong format or version comes first, then an unknown
+ * field, because these often cause the other issues. `message` is a clause about `field`, such as "must be a list".
+ * There is no `field` for the whole value, or for an unknown field, whose message names it.
  */
+export function validate<Schema extends z.ZodType>(
+  schema: Schema,
+  given: unknown,
+  reject: (path: readonly PropertyKey[], message: string, field: string | undefined, issue: z.core.$ZodIssue) => never,
+): z.output<Schema> {
+  const parsed = schema.safeParse(given);
+  if (parsed.success) return parsed.data;
+  const { issues } = parsed.error;
+  const issue = (issues.find(({ path }) => path[0] === 'format' || path[0] === 'version') ??
+    issues.find(({ code }) => code === 'unrecognized_keys') ??
+    issues[0]) as z.core.$ZodIssue;
+  if (issue.code === 'unrecognized_keys')
+    return reject([...issue.path, ...issue.keys.slice(0, 1)], issue.message, undefined, issue);
+  const field = issue.path.findLast((name) => typeof name === 'string');
+  return reject(issue.path, issueText(issue), field, issue);
+}
+
+/** Parses and validates a file that needs no further checks by location. `otherFormat` is the message for a file of another kind. */
 export function parseFile<Schema extends z.ZodType>(
   text: string,
   schema: Schema,
@@ -17,17 +48,10 @@ export function parseFile<Schema extends z.ZodType>(
   otherFormat?: string,
 ): z.output<Schema> {
   const { value, where } = parseJsonFile(text, code, invalid);
-  const parsed = schema.safeParse(value);
-  if (parsed.success) return parsed.data;
-  const { issues } = parsed.error;
-  const first =
-    firstIssue(issues.filter(({ path }) => path[0] === 'format' || path[0] === 'version')) ?? firstIssue(issues);
-  if (first === undefined) throw new LabError(code, `${invalid}.`);
-  const { issue, path } = first;
-  if (otherFormat !== undefined && (path.length === 0 || path[0] === 'format')) throw new LabError(code, otherFormat);
-  const field = issue.path.findLast((name) => typeof name === 'string');
-  const subject = field === undefined || issue.code === 'unrecognized_keys' ? '' : ` (“${field}”)`;
-  throw new LabError(code, `${invalid} at ${where(path)}${subject}: ${issueText(issue)}.`);
+  return validate(schema, value, (path, message, field) => {
+    if (otherFormat !== undefined && (path.length === 0 || path[0] === 'format')) throw new LabError(code, otherFormat);
+    throw new LabError(code, `${invalid} at ${where(path)}${field === undefined ? '' : ` (“${field}”)`}: ${message}.`);
+  });
 }
 
 /** Returns `result` for a `ringside-result` file and so on, even if the rest of the text is damaged. */

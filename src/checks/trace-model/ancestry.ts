@@ -1,5 +1,6 @@
 // The causal history of one key's versions. It is queried for every stored replica, so the merged contexts of each
 // actor's versions are precomputed for each counter.
+import { countUpTo } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../trace/events/event';
 
@@ -90,16 +91,4 @@ function join(seen: SeenCounters | undefined, context: Clock): SeenCounters {
 
 function raise(seen: Map<string, number>, by: Iterable<readonly [string, number]> | undefined): void {
   for (const [actor, counter] of by ?? []) if (counter > (seen.get(actor) ?? 0)) seen.set(actor, counter);
-}
-
-/** Counts the entries of the sorted array that are at most `limit`. */
-function countUpTo(counters: readonly number[], limit: number): number {
-  let low = 0;
-  let high = counters.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((counters[middle] ?? 0) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,6 +1,7 @@
 // The load clients on one node. Generates each request from the seed and the client's last response, and tallies the
 // results.
 
+import { countUpTo } from '../../base/collections';
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../base/ids';
 import { bucketOf } from '../../base/latency-histogram';
 import { isMetricsOnly, loadRequest } from '../../base/load-request-ids';
@@ -189,16 +190,7 @@ export function keyChoice({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>): (ran
   if (skew === 'uniform') return (random) => random.integer(1, keys);
   const upTo = harmonicSums(keys);
   const all = upTo[keys - 1] ?? 0;
-  return (random) => {
-    const drawn = uniformFraction(random) * all;
-    let [low, high] = [0, keys - 1];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((upTo[middle] ?? 0) > drawn) high = middle;
-      else low = middle + 1;
-    }
-    return low + 1;
-  };
+  return (random) => Math.min(keys, countUpTo(upTo, uniformFraction(random) * all) + 1);
 }
 
 /** Samples an exponential distribution with mean 1: the gap between Poisson arrivals (von Neumann 1951). */

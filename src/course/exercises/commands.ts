@@ -7,39 +7,24 @@ import { valueFrom } from '../../protocol/value';
 /** A command, or a function that builds a client request from its request number. */
 export type Step = Command | ((number: number) => Command);
 
-export const put =
-  (client: string, key: string, value: unknown, via?: string, quorum?: WriteQuorum): Step =>
+type Request = Extract<Command, { kind: 'Request' }>['request'];
+/** A request without the fields that every kind has. */
+type Operation<Each = Request> = Each extends unknown ? Omit<Each, 'request' | 'key'> : never;
+
+const send =
+  (client: string, key: string, via: string | undefined, operation: Operation): Step =>
   (number) => ({
     kind: 'Request',
-    request: {
-      request: requestId(`r${number}`),
-      client,
-      key,
-      op: 'put',
-      value: valueFrom(value),
-      context: 'known',
-      ...quorumField('put', quorum),
-    },
-    via: maybeNode(via),
+    request: { request: requestId(`r${number}`), client, key, ...operation },
+    via: via === undefined ? undefined : nodeId(via),
   });
 
-export const get =
-  (client: string, key: string, via?: string, quorum?: ReadQuorum): Step =>
-  (number) => ({
-    kind: 'Request',
-    request: { request: requestId(`r${number}`), client, key, op: 'get', ...quorumField('get', quorum) },
-    via: maybeNode(via),
-  });
-
-export const remove =
-  (client: string, key: string, via?: string): Step =>
-  (number) => ({
-    kind: 'Request',
-    request: { request: requestId(`r${number}`), client, key, op: 'delete', context: 'known' },
-    via: maybeNode(via),
-  });
-
-const maybeNode = (name: string | undefined): NodeId | undefined => (name === undefined ? undefined : nodeId(name));
+export const put = (client: string, key: string, value: unknown, via?: string, quorum?: WriteQuorum): Step =>
+  send(client, key, via, { op: 'put', value: valueFrom(value), context: 'known', ...quorumField('put', quorum) });
+export const get = (client: string, key: string, via?: string, quorum?: ReadQuorum): Step =>
+  send(client, key, via, { op: 'get', ...quorumField('get', quorum) });
+export const remove = (client: string, key: string, via?: string): Step =>
+  send(client, key, via, { op: 'delete', context: 'known' });
 
 export const kill = (node: string): Step => ({ kind: 'Kill', node: nodeId(node) });
 export const start = (node: string): Step => ({ kind: 'Start', node: nodeId(node) });

@@ -1,9 +1,10 @@
 // Derives one student's variant of an exercise. New node names and a new key give a new placement. Each original node
 // maps to the node at the same position in the new key's preference list, so a solution of the original maps to a
 // solution of the variant. Submissions depend on this derivation: changing it needs a new assignment format version.
+
 import { type NodeId, nodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { randomStream } from '../../base/random';
+import { pick, randomStream } from '../../base/random';
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
 import { ringOf } from '../../lab/settings/ring-queries';
 import type { Settings } from '../../protocol/settings';
@@ -40,7 +41,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   const random = randomStream(0, `${seed} ${original.name}`);
   const ids = random.sample(NODE_NAMES, settings.nodes.length).map(nodeId);
   const nodes = ids.toSorted().map((id) => ({ id, capacity: 1, rack: undefined }));
-  const key = variation.key && `cart:${random.sample(OWNERS, 1).join()}${random.integer(100, 999)}`;
+  const key = variation.key && `cart:${pick(random, OWNERS)}${random.integer(100, 999)}`;
   const from = variation.key === undefined ? settings.nodes.map(({ id }) => id) : walkOf(settings, variation.key);
   const to = key === undefined ? ids : walkOf({ ...settings, nodes }, key);
   const names = new Map<string, NodeId | undefined>(from.map((node, i) => [node, to[i]]));

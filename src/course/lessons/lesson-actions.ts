@@ -1,9 +1,11 @@
 // Parses the actions of a lesson step: script steps plus `begin` (send without waiting), `until`, `at`, `let` and
 // `repeat`.
+
 import { z } from 'zod';
-import { exactObject, firstIssue, issueText } from '../../base/text/exact-object';
+import { exactObject } from '../../base/text/exact-object';
 import { pathText } from '../../base/text/locator';
-import { type RejectAt, readStep, type ScriptStep } from '../../lab/scripts/script-steps';
+import { type RejectAt, validate } from '../../base/text/parse-file';
+import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
 
 const MAX_REPEATS = 1000;
 
@@ -68,11 +70,7 @@ function readRepeatBody(given: readonly unknown[], reject: RejectAt): readonly A
   return nested === -1 ? actions : reject(['do', nested], 'repeat cannot be nested');
 }
 
-function read<Schema extends z.ZodType>(schema: Schema, given: unknown, reject: RejectAt): z.output<Schema> {
-  const parsed = schema.safeParse(given);
-  if (parsed.success) return parsed.data;
-  const first = firstIssue(parsed.error.issues);
-  if (first === undefined) return reject([], 'it cannot be read');
-  const { issue, path } = first;
-  return reject(path, issue.code === 'unrecognized_keys' ? issue.message : `${pathText(path)} ${issueText(issue)}`);
-}
+const read = <Schema extends z.ZodType>(schema: Schema, given: unknown, reject: RejectAt): z.output<Schema> =>
+  validate(schema, given, (path, message, field) =>
+    reject(path, field === undefined ? message : `${pathText(path)} ${message}`),
+  );

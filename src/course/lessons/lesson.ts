@@ -1,10 +1,8 @@
 // Parses and validates a lesson before it runs. Errors give the line and the violated rule.
-import type { z } from 'zod';
-import { LabError } from '../../base/lab-error';
-import { firstIssue, issueText } from '../../base/text/exact-object';
+
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import type { RejectAt } from '../../lab/scripts/script-steps';
+import { rejectingAt, validate } from '../../base/text/parse-file';
 import { settingsFrom } from '../../protocol/settings';
 import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
@@ -26,13 +24,10 @@ export function parseLesson(text: string): { readonly lesson: Lesson; readonly w
 
 /** Throws LabError `bad-lesson` or `bad-config`. */
 export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
-  const reject: RejectAt = (path, message) => {
-    const place = where(path);
-    throw new LabError('bad-lesson', `Invalid lesson${place === '' ? '' : ` at ${place}`}: ${message}.`);
-  };
-  const parsed = lessonSchema.safeParse(given);
-  if (!parsed.success) return rejectIssue(parsed.error.issues, reject);
-  const written = parsed.data;
+  const reject = rejectingAt('bad-lesson', 'Invalid lesson', where);
+  const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) =>
+    reject(path, field === undefined ? message : `${field} ${message}`),
+  );
   settingsFrom(written.config, 'in-process', (path) => where(['config', ...path]));
   written.beside.forEach(({ config }, i) => {
     settingsFrom(mergedConfig(written.config, config), 'in-process', (path) => where(['beside', i, 'config', ...path]));
@@ -58,12 +53,3 @@ export const mergedConfig = (config: unknown, changes: unknown): unknown => ({
   ...(config as object | undefined),
   ...(changes as object | undefined),
 });
-
-function rejectIssue(issues: readonly z.core.$ZodIssue[], reject: RejectAt): never {
-  const first = firstIssue(issues);
-  if (first === undefined) return reject([], 'it cannot be read');
-  const { issue, path } = first;
-  if (issue.code === 'unrecognized_keys') return reject(path, issue.message);
-  const field = path.findLast((part) => typeof part === 'string');
-  return reject(path, `${field === undefined ? 'a lesson' : String(field)} ${issueText(issue)}`);
-}

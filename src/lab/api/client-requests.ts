@@ -19,9 +19,7 @@ export const buildGet =
     checkKey(key);
     const { all } = options;
     return {
-      request,
-      ...named(client),
-      key,
+      ...target(request, client, key),
       op: 'get',
       ...(all === true ? { all } : {}),
       ...quorumField('get', options),
@@ -34,9 +32,7 @@ export const buildPut =
     checkKey(key);
     const context = contextFrom(key, options, client);
     return {
-      request,
-      ...named(client),
-      key,
+      ...target(request, client, key),
       op: 'put',
       value: valueFrom(value),
       context,
@@ -48,17 +44,12 @@ export const buildDelete =
   (key: string, options: ClientPutOptions, client?: string): RequestBuilder =>
   (request) => {
     checkKey(key);
-    return {
-      request,
-      ...named(client),
-      key,
-      op: 'delete',
-      context: contextFrom(key, options, client),
-      ...quorumField('delete', options),
-    };
+    const context = contextFrom(key, options, client);
+    return { ...target(request, client, key), op: 'delete', context, ...quorumField('delete', options) };
   };
 
-const named = (client: string | undefined): { readonly client?: string } => (client === undefined ? {} : { client });
+const target = (request: RequestId, client: string | undefined, key: string) =>
+  client === undefined ? { request, key } : { request, client, key };
 
 function contextFrom(key: string, { context, blind }: ClientPutOptions, client: string | undefined): GivenContext {
   if (context !== undefined && blind === true) {

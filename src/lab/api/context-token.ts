@@ -1,6 +1,8 @@
 // Encodes a causal context as an opaque, URL-safe token and validates it on return. The token includes a digest of its
 // key, because using it with another key would supersede versions that were never read.
+
 import { z } from 'zod';
+import { fromBase64, toBase64 } from '../../base/base64';
 import { hexOf, utf8 } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
 import { sha256Of } from '../../base/sha256';
@@ -72,12 +74,7 @@ function parse(encoded: string): z.output<typeof contextSchema> | undefined {
 }
 
 const toBase64Url = (text: string): string =>
-  btoa(String.fromCharCode(...utf8(text)))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replaceAll('=', '');
+  toBase64(utf8(text)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
 const fromBase64Url = (encoded: string): string =>
-  new TextDecoder().decode(
-    Uint8Array.from(atob(encoded.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0)),
-  );
+  new TextDecoder().decode(fromBase64(encoded.replaceAll('-', '+').replaceAll('_', '/')));

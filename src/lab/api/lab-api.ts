@@ -10,6 +10,7 @@ import type { ReadQuorum, WriteQuorum } from '../../protocol/quorum-levels';
 import type { Settings, SettingsInput } from '../../protocol/settings';
 import type { Json } from '../../protocol/value';
 import type { LabEvent } from '../../trace/events/event';
+import type { EventFilter } from '../../trace/events/event-filter';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { LoadResult } from '../../trace/projections/load-metrics';
 import type { ClusterView, ViewName } from '../../trace/views/views';
@@ -86,13 +87,7 @@ export interface LabStatus {
   readonly unsaved: string | undefined;
 }
 
-export interface EventFilter {
-  /** Inclusive time range in µs. */
-  readonly from?: number;
-  readonly to?: number;
-  readonly node?: string;
-  readonly kind?: string;
-}
+export type { EventFilter };
 
 export interface LabListeners {
   /** A non-fatal warning. Each is emitted once and also logged to the console. */

@@ -1,8 +1,10 @@
 // Options for generated load, with validation and defaults.
+
 import { z } from 'zod';
 import type { NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { exactObject, firstIssue, issueText } from '../../base/text/exact-object';
+import { exactObject } from '../../base/text/exact-object';
+import { validate } from '../../base/text/parse-file';
 import type { LoadPlan } from '../../cluster/wire/load';
 import { quorumField } from '../../protocol/quorum-levels';
 import { checkKey, MAX_VALUE_BYTES } from '../../protocol/value';
@@ -65,16 +67,10 @@ const DEFAULT_LOAD = {
 
 /** Throws LabError `bad-load`, or the error from `nodeNamed` for an unknown node. */
 export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: string) => NodeId): LoadPlan {
-  const parsed = loadOptionsSchema.safeParse(given);
-  if (!parsed.success) {
-    const first = firstIssue(parsed.error.issues);
-    if (first === undefined) throw loadError('it cannot be read');
-    const { issue, path } = first;
-    throw loadError(
-      issue.code === 'unrecognized_keys' ? issue.message : `${path.join('.') || 'it'} ${issueText(issue)}`,
-    );
-  }
-  const { clients: wanted, perSecond: rate, via, ...others } = parsed.data;
+  const options = validate(loadOptionsSchema, given, (path, message, _field, { code }) => {
+    throw loadError(code === 'unrecognized_keys' ? message : `${path.join('.') || 'it'} ${message}`);
+  });
+  const { clients: wanted, perSecond: rate, via, ...others } = options;
   if (wanted !== undefined && rate !== undefined) throw loadError('set either clients or perSecond, not both');
   const plan = { ...DEFAULT_LOAD, ...definedOf(others) };
   checkKey(`${plan.prefix}${plan.keys}`);

@@ -1,6 +1,6 @@
 // Worker that replays a cluster's earlier sessions in the background.
 
-import { append } from '../../base/append';
+import { append } from '../../base/collections';
 import { runSteps } from '../../base/maybe-promise';
 import type { Cluster } from '../../cluster/conductor/journal/journal';
 import {

@@ -11,7 +11,7 @@ import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
 import { isFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
 import { relayLab, watchLab } from '../tabs/watched-lab';
-import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/option-warnings';
+import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
 import { restoreHistory } from './restore-history';
 

@@ -1,7 +1,7 @@
 // Adapts a Conductor to ConductorPort: emits one ordered feed and resolves each call after all of its events were
 // emitted.
 
-import { append } from '../../base/append';
+import { append } from '../../base/collections';
 import { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorPorts, OpenedSession, OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { LabEvent } from '../../trace/events/event';

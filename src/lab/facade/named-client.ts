@@ -1,8 +1,7 @@
 // The implementation of `lab.client(name)`.
 import { buildDelete, buildGet, buildPut, type RequestBuilder } from '../api/client-requests';
 import type { ClientPutOptions, GetOptions, LabClient, OperationResult } from '../api/lab-api';
-import { warnOnUnknownOptions } from '../warnings/option-warnings';
-import type { Warnings } from '../warnings/warnings';
+import { type Warnings, warnOnUnknownOptions } from '../warnings/warnings';
 
 export interface ClientPorts {
   readonly send: (via: string | undefined, ask: RequestBuilder) => Promise<OperationResult>;

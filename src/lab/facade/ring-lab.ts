@@ -1,7 +1,8 @@
 // The façade that implements the Lab API. It validates arguments, turns them into commands, stores the trace and
 // decides how far the clock advances. It works the same with the conductor in this thread or in a worker.
-import { append } from '../../base/append';
+
 import { toBase64 } from '../../base/base64';
+import { append } from '../../base/collections';
 import { defaultLink } from '../../base/default-link';
 import { addTime, type LabTime, labTime, messageId, type NodeId, requestId, usFromMs } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -51,8 +52,13 @@ import type { LoadOptions } from '../api/load-options';
 import { viewOf } from '../api/view-lookup';
 import type { CallResult, ConductorPort, Feed } from '../conductor-client/conductor-port';
 import { warnInConsole } from '../warnings/console';
-import { warnOnUnknownEvent, warnOnUnknownOptions } from '../warnings/option-warnings';
-import { RingChangeWarnings, Warnings, warnOnMerges } from '../warnings/warnings';
+import {
+  RingChangeWarnings,
+  Warnings,
+  warnOnMerges,
+  warnOnUnknownEvent,
+  warnOnUnknownOptions,
+} from '../warnings/warnings';
 import { AwaitedPromise } from './awaited-promise';
 import { CallQueue } from './call-queue';
 import { ClientPrograms } from './client-programs';

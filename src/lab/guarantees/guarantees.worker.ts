@@ -1,5 +1,5 @@
 // Worker that checks the guarantees. Each check scans the whole run, which is too slow for the main thread.
-import { append } from '../../base/append';
+import { append } from '../../base/collections';
 import { evaluateGuarantees, type GuaranteeState } from '../../checks/guarantee-status';
 import type { LabEvent } from '../../trace/events/event';
 import { serveWorker } from '../workers/worker-rpc';

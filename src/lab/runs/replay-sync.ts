@@ -1,5 +1,5 @@
 // Replays a run synchronously in this thread, for callers such as grading and seed search that need only its events.
-import { append } from '../../base/append';
+import { append } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import { isPromise } from '../../base/maybe-promise';
 import { runLog } from '../../cluster/conductor/replay/run-log';

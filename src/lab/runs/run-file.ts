@@ -1,11 +1,13 @@
 // The run file format. Settings, seed and timed commands determine a run; the trace hash lets a replay verify it.
+
 import { z } from 'zod';
 import { dcField } from '../../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { exactObject, firstIssue, issueText } from '../../base/text/exact-object';
+import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
+import { rejectingAt, validate } from '../../base/text/parse-file';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
@@ -120,14 +122,9 @@ export function validateRun(given: unknown, where: PathLocator = pathText): Run 
   if (isStepList(given))
     throw new LabError('bad-run', 'This is a list of steps, not a run: wrap it in {"steps": […]} to make it a script.');
   const file = Array.isArray(given) ? { format: RUN_FORMAT, version: NEWEST_VERSION, commands: given } : given;
-  const parsed = runSchema.safeParse(file);
-  if (!parsed.success) {
-    const first = firstIssue(parsed.error.issues);
-    if (first === undefined) throw new LabError('bad-run', 'Invalid run: it cannot be read.');
-    throw new LabError('bad-run', `Invalid run at ${where(first.path)}: ${issueText(first.issue)}.`);
-  }
-  const { name, seed, commands, until, trace, protocol, shown, sessions } = parsed.data;
-  const named = parsed.data.settings ?? {};
+  const valid = validate(runSchema, file, rejectingAt('bad-run', 'Invalid run', where));
+  const { name, seed, commands, until, trace, protocol, shown, sessions } = valid;
+  const named = valid.settings ?? {};
   const derived = isRecord(named) && 'replicasPerDc' in named ? { n: undefined } : {};
   const complete = isRecord(named) ? { ...RUN_FORMAT_DEFAULTS, ...derived, ...named } : named;
   const settings = settingsFrom(complete, 'in-process', (path) => where(['settings', ...path]));

@@ -1,8 +1,10 @@
 // The schema and usage text of each script step.
+
 import { z } from 'zod';
 import { thrownMessage } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
-import { exactObject, firstIssue, issueText } from '../../base/text/exact-object';
+import { exactObject } from '../../base/text/exact-object';
+import { type RejectAt, validate } from '../../base/text/parse-file';
 import { checkKey, type Json, valueFrom } from '../../protocol/value';
 import { runLengthMs } from '../api/arguments';
 import { parseClientName } from '../api/client-requests';
@@ -117,9 +119,6 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
 
 const KEYWORDS = Object.keys(STEPS) as StepKeyword[];
 
-/** Throws a validation error for the value at `path`. */
-export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
-
 /** Validates an untrusted step. */
 export function readStep(given: unknown, reject: RejectAt): ScriptStep {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
@@ -130,8 +129,11 @@ export function readStep(given: unknown, reject: RejectAt): ScriptStep {
   if (word === undefined) return rejectUnknown(fields, reject);
   if (second !== undefined)
     return reject([second], `a step must have one action, but this one has ${words.join(' and ')}`);
-  const parsed = STEPS[word].safeParse(given);
-  return parsed.success ? parsed.data : rejectValue(word, parsed.error.issues, reject);
+  const takes = `${word} takes ${USAGE[word]}`;
+  return validate(STEPS[word], given, (path, message, field, { code }) => {
+    if (code === 'custom') return reject(path, message);
+    return reject(path, field === word ? takes : `${field === undefined ? '' : `${field} `}${message}; ${takes}`);
+  });
 }
 
 const OPTION_FIELDS: readonly string[] = ['via', 'client', 'blind', 'context', 'as', 'oneWay', 'r', 'w', 'pr', 'pw'];
@@ -142,15 +144,4 @@ function rejectUnknown(fields: readonly string[], reject: RejectAt): never {
   if (word === undefined) return reject([], `this step has no action; ${all}`);
   const suggestion = didYouMean(word, KEYWORDS);
   return reject([word], `there is no step '${word}'${suggestion === '' ? `; ${all}` : suggestion}`);
-}
-
-function rejectValue(word: StepKeyword, issues: readonly z.core.$ZodIssue[], reject: RejectAt): never {
-  const first = firstIssue(issues);
-  const takes = `${word} takes ${USAGE[word]}`;
-  if (first === undefined) return reject([], takes);
-  const { issue, path } = first;
-  if (issue.code === 'unrecognized_keys') return reject(path, `${issue.message}; ${takes}`);
-  if (issue.code === 'custom') return reject(path, issue.message);
-  const field = path.findLast((part) => typeof part === 'string');
-  return reject(path, field === word ? takes : `${String(field)} ${issueText(issue)}; ${takes}`);
 }

@@ -1,16 +1,18 @@
 // Parses and runs command scripts. Steps run in sequence on an on-demand lab, so a script gives the same trace
 // everywhere.
+
 import { z } from 'zod';
 import { fromBase64 } from '../../base/base64';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
-import { exactObject, issueText } from '../../base/text/exact-object';
+import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
+import { type RejectAt, rejectingAt, validate } from '../../base/text/parse-file';
 import { checkQuorum, type QuorumOptions, quorumField } from '../../protocol/quorum-levels';
 import { settingsFrom } from '../../protocol/settings';
 import type { AddNodeOptions, ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
-import { type RejectAt, readStep, type ScriptStep } from './script-steps';
+import { readStep, type ScriptStep } from './script-steps';
 
 export type { ScriptStep } from './script-steps';
 
@@ -40,7 +42,7 @@ export function parseScript(text: string): { readonly script: Script; readonly w
     try {
       checkQuorum(settings, quorumOptionsOf(step));
     } catch (thrown) {
-      rejectingAt(where)(['steps', i], thrownMessage(thrown).replace(/\.$/, ''));
+      scriptError(where)(['steps', i], thrownMessage(thrown).replace(/\.$/, ''));
     }
   }
   return { script, where };
@@ -54,11 +56,13 @@ function quorumOptionsOf(step: ScriptStep): QuorumOptions | undefined {
 
 /** Throws LabError `bad-script` with the location and what was expected there. */
 export function validateScript(given: unknown, where: PathLocator = pathText): Script {
-  const reject = rejectingAt(where);
-  const parsed = scriptSchema.safeParse(given);
-  if (!parsed.success) return rejectTopLevel(parsed.error.issues, reject);
+  const reject = scriptError(where);
+  const takes = 'a script is {config?, seed?, steps: […]}';
+  const script = validate(scriptSchema, given, (path, message, field) =>
+    reject(path, path.length === 0 ? takes : `${field === undefined ? '' : `${field} `}${message}; ${takes}`),
+  );
   const names = new Set<string>();
-  const steps = parsed.data.steps.map((each, i) => {
+  const steps = script.steps.map((each, i) => {
     const rejectStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
     const step = readStep(each, rejectStep);
     if ('context' in step && step.context !== undefined && !names.has(step.context))
@@ -66,26 +70,13 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
     if ('as' in step && step.as !== undefined) names.add(step.as);
     return step;
   });
-  return { ...parsed.data, steps };
+  return { ...script, steps };
 }
 
 /** Validates one step. Throws LabError `bad-script`. */
-export const validateStep = (given: unknown): ScriptStep => readStep(given, rejectingAt(pathText));
+export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptError(pathText));
 
-const rejectingAt =
-  (where: PathLocator): RejectAt =>
-  (path, message) => {
-    const place = where(path);
-    throw new LabError('bad-script', `Invalid script${place === '' ? '' : ` at ${place}`}: ${message}.`);
-  };
-
-function rejectTopLevel(issues: readonly z.core.$ZodIssue[], reject: RejectAt): never {
-  const takes = 'a script is {config?, seed?, steps: […]}';
-  const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
-  if (issue === undefined || (issue.path.length === 0 && issue.code !== 'unrecognized_keys')) return reject([], takes);
-  if (issue.code === 'unrecognized_keys') return reject(issue.keys.slice(0, 1), `${issue.message}; ${takes}`);
-  return reject(issue.path, `${pathText(issue.path)} ${issueText(issue)}; ${takes}`);
-}
+const scriptError = (where: PathLocator): RejectAt => rejectingAt('bad-script', 'Invalid script', where);
 
 const noSuchResult = (name: string, names: readonly string[]): string =>
   `the context refers to '${name}', but no earlier step has that name${didYouMean(name, names) || `: give it "as": ${JSON.stringify(name)}`}`;

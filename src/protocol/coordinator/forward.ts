@@ -2,7 +2,7 @@
 // is re-forwarded to the next node in the extended preference list (rule 17). If the first node received it after all,
 // the write appears as two identical siblings; nothing is lost.
 
-import { dropOldest } from '../../base/drop-oldest';
+import { dropOldest } from '../../base/collections';
 import { type NodeId, type RequestId, usFromMs } from '../../base/ids';
 import { isMetricsOnly } from '../../base/load-request-ids';
 import { probe } from '../../base/probe';

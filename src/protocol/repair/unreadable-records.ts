@@ -3,7 +3,7 @@
 // node must also rebuild (amnesia.ts).
 
 import { assert } from '../../base/assert';
-import { dropOldest } from '../../base/drop-oldest';
+import { dropOldest } from '../../base/collections';
 import { hashedText } from '../../base/frozen-reasons';
 import { probe } from '../../base/probe';
 import { type Reason, reasonFields } from '../../base/reasons';

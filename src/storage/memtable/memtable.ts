@@ -1,7 +1,9 @@
 // Holds recent writes in memory until they are flushed (leveldb db/memtable.cc). It is a hash table that is sorted
 // lazily for flushes and scans, because keeping it sorted would dominate the cost of a write. Overwritten versions are
 // kept only if a snapshot needs them.
+
 import { compareBytes } from '../../base/bytes';
+import { countWhile } from '../../base/collections';
 import { bloomHash } from '../sstable/bloom-filter';
 import { sortByKey } from './key-sort';
 
@@ -161,12 +163,5 @@ function mergeSorted(older: readonly MemtableKey[], newer: readonly MemtableKey[
 }
 
 // The index, at or after `from`, of the first key that is not below `key`.
-function lowerBound(keys: readonly MemtableKey[], key: Uint8Array, from = 0): number {
-  let [low, high] = [from, keys.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareBytes((keys[middle] as MemtableKey).key, key) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const lowerBound = (keys: readonly MemtableKey[], key: Uint8Array, from = 0): number =>
+  countWhile(keys, (entry) => compareBytes(entry.key, key) < 0, from);

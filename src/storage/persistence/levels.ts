@@ -1,4 +1,5 @@
 // Finds the live tables that overlap a key or range (leveldb db/version_set.cc, FindFile and SomeFileOverlapsRange).
+import { countWhile } from '../../base/collections';
 import { compareUserKey, userKeyOf } from '../format/internal-key';
 import { type KeyRange, overlaps } from '../format/key-range';
 import type { TableMeta } from '../format/version-edit';
@@ -35,13 +36,5 @@ const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
 // The first table of a deeper level whose largest key is not below a user key.
-function firstReaching(tables: readonly TableMeta[], userKey: Uint8Array): number {
-  let [low, high] = [0, tables.length];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    const table = tables[middle];
-    if (table && compareUserKey(userKey, table.largest) > 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const firstReaching = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
+  countWhile(tables, ({ largest }) => compareUserKey(userKey, largest) > 0);

@@ -69,10 +69,6 @@ export class TableBuilder {
     return this.out.length + (this.data.isEmpty ? 0 : this.data.sizeBytes);
   }
 
-  get smallestKey(): Uint8Array | undefined {
-    return this.smallest;
-  }
-
   get largestKey(): Uint8Array | undefined {
     return this.largest;
   }

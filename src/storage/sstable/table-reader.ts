@@ -3,6 +3,7 @@
 
 import { assert } from '../../base/assert';
 import { compareBytes, utf8 } from '../../base/bytes';
+import { countWhile } from '../../base/collections';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { ByteReader } from '../format/byte-reader';
 import {
@@ -250,14 +251,7 @@ export class TableReader {
 
   // The first block whose limit is not below the key: the only one that can hold it.
   private blockFor(key: Uint8Array): number {
-    let [low, high] = [0, this.dataBlocks.length];
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      const limit = this.dataBlocks[middle]?.limit;
-      if (limit && compareInternalKeys(limit, key) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countWhile(this.dataBlocks, ({ limit }) => compareInternalKeys(limit, key) < 0);
   }
 }
 

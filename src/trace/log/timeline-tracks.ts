@@ -1,5 +1,6 @@
 // Builds the timeline's data incrementally from the trace: an arrow per message, a span per request and a bar per
 // fault. It retains more history than the views, which keep only the last few thousand messages.
+import { countWhile } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { LabEvent, MessageKind } from '../events/event';
 import type { EventOf } from '../text/shared-text';
@@ -370,14 +371,5 @@ export function startingBetween<Item>(
   return list.slice(countBefore(list, startOf, from), countBefore(list, startOf, to));
 }
 
-function countBefore<Item>(list: readonly Item[], startOf: (item: Item) => number, limit: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const item = list[middle];
-    if (item !== undefined && startOf(item) < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const countBefore = <Item>(list: readonly Item[], startOf: (item: Item) => number, limit: number): number =>
+  countWhile(list, (item) => startOf(item) < limit);

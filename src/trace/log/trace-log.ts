@@ -1,5 +1,7 @@
 // The event log, with the cluster view at any point in it as a pure function of (events, time).
+
 import { assert } from '../../base/assert';
+import { countWhile } from '../../base/collections';
 import { type LabTime, labTime } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { type EventFilter, matches } from '../events/event-filter';
@@ -193,18 +195,6 @@ export class TraceLog {
     this.kept = this.kept.slice(dropped);
     this.first += dropped;
   }
-}
-
-/** Counts the leading events that satisfy `early`, by binary search. REQUIRES: all such events come first. */
-function countWhile(events: readonly LabEvent[], early: (event: LabEvent) => boolean): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (early(events[middle] as LabEvent)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /**

@@ -1,5 +1,5 @@
 // Tracks each named client's last response per key, which its next put or delete supersedes (rule 9).
-import { dropOldest } from '../../base/drop-oldest';
+import { dropOldest } from '../../base/collections';
 import type { ClientContextView, RequestsView, RequestView } from '../views/views';
 
 export type ClientContexts = Map<string, ClientContextView>;

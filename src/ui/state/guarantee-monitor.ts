@@ -1,5 +1,6 @@
 // Tracks whether the guarantees hold at the displayed time. A worker runs the checks. This class sends it events in
 // small batches to avoid dropped frames, and throttles it to a tenth of a core regardless of run length.
+import { countUpTo } from '../../base/collections';
 import { thrownMessage } from '../../base/lab-error';
 import type { GuaranteeState } from '../../checks/guarantee-status';
 import { affectsGuarantees } from '../../checks/relevant-events';
@@ -204,15 +205,4 @@ export class GuaranteeMonitor {
     this.#checker = undefined;
     this.#publish(without === undefined ? EMPTY_SNAPSHOT : { ...EMPTY_SNAPSHOT, without });
   }
-}
-
-/** Counts the entries of a sorted array that are at most `index`. */
-function countUpTo(indexes: readonly number[], index: number): number {
-  let [low, high] = [0, indexes.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((indexes[middle] ?? 0) <= index) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

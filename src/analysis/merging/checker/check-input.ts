@@ -1,8 +1,10 @@
 // Validates the input of a merge check, whether it comes from a file, the page or a test.
+
 import { z } from 'zod';
 import { LabError } from '../../../base/lab-error';
-import { exactObject, firstIssue, issueText } from '../../../base/text/exact-object';
+import { exactObject } from '../../../base/text/exact-object';
 import { declaredSignature, parseSignature, withSignature } from '../../../base/text/merge-signature';
+import { validate } from '../../../base/text/parse-file';
 import type { Conflict } from '../model/field';
 import { type ModelSpec, modelSchema, sourceSchema, type UserFunction } from '../model/model-spec';
 
@@ -63,13 +65,10 @@ const checkSchema = exactObject('property', {
   conflicts: z.int().min(100).max(100_000).default(1000),
 });
 
-function parse<T>(schema: z.ZodType<T>, input: unknown, name: string): T {
-  const parsed = schema.safeParse(input);
-  if (parsed.success) return parsed.data;
-  const first = firstIssue(parsed.error.issues);
-  const where = first?.issue.path.join('.') || name;
-  throw new LabError('bad-arguments', `Invalid ${where}: ${first && issueText(first.issue)}.`);
-}
+const parse = <T>(schema: z.ZodType<T>, input: unknown, name: string): T =>
+  validate(schema, input, (_path, message, _field, issue) => {
+    throw new LabError('bad-arguments', `Invalid ${issue.path.join('.') || name}: ${message}.`);
+  });
 
 /** Throws LabError `bad-arguments`. */
 export function parseMergeCheck(input: unknown): MergeCheck {

@@ -1,5 +1,5 @@
 // Applies one random edit that the data model allows.
-import { type RandomStream, randomStream } from '../../../base/random';
+import { pick, type RandomStream, randomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isClock, isDate, isHlc, isWallTime } from '../model/clock';
@@ -25,7 +25,7 @@ import {
   withProperty,
 } from '../model/field';
 import { separatorOf, unitsOf } from '../model/text-edits';
-import { decimalsOf, nthValue, pick, round } from './sample-values';
+import { decimalsOf, nthValue, round } from './sample-values';
 import { advanceDate, advanceHlc, timeLike } from './timestamps';
 
 export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;

@@ -1,12 +1,12 @@
 // A history is a series of conflicts: clients edit one base concurrently, and the merge result is the next base.
+
 import type { Steps } from '../../../base/maybe-promise';
-import { type RandomStream, randomStream } from '../../../base/random';
+import { pick, type RandomStream, randomStream } from '../../../base/random';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Conflict, isPresent, textOf } from '../model/field';
 import type { Coverage } from './coverage';
 import { CLIENTS, edit } from './edits';
 import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
-import { pick } from './sample-values';
 
 const CONFLICTS_PER_HISTORY = 5;
 /** Every so many histories, one grows its collections to dozens of items. */

@@ -1,12 +1,7 @@
 // Generates values that have the type and format of the user's data.
-import type { RandomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import { dateMs, isDate } from '../model/clock';
 import { isArray, isObject } from '../model/field';
-
-/** REQUIRES: `items` is not empty. */
-export const pick = <T>(random: RandomStream, items: readonly T[]): T =>
-  items[random.integer(0, items.length - 1)] as T;
 
 const MAX_DECIMALS = 6;
 

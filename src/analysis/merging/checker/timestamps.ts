@@ -1,9 +1,9 @@
 // Advances timestamps in the format of the user's data.
-import type { RandomStream } from '../../../base/random';
+import { pick, type RandomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import { clockParts, dateMs, HLC_TEXT, hlcFields, isDate, offsetMinutes, radixOf, zoneOf } from '../model/clock';
 import { distinct, type Field, isObject } from '../model/field';
-import { pick, shiftDate } from './sample-values';
+import { shiftDate } from './sample-values';
 
 const MINUTE_MS = 60_000;
 // biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock

@@ -1,6 +1,6 @@
 // Replays a cluster's earlier sessions from the journal, on memory disks. Events that were not durable when the page
 // closed are omitted, and each session starts from the same disk contents as the real one did.
-import { append } from '../../../base/append';
+import { append } from '../../../base/collections';
 import type { LabTime, NodeId } from '../../../base/ids';
 import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import type { Settings } from '../../../protocol/settings';

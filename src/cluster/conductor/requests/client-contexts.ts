@@ -1,6 +1,6 @@
 // The causal contexts that clients have received, by client and by response. The command log refers to these instead of
 // storing literal clocks.
-import { dropOldest } from '../../../base/drop-oldest';
+import { dropOldest } from '../../../base/collections';
 import type { RequestId } from '../../../base/ids';
 import type { ClientRequest } from '../../../protocol/inputs';
 import type { ClientReply } from '../../../protocol/outputs';

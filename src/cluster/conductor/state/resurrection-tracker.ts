@@ -1,6 +1,6 @@
 // Detects resurrections that a node cannot report itself (rule 28). With `grace-only` it keeps its purges in memory, so
 // it forgets them when it restarts.
-import { dropOldest } from '../../../base/drop-oldest';
+import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import type { Settings } from '../../../protocol/settings';
 import { type Clock, covers, type Dot } from '../../../protocol/versions/clock';

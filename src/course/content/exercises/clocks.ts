@@ -1,7 +1,6 @@
 // Exercises about wall clocks and vector clocks.
 import type { Exercise } from '../../exercises/exercise';
-import { hasWriteLostToSkew } from '../../exercises/goals/clocks';
-import { hasFalseSiblings, hasSiblingExplosion } from '../../exercises/goals/versions';
+import { hasFalseSiblings, hasSiblingExplosion, hasWriteLostToSkew } from '../../exercises/goals/clocks';
 import { lostPutVia } from '../../exercises/targets';
 
 export const LOST_BY_THE_CLOCK: Exercise = {

@@ -1,8 +1,7 @@
 // Exercises about creating, resolving and merging siblings.
 import { cut, get, heal, put, schedule } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { keepsBothEdits } from '../../exercises/goals/merging';
-import { areSiblingsResolved, hasReadSiblings, wroteOnBothSides } from '../../exercises/goals/siblings';
+import { areSiblingsResolved, hasReadSiblings, keepsBothEdits, wroteOnBothSides } from '../../exercises/goals/siblings';
 
 const CART = 'cart:alice';
 

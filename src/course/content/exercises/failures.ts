@@ -2,9 +2,7 @@
 
 import { put, schedule } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { isKeyResurrected } from '../../exercises/goals/deletion';
-import { isFalselyMarkedDown } from '../../exercises/goals/false-suspicion';
-import { isHintDelivered } from '../../exercises/goals/handoff';
+import { isFalselyMarkedDown, isHintDelivered, isKeyResurrected } from '../../exercises/goals/failures';
 import { hintFor, markedDown } from '../../exercises/targets';
 
 export const BRING_IT_HOME: Exercise = {

@@ -1,8 +1,7 @@
 // Exercises about stale reads and quorum rejections.
 import { put, schedule } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { isRejectedByMinority } from '../../exercises/goals/quorum-rejection';
-import { hasStaleQuorumRead, hasStaleRead } from '../../exercises/goals/stale-read';
+import { hasStaleQuorumRead, hasStaleRead, isRejectedByMinority } from '../../exercises/goals/quorums';
 import { getVia } from '../../exercises/targets';
 
 export const READ_THE_PAST: Exercise = {

@@ -2,7 +2,7 @@
 import { TWO_REGIONS } from '../../../lab/settings/region-presets';
 import { put, schedule, setLatency } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { dependsOnReadQuorum, writesInBothDatacenters } from '../../exercises/goals/request-quorums';
+import { dependsOnReadQuorum, writesInBothDatacenters } from '../../exercises/goals/quorums';
 import { getVia } from '../../exercises/targets';
 
 export const READ_QUORUMS: Exercise = {

@@ -1,6 +1,6 @@
 // An exercise on crash recovery in the LSM storage engine.
 import type { Exercise } from '../../exercises/exercise';
-import { recoversFromTableAndLog } from '../../exercises/goals/recovery';
+import { recoversFromTableAndLog } from '../../exercises/goals/failures';
 import { restarted } from '../../exercises/targets';
 
 export const CRASH_RECOVERY: Exercise = {

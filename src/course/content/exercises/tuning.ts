@@ -4,7 +4,7 @@ import { nodeId } from '../../../base/ids';
 import type { Command } from '../../../cluster/conductor/commands/command';
 import { get, kill, put, type Step, schedule, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { isRebuiltCheaply } from '../../exercises/goals/anti-entropy';
+import { isRebuiltCheaply } from '../../exercises/goals/failures';
 import { isBalancedFor, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
 import { wiped } from '../../exercises/targets';
 

@@ -5,8 +5,6 @@ import { valueText } from '../../../trace/text/shared-text';
 import type { ReplicaView, RequestView } from '../../../trace/views/views';
 import type { Attempt, GoalResult } from '../exercise';
 
-export { joinWithAnd } from '../../../base/text/format-list';
-
 /** Formats a time as `4.203 s`, the precision of the clock in the UI. */
 export const timeText = (at: number): string => `${(Math.floor(at / 1000) / 1000).toFixed(3)} s`;
 
@@ -31,6 +29,9 @@ export const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): L
 
 export const values = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>
   siblings.flatMap(({ value }) => (value === undefined ? [] : [value]));
+
+/** The position of a request's response, for feedback. */
+export const positionOf = ({ answeredAt, request }: RequestView) => ({ at: answeredAt, request });
 
 export const goalMissed = (says: string, where: Omit<GoalResult, 'holds' | 'says'> = {}): GoalResult => ({
   holds: false,

@@ -1,9 +1,10 @@
 // Goals that are met by choosing the right settings. The exercise's setup supplies the workload.
 
+import { joinWithAnd } from '../../../base/text/format-list';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { ownedShares } from '../../../protocol/ring/ring';
 import type { Goal } from '../exercise';
-import { acknowledgedBy, clientLabel, goalMissed, goalReached, joinWithAnd, quoted, timeText } from './helpers';
+import { acknowledgedBy, clientLabel, goalMissed, goalReached, quoted, timeText } from './helpers';
 
 const MAX_IMBALANCE = 1.15;
 

@@ -1,5 +1,6 @@
-// Goals about creating and resolving siblings.
+// Goals about creating, resolving and merging siblings.
 
+import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers } from '../../../trace/events/causality';
 import type { KeyView, RequestView, VersionNode } from '../../../trace/views/views';
@@ -8,13 +9,14 @@ import {
   clientLabel,
   goalMissed,
   goalReached,
-  joinWithAnd,
+  positionOf,
   quoted,
   requestsOf,
   type SuccessfulRequest,
   successful,
   timeText,
   values,
+  wasLinkCut,
 } from './helpers';
 
 export const hasReadSiblings: Goal = (attempt) => {
@@ -24,7 +26,7 @@ export const hasReadSiblings: Goal = (attempt) => {
   if (both !== undefined)
     return goalReached(
       `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(values(both).map(quoted))}.`,
-      { at: both.answeredAt, request: both.request },
+      positionOf(both),
     );
   return whyNoSiblings(attempt, requests, gets);
 };
@@ -40,11 +42,11 @@ function whyNoSiblings(
   if (first === undefined || last === undefined)
     return goalMissed('No write has succeeded yet. A conflict needs two writes of one key.');
   if (puts.length === 1)
-    return goalMissed(`Only ${quoted(first.value)} was written: a conflict needs a second write of ${first.key}.`, {
-      at: first.answeredAt,
-      request: first.request,
-    });
-  const where = { at: last.answeredAt, request: last.request };
+    return goalMissed(
+      `Only ${quoted(first.value)} was written: a conflict needs a second write of ${first.key}.`,
+      positionOf(first),
+    );
+  const where = positionOf(last);
   if (puts.every(({ key }, i) => puts.findIndex((put) => put.key === key) === i))
     return goalMissed(
       `You have written different keys, ${joinWithAnd(puts.map(({ key }) => key))}: each has one value.`,
@@ -62,7 +64,7 @@ function whyNoSiblings(
     );
   return goalMissed(
     `${quoted(a.value)} and ${quoted(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(values(get).map(quoted)) || 'nothing'}.`,
-    { at: get.answeredAt, request: get.request },
+    positionOf(get),
   );
 }
 
@@ -104,7 +106,7 @@ function oneVersion(attempt: Attempt, key: string | undefined): GoalResult {
   const [only] = held[0]?.holds ?? [];
   const version = only === undefined ? undefined : known.versions.get(only);
   const isSame = held.every(({ holds }) => holds.length === 1 && holds[0] === only);
-  const where = last === undefined ? {} : { at: last.answeredAt, request: last.request };
+  const where = last === undefined ? {} : positionOf(last);
   if (isSame && version?.value !== undefined && version.mintedAt >= begins) {
     const since = Math.max(...homeReplicas.map((node) => known.holders.get(node)?.since ?? 0));
     return goalReached(
@@ -160,7 +162,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
   if (pair === undefined) return goalMissed(whyNoTwoSides(attempt, puts), { at: firstCut.at });
   const [a, b] = pair;
   const known = view.versions.get(a.key);
-  const where = { at: b.answeredAt, request: b.request };
+  const where = positionOf(b);
   const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : idOf(minted)));
   const [left, right] = written;
   if (left === undefined || right === undefined)
@@ -193,15 +195,7 @@ const idOf = ({ actor, counter }: { readonly actor: string; readonly counter: nu
 /** True if the link between the two coordinators was cut when each request began. */
 function werePartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRequest): boolean {
   const [from, to] = [a.coordinator, b.coordinator];
-  if (from === undefined || to === undefined || from === to) return false;
-  const isCutAt = (at: number): boolean => {
-    const changes = attempt
-      .events({ from: 0, to: at })
-      .filter((event) => event.kind === 'LinkCut' || event.kind === 'LinkHealed')
-      .filter((event) => 'from' in event && event.from === from && 'to' in event && event.to === to);
-    return changes.at(-1)?.kind === 'LinkCut';
-  };
-  return isCutAt(a.startedAt) && isCutAt(b.startedAt);
+  return from !== undefined && to !== undefined && wasLinkCut(attempt, from, to, a.startedAt, b.startedAt);
 }
 
 function whyNoTwoSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
@@ -214,3 +208,30 @@ function whyNoTwoSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): st
   if (last === undefined) return 'Links were cut, but no write has succeeded yet.';
   return `${quoted(last.value)} was coordinated by ${last.coordinator}. Both sides must accept a write of ${last.key} during the partition.`;
 }
+
+interface Edited {
+  readonly reader: string;
+  readonly removed: { readonly item: string; readonly by: string };
+  readonly added: { readonly item: string; readonly by: string };
+}
+
+/** Met when the reader's first get returns a cart that reflects both edits. */
+export const keepsBothEdits =
+  ({ reader, removed, added }: Edited): Goal =>
+  ({ view }) => {
+    const get = [...view.requests.recent.values()].find(({ op, client }) => op === 'get' && client === reader);
+    const where = { at: get?.answeredAt, request: get?.request };
+    const [cart, ...others] = get?.merged === undefined ? (get === undefined ? [] : values(get)) : [get.merged.value];
+    if (cart === undefined) return goalMissed(`${reader} read no cart.`, where);
+    if (others.length > 0)
+      return goalMissed(`${reader} read ${joinWithAnd([cart, ...others].map(quoted))}: they are not merged.`, where);
+    const says = `At ${timeText(get?.answeredAt ?? 0)} ${reader} read ${quoted(cart)}.`;
+    const has = (item: string): boolean => cart.preview.includes(JSON.stringify(item));
+    if (has(removed.item))
+      return goalMissed(`${says} “${removed.item}” reappeared although ${removed.by} removed it.`, where);
+    if (!has(added.item)) return goalMissed(`${says} “${added.item}” is missing although ${added.by} added it.`, where);
+    return goalReached(
+      `${says} The merge preserved the deletion by ${removed.by} and the addition by ${added.by}.`,
+      where,
+    );
+  };

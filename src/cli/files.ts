@@ -1,5 +1,6 @@
-// Reads CLI input files, with encoding detection and a size limit.
+// Reads and writes the files of the command line, and turns system errors into readable messages.
 import { createReadStream } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { concatBytes } from '../base/bytes';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { decodeText } from '../base/text/decode-text';
@@ -32,16 +33,29 @@ export async function readBytes(path: string): Promise<Uint8Array> {
       parts.push(part);
     }
   } catch (thrown) {
-    throw new LabError('no-file', `${path} cannot be read: ${reasonOf(thrown)}.`, { cause: thrown });
+    throw new LabError('no-file', `${path} cannot be read: ${reasonOf(thrown, 'file')}.`, { cause: thrown });
   }
   return concatBytes(parts);
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file',
+  ENOTDIR: 'there is no such folder',
   EISDIR: 'it is a folder',
   EACCES: 'permission denied',
+  ENOSPC: 'the disk is full',
 };
 
-const reasonOf = (thrown: unknown): string =>
-  REASONS[(thrown as NodeJS.ErrnoException).code ?? ''] ?? thrownMessage(thrown);
+/** `missing` is what does not exist if the path is not found. */
+function reasonOf(thrown: unknown, missing: 'file' | 'folder'): string {
+  const { code = '' } = thrown as NodeJS.ErrnoException;
+  return code === 'ENOENT' ? `there is no such ${missing}` : (REASONS[code] ?? thrownMessage(thrown));
+}
+
+/** Throws LabError `not-written`. */
+export async function writeText(path: string, text: string | Uint8Array): Promise<void> {
+  try {
+    await writeFile(path, text);
+  } catch (thrown) {
+    throw new LabError('not-written', `${path} cannot be written: ${reasonOf(thrown, 'folder')}.`, { cause: thrown });
+  }
+}

@@ -1,0 +1,206 @@
+// Goals about failures and recovery: resurrection, false suspicion, hinted handoff, anti-entropy and restarts.
+
+import type { NodeId } from '../../../base/ids';
+import { joinWithAnd } from '../../../base/text/format-list';
+import type { ClusterView, MemberStatusView } from '../../../trace/views/views';
+import type { Attempt, Goal, GoalResult } from '../exercise';
+import {
+  clientLabel,
+  goalMissed,
+  goalReached,
+  positionOf,
+  quoted,
+  requestsOf,
+  successful,
+  timeText,
+  values,
+} from './helpers';
+
+const MAX_HASHES = 50;
+
+/** Met when a deleted value reappears after its tombstone was purged. */
+export const isKeyResurrected: Goal = (attempt) => {
+  const { view, events } = attempt;
+  const back = events({ kind: 'KeyResurrected' })[0];
+  if (back?.kind === 'KeyResurrected')
+    return goalReached(
+      `${back.key} reappeared on ${back.node} at ${timeText(back.at)}, after its tombstone was purged.`,
+      {
+        at: back.at,
+      },
+    );
+  const requests = successful(requestsOf(attempt));
+  const deletion = requests.filter(({ op }) => op === 'delete').at(-1);
+  if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
+  const where = positionOf(deletion);
+  const left = values(deletion);
+  if (left.length > 0)
+    return goalMissed(
+      `The delete left ${joinWithAnd(left.map(quoted))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
+      where,
+    );
+  const key = view.versions.get(deletion.key);
+  const holders = [...(key?.holders ?? [])];
+  const alive = holders.find(([node, { hasValue }]) => hasValue && view.nodes.get(node)?.state !== 'live');
+  const reaped = events({ kind: 'TombstoneReaped' }).at(-1);
+  if (alive !== undefined)
+    return goalMissed(
+      `${alive[0]} is down and still has ${deletion.key} on its disk. ${reaped === undefined ? 'The others keep the tombstone until the grace period ends.' : 'A tombstone was already purged.'}`,
+      where,
+    );
+  const value = holders.find(([, { hasValue }]) => hasValue);
+  if (value !== undefined)
+    return goalMissed(
+      `${value[0]} still has ${deletion.key}, and has not synchronized with the other replicas yet.`,
+      where,
+    );
+  const holder = holders.find(([, { holds }]) => holds.length > 0);
+  return goalMissed(
+    holder === undefined
+      ? `Every replica received the tombstone before it was purged, so none still stores ${quoted([...(key?.versions.values() ?? [])].find(({ value: written }) => written !== undefined)?.value)}.`
+      : `Every replica of ${deletion.key} received the tombstone before its grace period ended.`,
+    where,
+  );
+};
+
+/** Met when a running node is marked down by one peer and up by another. */
+export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
+  for (const [believer, beliefs] of view.membership) {
+    for (const [subject, belief] of beliefs) {
+      if (belief.status !== 'down' || !isUp(view, subject) || !isUp(view, believer) || subject === believer) continue;
+      const friend = nodesWithStatus(view, subject, 'up').find((node) => node !== subject && node !== believer);
+      if (friend === undefined) continue;
+      return goalReached(
+        `${believer} marked ${subject} down at ${timeText(belief.statusSince)}, but ${subject} is running and ${friend} considers it up.`,
+        { at: belief.statusSince, node: subject },
+      );
+    }
+  }
+  const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
+  const suspicion = view.suspicions.suspicions
+    .filter(({ since, ended }) => since >= begins && ended === undefined)
+    .at(-1);
+  if (killed?.kind === 'NodeKilled' && !isUp(view, killed.subject))
+    return goalMissed(
+      `${killed.subject} was killed at ${timeText(killed.at)}. The node that is marked down must still be running.`,
+      {
+        at: killed.at,
+        node: killed.subject,
+      },
+    );
+  if (suspicion === undefined) return goalMissed(whyNoSuspicion(view));
+  const { believer, subject, confirmed, denied, since, verdict } = suspicion;
+  const where = { at: since, node: subject };
+  if (verdict !== undefined) {
+    const all = nodesWithStatus(view, subject, 'down');
+    return goalMissed(`${joinWithAnd(all)} marked ${subject} down, and no other node considers it up.`, where);
+  }
+  const no = denied.length === 0 ? '' : `, and ${joinWithAnd(denied.map(({ by }) => by))} had heard from it`;
+  return goalMissed(
+    `${believer} has suspected ${subject} since ${timeText(since)}, but ${confirmed.length === 0 ? 'nobody' : `only ${joinWithAnd(confirmed.map(({ by }) => by))}`} confirmed it${no}. More confirmations are needed.`,
+    where,
+  );
+};
+
+const isUp = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.state === 'live';
+
+const nodesWithStatus = (view: ClusterView, subject: NodeId, status: MemberStatusView['status']): readonly NodeId[] =>
+  [...view.membership].flatMap(([node, beliefs]) =>
+    node !== subject && isUp(view, node) && beliefs.get(subject)?.status === status ? [node] : [],
+  );
+
+function whyNoSuspicion({ links }: ClusterView): string {
+  const since = [...links.cut.values()][0]?.since;
+  return since === undefined
+    ? 'No link is cut, and no node suspects another.'
+    : `Links have been cut since ${timeText(since)}, but no node suspects another. Either gossip takes another route or the failure detector needs more time.`;
+}
+
+/** Met when a fallback has stored a hint, delivered it to its owner and deleted it. */
+export const isHintDelivered: Goal = (attempt) => {
+  const { view, events, begins } = attempt;
+  const home = events({ from: begins, kind: 'HintDeleted' }).find((event) => {
+    if (event.kind !== 'HintDeleted') return false;
+    const copy = view.versions.get(event.key)?.holders.get(event.owner);
+    return copy !== undefined && copy.since <= event.at;
+  });
+  if (home?.kind === 'HintDeleted')
+    return goalReached(
+      `${home.node} delivered ${home.key} to ${home.owner} and deleted its hint at ${timeText(home.at)}.`,
+      {
+        at: home.at,
+        node: home.node as NodeId,
+      },
+    );
+  const hint = [...view.hints.held.values()][0];
+  if (hint === undefined) return whyNoHint(attempt);
+  const { holder, owner, key, storedAt } = hint;
+  const kept = `${holder} has held a hint of ${key} for ${owner} since ${timeText(storedAt)}`;
+  const where = { at: storedAt, node: holder };
+  const state = view.nodes.get(owner)?.state;
+  if (state !== 'live') return goalMissed(`${kept}, and ${owner} is still down.`, where);
+  if (view.nodes.get(holder)?.state !== 'live')
+    return goalMissed(`${kept}, and ${holder} itself is down, with the hint on its disk.`, where);
+  const cut = view.links.cut.get(`${holder}>${owner}`) ?? view.links.cut.get(`${owner}>${holder}`);
+  if (cut !== undefined)
+    return goalMissed(
+      `${kept}. ${owner} is up, but its link to ${holder} has been cut since ${timeText(cut.since)}.`,
+      where,
+    );
+  return goalMissed(`${kept}, and ${owner} is up. Wait for ${holder} to detect that and deliver the hint.`, where);
+};
+
+function whyNoHint(attempt: Attempt): GoalResult {
+  const puts = successful(requestsOf(attempt)).filter(({ op }) => op !== 'get');
+  const put = puts.at(-1);
+  if (put === undefined) return goalMissed('No write has succeeded yet, and no node holds a hint.');
+  const homeReplicas = put.replicas.filter(({ role, state }) => role === 'primary' && state === 'acknowledged');
+  return goalMissed(
+    `No node holds a hint. Home replicas that acknowledged the last write: ${joinWithAnd(homeReplicas.map(({ node }) => node)) || 'none'}.`,
+    positionOf(put),
+  );
+}
+
+/** Met when anti-entropy alone has rebuilt the disk within MAX_HASHES comparisons. */
+export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
+  const wiped = events({ from: begins, kind: 'DiskWiped' }).at(-1);
+  if (wiped?.kind !== 'DiskWiped') return goalMissed('No disk has been wiped yet.');
+  const { subject, at } = wiped;
+  const where = { at, node: subject };
+  const copies = [...view.versions.values()].flatMap(({ key, holders }) => {
+    const copy = holders.get(subject);
+    return copy === undefined ? [] : [{ key, ...copy }];
+  });
+  const byRead = copies.filter(({ cause }) => cause === 'read-repair').map(({ key }) => key);
+  if (byRead.length > 0)
+    return goalMissed(
+      `Read repair restored ${joinWithAnd(byRead)} on ${subject} before anti-entropy did. Try again without reading.`,
+      where,
+    );
+  const rounds = [...view.merkle.differed.values()].filter(({ startedAt }) => startedAt >= at);
+  const own = rounds.filter(({ node, peer }) => node === subject || peer === subject);
+  const end = own.at(-1)?.endedAt;
+  if (end === undefined || copies.length === 0)
+    return goalMissed(`${subject} was wiped at ${timeText(at)}, and anti-entropy has not rebuilt it yet.`, where);
+  const hashes = own.reduce((sum, round) => sum + round.hashes, 0);
+  const says = `${subject} recovered ${copies.length} keys by ${timeText(end)} after comparing ${hashes} hashes`;
+  return hashes <= MAX_HASHES
+    ? goalReached(`${says}.`, { at: end, node: subject })
+    : goalMissed(`${says}. At most ${MAX_HASHES} are allowed.`, { at: end, node: subject });
+};
+
+/** A restarted node has an SSTable. Only a write triggers a flush, so its log always has a record to replay too. */
+export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
+  const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(
+    (event) => event.kind === 'EngineRecovered',
+  );
+  const recovery = recoveries.find(({ tables }) => tables.length > 0) ?? recoveries.at(-1);
+  if (recovery === undefined) return goalMissed('No node has restarted yet.');
+  const { node, at, tables, records } = recovery;
+  const restarted = `${node} restarted at ${timeText(at)}`;
+  if (tables.length === 0)
+    return goalMissed(`${restarted} with no SSTable. Fill its memtable, then write again before the crash.`, { at });
+  return goalReached(`${restarted}. SSTables after recovery: ${tables.length}. Log records replayed: ${records}.`, {
+    at,
+  });
+};

@@ -1,0 +1,254 @@
+// Goals about quorums: stale reads, rejections by a minority and per-request quorums. A read is stale if it succeeds
+// with a value older than a write that was acknowledged before it began.
+
+import { joinWithAnd } from '../../../base/text/format-list';
+import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import type { AcknowledgedWrite } from '../../../trace/views/acknowledged-writes';
+import type { RequestView } from '../../../trace/views/views';
+import type { Attempt, Goal, GoalResult } from '../exercise';
+import {
+  acknowledgedBy,
+  clientLabel,
+  goalMissed,
+  goalReached,
+  positionOf,
+  quoted,
+  requestsOf,
+  responseTime,
+  type SuccessfulRequest,
+  successful,
+  timeText,
+  values,
+  wasLinkCut,
+} from './helpers';
+
+type StaleRead = SuccessfulRequest & { readonly missed: AcknowledgedWrite };
+
+const isStale = (get: SuccessfulRequest): get is StaleRead => get.missed !== undefined && values(get).length > 0;
+
+export const hasStaleRead: Goal = (attempt) => {
+  const stale = staleReads(attempt)[0];
+  return stale === undefined ? whyNotStale(attempt) : staleReadResult(attempt, stale);
+};
+
+/** Met by a stale read despite R + W > N, which only a sloppy quorum allows. */
+export const hasStaleQuorumRead: Goal = (attempt) => {
+  const stale = staleReads(attempt)[0];
+  if (stale !== undefined) return staleReadResult(attempt, stale);
+  const gets = successful(requestsOf(attempt)).filter(({ op }) => op === 'get');
+  const puts = writesOf(attempt);
+  const get = gets.at(-1);
+  const put = puts.filter(({ answeredAt }) => get !== undefined && answeredAt <= get.startedAt).at(-1);
+  if (get === undefined || put === undefined || puts.length < 2) return whyNotStale(attempt);
+  const writers = acknowledgedBy(put, put.answeredAt);
+  const readers = acknowledgedBy(get, get.answeredAt);
+  const both = readers.filter((node) => writers.includes(node));
+  const fallbacks = [...put.replicas, ...get.replicas].filter(
+    ({ role, state }) => role === 'fallback' && state === 'acknowledged',
+  );
+  if (both.length === 0 || fallbacks.length > 0) return whyNotStale(attempt);
+  return goalMissed(
+    `No fallback took part: ${joinWithAnd(writers)} acknowledged ${quoted(put.value)}, ${joinWithAnd(readers)} responded to the get at ${timeText(get.answeredAt)}, and ${joinWithAnd(both)} took part in both. The quorums overlapped.`,
+    positionOf(get),
+  );
+};
+
+const staleReads = (attempt: Attempt): readonly StaleRead[] =>
+  successful(requestsOf(attempt))
+    .filter(({ op }) => op === 'get')
+    .filter(isStale);
+
+const writesOf = (attempt: Attempt): readonly SuccessfulRequest[] =>
+  successful([...attempt.view.requests.recent.values()]).filter(({ op }) => op === 'put');
+
+function staleReadResult({ view }: Attempt, get: StaleRead): GoalResult {
+  const newer = view.requests.recent.get(get.missed.request);
+  return goalReached(
+    `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${values(get).map(quoted).join(' and ')}, though ${quoted(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
+    positionOf(get),
+  );
+}
+
+/** Names the nodes that acknowledged a request before it completed, and marks the fallbacks among them. */
+function describeQuorum(request: RequestView, quorum: 'R' | 'W'): string {
+  const nodes = acknowledgedBy(request, request.answeredAt ?? request.startedAt).map((node) =>
+    request.replicas.some((replica) => replica.node === node && replica.role === 'fallback')
+      ? `fallback ${node}`
+      : node,
+  );
+  return `Counted towards ${quorum}: ${joinWithAnd(nodes)}.`;
+}
+
+function whyNotStale(attempt: Attempt): GoalResult {
+  const requests = requestsOf(attempt);
+  const gets = requests.filter(({ op }) => op === 'get');
+  const puts = writesOf(attempt);
+  if (puts.length === 0)
+    return goalMissed('No write has succeeded yet. A stale read needs an old value and a newer one.');
+  const get = gets.at(-1);
+  if (get === undefined) return goalMissed('No client has read the key yet.', { at: puts.at(-1)?.answeredAt });
+  const where = { at: get.answeredAt ?? get.startedAt, request: get.request };
+  if (get.outcome !== 'ok' || get.answeredAt === undefined)
+    return goalMissed(
+      `The get at ${timeText(get.startedAt)} did not succeed: ${get.reason ?? 'no response yet'}.`,
+      where,
+    );
+  const ofKey = puts.filter(({ key }) => key === get.key);
+  if (get.missed !== undefined)
+    return goalMissed(
+      `The get at ${timeText(get.startedAt)} found no value at all. It must reach a replica that stores an older value.`,
+      where,
+    );
+  const newest = ofKey.filter(({ answeredAt }) => answeredAt <= get.startedAt).at(-1);
+  const late = ofKey.find(({ startedAt, answeredAt }) => startedAt < where.at && answeredAt > get.startedAt);
+  if (late !== undefined)
+    return goalMissed(
+      `The get began at ${timeText(get.startedAt)}, before ${quoted(late.value)} was acknowledged at ${timeText(late.answeredAt)}. A read that is concurrent with a write may return either value.`,
+      where,
+    );
+  if (newest === undefined || ofKey.length < 2)
+    return goalMissed(
+      `Fewer than two writes of ${get.key} were acknowledged before the get, so there was no older value to read.`,
+      where,
+    );
+  return goalMissed(explainFreshRead(newest, get), where);
+}
+
+/** Explains why a read was fresh by naming a responding replica that had the newest value. */
+function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
+  const answeredAt = get.answeredAt ?? get.startedAt;
+  const readers = acknowledgedBy(get, answeredAt);
+  const replica = put.replicas.find(({ node, state }) => state === 'acknowledged' && readers.includes(node));
+  const at = replica && responseTime(put, replica);
+  const who = replica?.node ?? joinWithAnd(readers);
+  return at !== undefined && at < answeredAt
+    ? `${who} acknowledged ${quoted(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}: it was not stale.`
+    : `The get at ${timeText(answeredAt)} read from ${joinWithAnd(readers)} and did not miss an acknowledged write.`;
+}
+
+/** Met when, in `cp` mode, a put is rejected for lack of a quorum while the other side can read the key. */
+export const isRejectedByMinority: Goal = (attempt) => {
+  const { settings, view } = attempt;
+  const requests = requestsOf(attempt);
+  const rejected = requests.filter(({ op, outcome }) => op === 'put' && outcome === 'failed');
+  const gets = successful(requests).filter(({ op, siblings = [] }) => op === 'get' && siblings.length > 0);
+  for (const put of rejected) {
+    const get = gets.find(
+      (one) => one.key === put.key && wasLinkCut(attempt, put.via, one.via, put.startedAt, one.startedAt),
+    );
+    if (get === undefined) continue;
+    return goalReached(
+      `${put.via} rejected ${quoted(put.value)} at ${timeText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${quoted(get.siblings?.[0]?.value)} at ${timeText(get.answeredAt)}.`,
+      positionOf(put),
+    );
+  }
+  const last = rejected.at(-1);
+  if (last !== undefined) {
+    const where = positionOf(last);
+    const get = requests.filter(({ op, key }) => op === 'get' && key === last.key).at(-1);
+    if (get === undefined)
+      return goalMissed(
+        `${quoted(last.value)} was rejected by ${last.via}. No client has read ${last.key} on the other side yet.`,
+        where,
+      );
+    return goalMissed(
+      get.outcome === 'ok'
+        ? `The get via ${get.via} must return a value, and ${get.via} must be partitioned from ${last.via} during both requests.`
+        : `The get through ${get.via} did not succeed either: ${get.reason ?? 'no response yet'}.`,
+      { at: get.answeredAt ?? get.startedAt, request: get.request },
+    );
+  }
+  const put = requests.filter(({ op }) => op === 'put').at(-1);
+  if (put === undefined) return goalMissed('No client has tried to write yet.');
+  const where = { at: put.answeredAt ?? put.startedAt, request: put.request };
+  if (put.outcome !== 'ok')
+    return goalMissed(
+      put.outcome === 'running'
+        ? `The put through ${put.via} is still in progress.`
+        : `The put through ${put.via} was not rejected. Its outcome is ${put.outcome}: ${put.reason ?? 'it may have taken effect'}.`,
+      where,
+    );
+  const homeReplicas = preferenceListOf(settings, put.key, view.ring.changes);
+  const reachable = put.replicas.filter(({ state }) => state === 'acknowledged').map(({ node }) => node);
+  return goalMissed(
+    `${put.via} reached ${joinWithAnd(reachable)} of ${joinWithAnd(homeReplicas)}, a write quorum, so the put by ${clientLabel(put)} succeeded at ${timeText(where.at)}.`,
+    where,
+  );
+};
+
+const valuesText = (get: SuccessfulRequest): string => joinWithAnd(values(get).map(quoted)) || 'nothing';
+
+/** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
+export const dependsOnReadQuorum: Goal = (attempt) => {
+  const gets = successful(requestsOf(attempt)).filter(({ op }) => op === 'get');
+  const results = gets.flatMap((get, i) => {
+    const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
+    return get.needed === 2 && next?.needed === 3 ? [compareReads(attempt, get, next)] : [];
+  });
+  return (
+    results.find(({ holds }) => holds) ??
+    results.at(-1) ??
+    goalMissed('No client has read a key successfully with R = 2 and then with R = 3 yet.')
+  );
+};
+
+function compareReads(attempt: Attempt, first: SuccessfulRequest, second: SuccessfulRequest): GoalResult {
+  const responders = joinWithAnd(acknowledgedBy(first, first.answeredAt));
+  if (first.missed === undefined)
+    return goalMissed(
+      `The get with R = 2 read from ${responders} and did not miss an acknowledged write.`,
+      positionOf(first),
+    );
+  if (second.missed !== undefined) return goalMissed('The get with R = 3 was stale too.', positionOf(second));
+  const [from, to] = [first.startedAt, second.answeredAt];
+  const hasChanged =
+    attempt.events({ from: from + 1, to }).some(({ kind }) => kind === 'LinkCut' || kind === 'LinkHealed') ||
+    requestsOf(attempt).some(({ op, startedAt }) => op !== 'get' && startedAt >= from && startedAt < to);
+  if (hasChanged || first.via !== second.via)
+    return goalMissed(
+      'Only R may differ: send both gets via the same node, with no write or link change between them.',
+      positionOf(second),
+    );
+  return goalReached(
+    `With R = 2, ${clientLabel(first)} read ${valuesText(first)} from ${responders}. With R = 3, it read ${valuesText(second)}.`,
+    positionOf(second),
+  );
+}
+
+/** Met when two disconnected datacenters each accept a `local_quorum` put, and an `each_quorum` get returns both. */
+export const writesInBothDatacenters: Goal = (attempt) => {
+  const requests = successful(requestsOf(attempt));
+  const local = requests.filter(({ op, quorum }) => op === 'put' && [quorum?.w, quorum?.pw].includes('local_quorum'));
+  if (local.length === 0) return goalMissed('No put with W = local_quorum has succeeded yet.');
+  const { nodes } = attempt.settings;
+  const dcOf = ({ via }: SuccessfulRequest) => nodes.find(({ id }) => id === via)?.dc;
+  const isolated = local.filter((put) =>
+    nodes.every(({ id, dc }) => dc === dcOf(put) || wasLinkCut(attempt, put.via, id, put.startedAt)),
+  );
+  const datacentersOf = (puts: readonly SuccessfulRequest[]) => [...new Set(puts.flatMap((put) => dcOf(put) ?? []))];
+  const [first, second] = datacentersOf(isolated);
+  if (first === undefined)
+    return goalMissed('The datacenters were still connected during every successful local_quorum put.');
+  if (second === undefined) return goalMissed(`Only ${first} has accepted a local_quorum put while isolated.`);
+
+  const gets = requests.filter(({ op, quorum }) => op === 'get' && [quorum?.r, quorum?.pr].includes('each_quorum'));
+  const returnedBy = ({ key, siblings = [] }: SuccessfulRequest) =>
+    isolated.filter(
+      (put) =>
+        put.key === key &&
+        siblings.some(({ dot }) => dot.actor === put.minted?.actor && dot.counter === put.minted.counter),
+    );
+  const both = gets.find((get) => datacentersOf(returnedBy(get)).length > 1);
+  if (both !== undefined)
+    return goalReached(
+      `Both datacenters accepted a write while isolated, and ${clientLabel(both)} then read ${valuesText(both)}.`,
+      positionOf(both),
+    );
+  const last = gets.at(-1);
+  return last === undefined
+    ? goalMissed('Both datacenters accepted a write, but no get with R = each_quorum has succeeded yet.')
+    : goalMissed(
+        `The last each_quorum get returned ${valuesText(last)}. It must return a write from each side of the partition.`,
+        positionOf(last),
+      );
+};
