@@ -193,7 +193,8 @@ const TEXTS = {
     `${message}. The function runs in a sandbox and cannot use outside variables`,
   'merge-steps': (millions: number) => `stopped after ${millions} million steps: check for an infinite loop`,
   'merge-stack': () => 'stack overflow: check for infinite recursion',
-  'merge-memory': (mib: number) => `stopped: it exceeded the memory limit of ${mib} MiB`,
+  'merge-memory': (mib: number) =>
+    `stopped: it exceeded the memory limit of ${mib} MiB, or made one very large allocation`,
   exception: (name: string, message: string) => `${name}: ${message}`,
 
   // Why the function of a coding exercise failed.

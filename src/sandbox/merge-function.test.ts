@@ -114,9 +114,14 @@ describe('a merge function', () => {
       'line 1: stack overflow: check for infinite recursion',
     ],
     [
-      'hunger',
+      'unbounded allocation',
       '() => { const a = []; for (;;) a.push("x".repeat(1e5) + a.length); }',
-      'line 1: stopped: it exceeded the memory limit of 64 MiB',
+      'line 1: stopped: it exceeded the memory limit of 64 MiB, or made one very large allocation',
+    ],
+    [
+      'one allocation of 20 MB',
+      '() => new Uint8Array(20e6).length',
+      'line 1: stopped: it exceeded the memory limit of 64 MiB, or made one very large allocation',
     ],
     [
       'the network',
