@@ -227,7 +227,7 @@ test('an assignment goes from the builder through three students to both gradebo
 
 const RELEASED_LINK = new URL(readFileSync(fixturePath('released/00dde93/homework/link.txt'), 'utf8').trim()).hash;
 
-test('editing the address does not lift the hint policy', async ({ page }) => {
+test('editing the address does not reveal hints that the assignment hides', async ({ page }) => {
   await page.goto(`/${RELEASED_LINK}`);
   await enrol(page, 'Ann', 'a1');
   const addressOf = async (name: string) => (await page.getByRole('link', { name }).getAttribute('href')) ?? '';
@@ -246,7 +246,10 @@ test('editing the address does not lift the hint policy', async ({ page }) => {
 test.describe(() => {
   test.use({ allowedErrors: /Blocked form submission/, ownPage: true });
 
-  test('a frame’s sandbox works as documented, and a stricter one is reported', async ({ page, baseURL }) => {
+  test('an assignment works in the documented iframe sandbox, and reports a stricter one', async ({
+    page,
+    baseURL,
+  }) => {
     const documented = /`(allow-scripts [^`]*)`/.exec(readFileSync('docs/hosting.md', 'utf8'))?.[1] ?? '';
     const site = await startHostSite();
     const frame = page.frameLocator('iframe');

@@ -68,7 +68,7 @@ test('typed input survives a read and can be replaced by the value read', async 
   await expect(value).toHaveValue('["pen"]');
 });
 
-test('a client’s context follows the viewed time, and a blind put is optional', async ({ page }) => {
+test('a client’s context matches the time at the playhead, and a blind put is optional', async ({ page }) => {
   await openQuiet(page);
   const put = client(page).getByRole('button', { name: 'Put', exact: true });
   await put.click();

@@ -12,7 +12,7 @@ async function check(page: Page, source: string): Promise<void> {
   await page.getByRole('button', { name: 'Check', exact: true }).click();
 }
 
-test('a bug opens the run that loses a write, and the fix is saved and handed in', async ({ page }) => {
+test('a wrong solution opens a run that loses a write; the corrected one is saved and exported', async ({ page }) => {
   await page.goto('/#lessons');
   await page.getByRole('link', { name: COMPARE_CLOCKS.title }).click();
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', 'y[node]'));

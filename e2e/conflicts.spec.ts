@@ -128,7 +128,9 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the Versions view creates siblings, compares two clocks by keyboard and visits the causes', async ({ page }) => {
+test('the Versions view creates siblings, compares two clocks by keyboard and jumps to the events that caused them', async ({
+  page,
+}) => {
   await openQuiet(page);
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Versions' }).click();
   const view = page.locator('[data-stage=versions]');

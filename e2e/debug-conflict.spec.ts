@@ -14,7 +14,7 @@ async function openDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Debug a conflict' });
 }
 
-test('the verdict follows the model and the signature, and a counterexample opens as a run', async ({ page }) => {
+test('the verdict depends on the model and the signature, and a counterexample opens as a run', async ({ page }) => {
   const dialog = await openDialog(page);
   const verdict = dialog.getByRole('status', { name: 'Verdict' });
   const check = async (expected: string) => {

@@ -141,10 +141,7 @@ test('a lesson clicked while the server is down opens on Retry', async ({ page, 
   await expect(page.getByLabel('Lesson', { exact: true })).toBeVisible();
 });
 
-test('the failure of the chunk with dialogs and toasts is reported, and can be retried later', async ({
-  page,
-  host,
-}) => {
+test('a failure to load the dialog and toast chunk is reported, and can be retried later', async ({ page, host }) => {
   const restore = host.fail(PALETTE);
   await open(page, host);
   await expect(error(page)).toBeVisible();
@@ -157,7 +154,7 @@ test('the failure of the chunk with dialogs and toasts is reported, and can be r
   await expect(page.getByRole('combobox')).toBeFocused();
 });
 
-test('retrying the editor keeps the dialog around it, and no import fails for a browser to cache', async ({
+test('retrying a failed editor load keeps its dialog open, and causes no failed import that a browser could cache', async ({
   page,
   host,
 }) => {

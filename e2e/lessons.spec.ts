@@ -126,7 +126,9 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('no view leaks from a lesson, and a version 2 file keeps the ring and its tab', async ({ page }) => {
+  test('a lesson does not change the user’s view, and a version 2 lesson shows the ring and its tab', async ({
+    page,
+  }) => {
     await openQuiet(page);
     await press(page, 'Show all controls');
     await inspectorTab(page, 'Gossip').click();

@@ -97,7 +97,7 @@ test('a teacher and three students hold a poll and edit one cart across a partit
   await replayed.close();
 });
 
-test('student text stays text, and the teacher can hide it, remove its author and end the class', async ({
+test('student text is not interpreted as HTML, and the teacher can hide it, remove its author and end the class', async ({
   page,
   browser,
   server,
@@ -138,7 +138,7 @@ test('student text stays text, and the teacher can hide it, remove its author an
   }
 });
 
-test('a reloaded teacher page continues the class, and the lab outlives the server', async ({
+test('a reloaded teacher page continues the class, and the lab keeps running without the server', async ({
   page,
   browser,
   server,
@@ -170,7 +170,7 @@ test('a reloaded teacher page continues the class, and the lab outlives the serv
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('the teacher and the students meet over plain http', async ({ playwright }) => {
+test('a live class works over plain http', async ({ playwright }) => {
   const server = await startClassProcess(CLASS_FROM_SOURCE, ['--url', 'http://hall.test/']);
   const { args, ...options } = pageLaunchOptions();
   const rule = `--host-resolver-rules=MAP hall.test 127.0.0.1:${server.port}`;

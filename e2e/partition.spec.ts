@@ -27,7 +27,7 @@ test('a phone shows which side can write and what each client received', async (
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
 
-test('a hint names its owner and travels there after the heal', async ({ page }) => {
+test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await writeOnBothSides(page, 'ap');
   await expect(page.locator('[data-hints=n2]')).toHaveText('hint for n1');

@@ -40,7 +40,7 @@ const incarnations = (page: Page) =>
 /** Reads a key's siblings through the Lab API rather than the UI. */
 const valuesOf = (page: Page, key: string) => inPage(page, async (lab, name) => (await lab.get(name)).siblings, key);
 
-test('a reload keeps values, cut links, dead nodes and the clock; incarnations rise and a new write supersedes', async ({
+test('a reload keeps values, cut links, dead nodes and the clock; incarnations rise and a new write supersedes the old', async ({
   page,
 }) => {
   await openPage(page);

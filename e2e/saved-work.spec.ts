@@ -31,7 +31,7 @@ async function expectResultCanBeSaved(page: Page): Promise<void> {
   expect(checkGoalWithSeed(result.work, 1).holds).toBe(true);
 }
 
-test('a solution survives Next, starting again and a reload', async ({ page }) => {
+test('a solution is kept after Next, a restart of the exercise and a reload', async ({ page }) => {
   await solve(page);
   await card(page).getByRole('link', { name: 'Next' }).click();
   await expect(card(page)).toContainText('0 commands');

@@ -58,7 +58,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(operations(first).first()).toContainText(/^putturnedok · 2 of W=2/);
 });
 
-test('a tab that takes over at once stops the other; the other can take it back', async ({ page: first, context }) => {
+test('an immediate takeover stops the other tab, which can take the cluster back', async ({ page: first, context }) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'one'));

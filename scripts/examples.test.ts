@@ -89,7 +89,7 @@ it('replica-failures, also by its former name', async () => {
   expect([lines.length, countAvailable('ap'), countAvailable('cp'), countAvailable('ca')]).toEqual([12, 4, 2, 1]);
 });
 
-it('jepsen-riak', async () => {
+it('jepsen-riak loses writes only in the documented setups', async () => {
   vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'jepsen-riak.ts', '30']);
   const lines = await linesOf(() => import('../examples/jepsen-riak'));
   const [unlocked, locked, partitioned, strictLocked, strictUnlocked, union] = lines.map((line) => {

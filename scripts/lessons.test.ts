@@ -20,7 +20,7 @@ it.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', async (_n
   expect(await findProblems(lesson)).toEqual([]);
 });
 
-it('produce a run that replays to the same trace', async () => {
+it('a built-in lesson produces a run that replays to the same trace', async () => {
   for (const lesson of lessons.filter(({ name }) => ['consistent-hashing', 'sloppy-quorums'].includes(name))) {
     const { run } = await narrateLesson(lesson);
     const lab = await replay(run);
@@ -29,12 +29,12 @@ it('produce a run that replays to the same trace', async () => {
   }
 });
 
-it('the example lesson in the documentation', async () => {
+it('the example lesson in the documentation runs, and its assertions hold', async () => {
   const [, example = ''] = /```json\n(.*?)```/su.exec(readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8')) ?? [];
   expect(await findProblems(parseLesson(example).lesson)).toEqual([]);
 });
 
-it('are all in the course, match their file names and follow their prerequisites', () => {
+it('all lesson files are in the course, match their names and come after their prerequisites', () => {
   const files = readdirSync(join(ROOT, 'src/course/content/lessons')).filter((name) => name.endsWith('.json'));
   expect(lessons.map(({ name }) => `${name}.json`).sort()).toEqual(files.sort());
   const tooEarly = lessons.filter(({ after }, i) =>

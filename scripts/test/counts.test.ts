@@ -40,7 +40,7 @@ test.each([vitestCounts, playwrightCounts])('a missing or truncated report is a 
   expect(counts(reportOf('{"numPassed')).failed).toBe(1);
 });
 
-test('the closing line', () => {
+test('the last line of the output gives the totals', () => {
   expect(closingLine({ passed: 3, failed: 0, skipped: 0 })).toBe('3 passed, 0 failed');
   expect(closingLine({ passed: 3, failed: 1, skipped: 2 })).toBe('3 passed, 1 failed');
 });

@@ -58,7 +58,7 @@ test('a missing report yields no passed tests', () => {
   expect(passedTests(join(folder, 'missing.json'))).toEqual([]);
 });
 
-test('names the rules without a test', () => {
+test('lists the rules that have no test', () => {
   const all = Array.from({ length: RULE_COUNT }, (_, i) => `rule ${i + 1}`);
   expect(uncoveredRules(all)).toEqual([]);
   expect(uncoveredRules(all.filter((name) => name !== 'rule 5' && name !== 'rule 37'))).toEqual([5, 37]);

@@ -38,7 +38,7 @@ async function gradesIn(download: string, sheet: string) {
 }
 
 it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'student-b-submission.json']]])(
-  'keeps the points of %s',
+  'grades the released %s with the same points',
   async (files) => {
     expect(await grade(...files.map(homework), '--assignment', homework('assignment.json'))).toMatchObject([
       { student: 'Student A', points: '9', 'out of': '9' },
@@ -47,7 +47,7 @@ it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'stu
   },
 );
 
-it('keeps the verdict of the coding result', async () => {
+it('grades the released coding result with the same verdict', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });
 

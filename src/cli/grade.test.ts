@@ -35,7 +35,7 @@ async function rowsOf(...args: string[]): Promise<readonly string[]> {
   return readFileSync(table, 'utf8').trim().split('\n').slice(1);
 }
 
-it('accounts for every file in a folder, and fails if none is readable', async () => {
+it('reports the status of every file in a folder, and fails if none is readable', async () => {
   await expect(run([folder], called)).rejects.toThrow(`No results found in ${folder}`);
   const paths = ['ann.JSON', 'bob.json', 'cy.json.txt'].map((name) => write(name, 'nothing'));
   write('notes.txt', 'nothing');

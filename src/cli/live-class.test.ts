@@ -14,11 +14,11 @@ it.each([
   ['2001:db8::1', undefined, LOCAL, ['http://[2001:db8::1]:4173/']],
   ['0.0.0.0', 'http://hall.example:4173/', LOCAL, ['http://hall.example:4173/']],
   [undefined, 'https://example.edu/db/', 'https://example.edu/db/', ['https://example.edu/db/']],
-])('--host %s --url %s', (host, url, teacher, students) => {
+])('chooses the addresses for --host %s --url %s', (host, url, teacher, students) => {
   expect(classAddresses(host, url, 4173, interfaces)).toEqual({ teacher, students });
 });
 
-it('completes the public address, or explains its form', () => {
+it('normalises the public address, or explains the expected format', () => {
   expect(parsePublicUrl('https://example.edu/db?x#y')).toBe('https://example.edu/db/');
   for (const text of ['example.edu', 'example.edu:4173']) expect(() => parsePublicUrl(text)).toThrow('http or https');
 });

@@ -55,7 +55,7 @@ describe('rule 1: keys and values', () => {
     expect(() => valueFrom(new Uint8Array(1024 * 1024))).not.toThrow();
   });
 
-  it('summarises without carrying the whole value', () => {
+  it('summarises a large value with a short preview', () => {
     const summary = summarise(valueFrom('y'.repeat(5000)));
     expect(summary.preview).toHaveLength(240);
     expect(summary.sizeBytes).toBe(5000);

@@ -36,7 +36,10 @@ const isSame = (a: OptionalJson, b: OptionalJson): boolean => JSON.stringify(a) 
 
 let last: { readonly text: string; readonly signature: Signature | undefined } | undefined;
 
-/** Returns a resolution at once if the framework would not call the function. REQUIRES: the signature is valid. */
+/**
+ * Builds the call's arguments, or returns the result directly if the framework would not call the function. REQUIRES:
+ * the signature is valid.
+ */
 export function prepareCall(
   text: string,
   base: OptionalJson,

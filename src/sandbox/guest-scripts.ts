@@ -107,7 +107,10 @@ export const GLOBALS_PRELUDE = `{
   globalThis.structuredClone = (value) => clone(value, new Map());
 }`;
 
-/** Each turns a function with that signature into one that takes `(base, siblings)`. Others use SPREAD_ADAPTER. */
+/**
+ * Adapters by signature. Each wraps a function so that it takes `(base, siblings)`. Other signatures use
+ * SPREAD_ADAPTER.
+ */
 export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = {
   '(base, siblings)': undefined,
   '(siblings)': '(merge) => (base, siblings) => merge(siblings)',
@@ -115,7 +118,7 @@ export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = 
   '(base, ours, theirs)': '(merge) => (base, [a, b]) => merge(base, a, b)',
 };
 
-/** Stands for undefined in the arguments of SPREAD_ADAPTER. */
+/** A placeholder for undefined in the JSON arguments of SPREAD_ADAPTER. */
 export const UNDEFINED_MARK = '\0undefined';
 
 /**

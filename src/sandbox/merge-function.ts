@@ -166,7 +166,7 @@ const FULL_PRELUDE = DETERMINISM_PRELUDE + GLOBALS_PRELUDE;
 
 function callInSandbox(run: Sandbox, text: string, after: string, given: string): CallResult | MergeError {
   if (text.trim() === '') return NOT_A_FUNCTION;
-  // Every call compiles its prelude, so only functions that use the extra globals pay for them.
+  // Every call compiles its prelude, so the extra globals are included only if the function uses them.
   const before = /console|structuredClone/.test(text) ? FULL_PRELUDE : DETERMINISM_PRELUDE;
   const ran = runExpressionOrModule(run, text, {
     before,
@@ -204,7 +204,8 @@ function moduleAsScript(text: string): string | undefined {
   const handler = HANDLER.test(text)
     ? /^export\s+const\s+([\w$]+)\s*=\s*\{[\s\S]*\bresolve\b/m.exec(text)?.[1]
     : undefined;
-  // The last function keeps its expression below: a step more or less moves the line at which an endless loop is stopped.
+  // Keep the expression for the last function unchanged: one step more or less would change the line reported for an
+  // infinite loop.
   const exported = [soleExport(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
   const main = [EXPORTED, handler, exported, 'merge'].find(
     (one) => one !== undefined && (one === handler || names.includes(one) || script.includes(`const ${one} =`)),
@@ -253,7 +254,8 @@ async function stripTypes(source: string): Promise<Stripped> {
   try {
     return { code: transform(program, { transforms: ['typescript'], disableESTransforms: true }).code };
   } catch (thrown) {
-    // The parser blames a mistake in an arrow function's body on its parameters. A plain function gives the real line.
+    // The parser reports an error in an arrow function's body at its parameters. Rewriting it as a plain function gives
+    // the real line.
     const plain = source.replace(/(^|= *)(\(.*\)(?::.*?)?) *=> *\{/gm, '$1function$2{');
     const retried = plain === source ? undefined : await stripTypes(plain);
     if (retried !== undefined && 'line' in retried) return retried;

@@ -7,7 +7,7 @@ import type { Sandbox } from './sandbox';
 
 export interface CallError {
   readonly message: string;
-  /** The source of `message`. Needed only if the error can reach a trace. */
+  /** The structured reason behind `message`. Needed only if the error can reach a trace. */
   readonly reasonData?: Reason;
   /** The line in the source, counted from 1. */
   readonly line?: number | undefined;
@@ -27,7 +27,7 @@ const MAX_JSON_LENGTH = 20_000;
 const MAX_CACHED_CALLS = 2000;
 const MAX_CACHED_SOURCES = 20;
 
-/** Responds with one line of JSON for the result, and one for each log entry. */
+/** Guest code that returns one line of JSON for the result, and one for each log entry. */
 const CALL_SCRIPT = `(() => {
   const { parse, stringify } = JSON;
   let logs = '';
@@ -44,7 +44,10 @@ const CALL_SCRIPT = `(() => {
   return (declared, given) => typeof declared !== 'function' ? 'missing' : stringify(declared(...parse(given)), onlyJson) + logs;
 })()`;
 
-/** By script and arguments. Every call starts from a fresh runtime, so its result depends on nothing else. */
+/**
+ * Results cached by script and arguments. Every call starts from a fresh runtime, so its result depends on nothing
+ * else.
+ */
 const caches = new Map<string, Map<string, CallResult>>();
 
 /** REQUIRES: `name` is an identifier. */

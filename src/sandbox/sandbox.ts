@@ -38,7 +38,9 @@ export interface Program {
   readonly before: string;
   /** The user's code, to which error line numbers refer. Its value is passed to `after`. */
   readonly own: string;
-  /** A function of that value and of `given`, which returns a non-empty string or a promise of one. */
+  /**
+   * Source of a function that takes the user's value and `given`, and returns a non-empty string or a promise of one.
+   */
   readonly after: string;
   readonly given: string;
 }
@@ -113,8 +115,8 @@ const failure = (name: string, message: string): SandboxResult => ({
 });
 
 /**
- * Whether QuickJS's stack or the host's overflows first depends on the browser, and only the former has a line number and can
- * be caught by the program. So after either, the result comes from a rerun with a limit that QuickJS reaches first.
+ * Whether QuickJS's stack or the host's overflows first depends on the browser, and only a QuickJS overflow has a line
+ * number and can be caught. After either overflow, the program is rerun with a stack limit that QuickJS reaches first.
  */
 function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | undefined): SandboxResult {
   const first = attempt(STACK_BYTES);

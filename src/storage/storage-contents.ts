@@ -25,7 +25,7 @@ export interface Unlisted {
   readonly detail?: string;
 }
 
-/** How a get of the inspected key would fare in one table. */
+/** The result of looking up the inspected key in one table. */
 export interface TableSearch {
   /** `absent`: the block was read and lacks the key. */
   readonly outcome: 'filtered' | 'absent' | 'found';

@@ -17,7 +17,7 @@ it.each([
   expect(signatureWarning(source)?.match(/look like (\(.*?\))/)?.[1]).toBe(likely);
 });
 
-it('a chosen signature replaces the previous one and silences the warning', () => {
+it('a chosen signature replaces the previous one and suppresses the warning', () => {
   const source = withSignature('// @signature (a,b)\n(all) => all[0]', '(siblings)');
   expect([declaredSignature(source), signatureWarning(source)]).toEqual(['(siblings)', undefined]);
 });
@@ -36,6 +36,6 @@ it.each([
   'couch',
 ])('rejects the signature %j', (text) => expect(parseSignature(text)).toBeUndefined());
 
-it('ignores a remark after the signature', () => {
+it('ignores a comment after the signature', () => {
   expect(declaredSignature('// @signature (a,b) as in the app\nfunction merge(a, b) {}')).toBe('(a, b)');
 });

@@ -84,7 +84,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
 
 const isRedisInstalled = hasRedis();
 
-it('has redis-server to test with', ({ skip }) => requireProgram('redis-server', skip));
+it('redis-server is installed', ({ skip }) => requireProgram('redis-server', skip));
 
 it('explains a Redis address at which nothing listens', async () => {
   await expect(redisBackend(`redis://127.0.0.1:${await freePort()}`, () => undefined)).rejects.toThrow(
@@ -128,7 +128,7 @@ describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
     await eventually(() => [ann.status, ann.view?.state.isFrozen]).toEqual(['connected', true]);
   });
 
-  it('needs the ACL rules that the error names, and no others', async () => {
+  it('works with exactly the ACL rules that the error message lists', async () => {
     const { redis, teach, join } = await startServers(true);
     await commandRedis(redis?.url, 'ACL SETUSER class on >secret ~* +@all resetchannels');
     const url = redis?.url.replace('//', '//class:secret@') ?? '';
@@ -308,7 +308,7 @@ describe.each([
     await eventually(() => teacher.students.map(({ name }) => name)).toEqual(['Ann Lee', 'Bo']);
   });
 
-  it('removes a student for good, closes the class to newcomers and ends it', async () => {
+  it('removes a student permanently, closes the class to new students and ends it', async () => {
     const { teach, join, connect } = await start();
     const teacher = await teach();
     const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];

@@ -47,7 +47,7 @@ async function startProxiedClass({ passesUrl = true, edit = (config: string) => 
   return { url, server, teacher };
 }
 
-it('has nginx to test with', ({ skip }) => requireProgram(NGINX, skip));
+it('nginx is installed', ({ skip }) => requireProgram(NGINX, skip));
 
 it.runIf(isInstalled(NGINX))('holds a full class, in which everyone votes', async () => {
   const { url, teacher } = await startProxiedClass({});

@@ -50,7 +50,7 @@ const inProcess = (): InProcessExecutor => new InProcessExecutor({ boot: prepare
 const replayed = (log: Parameters<typeof runLog>[2], until: number): string =>
   expectSync(runLog(runOptions(NODES), inProcess(), log, labTime(until))).hash();
 
-describe('on demand', () => {
+describe('an on-demand clock', () => {
   it('lab time advances only when a call waits for it', async () => {
     const { conductor, clock, events } = await openConductor();
     expect(events[0]).toMatchObject({ kind: 'LabOpened', seed: 1, session: 1 });
@@ -68,7 +68,7 @@ describe('on demand', () => {
     expect(conductor.state().now).toBeLessThan(SECOND);
   });
 
-  it('runs exactly as far as asked', async () => {
+  it('runs exactly to the requested time', async () => {
     const { conductor } = await openConductor();
     await conductor.runUntil(labTime(1_234_567));
     expect(conductor.state().now).toBe(1_234_567);
@@ -129,7 +129,7 @@ describe('on demand', () => {
   });
 });
 
-describe('playing', () => {
+describe('a playing clock', () => {
   it('lab time follows the wall clock at the given speed, in about eight reports a second while idle', async () => {
     const { conductor, clock, states } = await openConductor();
     await conductor.play(0.5);

@@ -70,7 +70,7 @@ describe('the sender-side network model', () => {
     expect(many(20, () => busy.send(n2)[0]?.due)).toEqual(many(20, () => alone.send(n2)[0]?.due));
   });
 
-  it('decides differently with another seed, session or start', () => {
+  it('draws different random outcomes with another seed, session or start', () => {
     const dues = (more: Partial<NetworkOptions>): unknown[] => {
       const { send } = networkOf(plain, more);
       return many(10, () => send()[0]?.due);

@@ -157,7 +157,7 @@ describe('a node’s host', () => {
     expect(sent[0]).toEqual({ to: n2, count: 2, earliestDue: Math.min(...dues), lastNumber: 2 });
   });
 
-  it('drops a batch of an earlier window than its start, or of another session', () => {
+  it('drops a batch from before its start or from another session', () => {
     const { host } = hostOf(() => []);
     expect(host.receive({ ...from(n2, 1, 100), window: 0 })).toBe(false);
     expect(host.receive({ ...from(n2, 1, 100), session: 2 })).toBe(false);
@@ -175,7 +175,7 @@ describe('a node’s host', () => {
     expect(posted).toHaveLength(1);
   });
 
-  it('lets no storage operation overtake another', () => {
+  it('completes storage operations in order', () => {
     const ops = Array.from({ length: 20 }, (_, i) => write(i, `k${i}`));
     const done: number[] = [];
     const { host } = hostOf((input) => {

@@ -17,7 +17,7 @@ function isAccepted(copy: StudentWork, seed: number): boolean {
 }
 
 it.each(EXERCISES.filter(({ variation }) => variation !== undefined))(
-  'variants of $name',
+  'variants of $name are solvable, and reject the solution of another student',
   { tags: 'long' },
   ({ name }) => {
     const item = exerciseItem(name);

@@ -10,7 +10,7 @@ const CART = 'cart:alice';
 it.each([
   ['n1', true, 'With R = 2, laptop read ["pen"] from n1 and n3. With R = 3, it read “ink”.'],
   ['n4', false, 'Only R may differ'],
-])('read-quorums: the last hint, with the second get via %s', (via, holds, feedback) => {
+])('read-quorums: the steps of the last hint work with the second get via %s', (via, holds, feedback) => {
   const work = workOf(READ_QUORUMS, [
     [1000, cut('n4', 'n1 n2 n3 n5')],
     [9000, put('phone', CART, 'ink', 'n4', { w: 'one' })],

@@ -22,7 +22,7 @@ it('does not let a link redefine a built-in exercise', () => {
   expect(() => parseTaskLink('#exercise=zombie&definition=x')).toThrow('is a built-in exercise');
 });
 
-it('grades a result that claims to end before the setup like any other', () => {
+it('grades a result normally even if its end time precedes the setup', () => {
   const saved = JSON.parse(readFileSync(fixturePath('released/b12e556/results/read-your-own.json'), 'utf8'));
   const holds = (choice: number) =>
     checkGoalWithSeed(resultIn(JSON.stringify({ ...saved, choice, until: 0 })).work, 1).holds;

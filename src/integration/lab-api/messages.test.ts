@@ -72,7 +72,7 @@ describe('an in-flight message', () => {
     await lab.close();
   });
 
-  it('gets the same treatment on replay', async () => {
+  it('is dropped, delayed or duplicated in the same way on replay', async () => {
     const lab = await create({}, { seed: 5 });
     await injectMessageFaults(lab);
     const again = await replay(parseRun(runText(await captureRun(lab))));

@@ -14,7 +14,7 @@ async function until(lab: ObservableLab, kind: 'RangesReceived' | 'RingAdopted',
   expect(lab.events({ kind, node }).length).toBeGreaterThan(before);
 }
 
-it('does not consider itself rebuilt just because it owns nothing in the current ring', async () => {
+it('a wiped new owner does not count as rebuilt just because it owns nothing in the current ring', async () => {
   const lab = await create(CONFIG, { seed: 3 });
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });
   await lab.setLink('n4', 'n1', SLOW, { oneWay: true });
@@ -40,7 +40,7 @@ it('does not consider itself rebuilt just because it owns nothing in the current
   await lab.close();
 });
 
-it('fetches its new ranges only after requests that could count its earlier acknowledgements have expired', async () => {
+it('a wiped new owner fetches its ranges only after requests that could count its earlier acknowledgements have expired', async () => {
   const lab = await create({ ...CONFIG, requestTimeoutMs: 3000 }, { seed: 4 });
   await lab.put('k', 'kept');
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });

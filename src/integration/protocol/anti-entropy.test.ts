@@ -98,7 +98,7 @@ describe('rule 30: when replicas agree', () => {
 });
 
 describe('rule 30: one differing key of a thousand', () => {
-  it('costs a small part of a full copy', async () => {
+  it('is repaired with far fewer bytes than a full copy', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3 }, { seed: 1000 });
     await fill(lab, 1000, (i) => `${i} ${'v'.repeat(100)}`);
     await lab.runFor(5000);
@@ -206,7 +206,7 @@ describe('rule 30: under message and node failures', () => {
 });
 
 // The scenarios of Riak's verify_aae (basho/riak_test): whatever copies are missing, the replicas agree in the end.
-describe('rule 30: verify_aae', () => {
+describe('rule 30: the cases of Riak’s verify_aae test', () => {
   it('restores all replicas that one node has lost', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 41 });
     await fill(lab, 60, (i) => `value ${i}`);
@@ -219,7 +219,7 @@ describe('rule 30: verify_aae', () => {
     await lab.close();
   });
 
-  it('fewer than N replicas written', async () => {
+  it('repairs keys that were written to fewer than N replicas', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, w: 1, r: 1 }, { seed: 42 });
     await lab.partition([['n1'], ['n2'], ['n3'], ['n4'], ['n5']]);
     await Promise.all(
@@ -235,7 +235,7 @@ describe('rule 30: verify_aae', () => {
     await lab.close();
   });
 
-  it('fewer than N replicas updated', async () => {
+  it('repairs keys that were updated on fewer than N replicas', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 43 });
     await fill(lab, 40, (i) => `value ${i}`);
     await lab.kill('n5');
@@ -246,7 +246,7 @@ describe('rule 30: verify_aae', () => {
     await lab.close();
   });
 
-  it('repairs go to zero when idle', async () => {
+  it('stops repairing once the replicas agree', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 44 });
     await fill(lab, 40, (i) => `value ${i}`);
     await lab.wipe('n5');

@@ -11,7 +11,7 @@ import { membersOf } from '../testing/queries';
 
 const QUIET: SettingsInput = { antiEntropy: false };
 
-describe('rule 33: one writer', () => {
+describe('rule 33: the claimant', () => {
   // Regression: the claimant gossiped an epoch, crashed before persisting it, and then reused the epoch for a different
   // change.
   it('does not announce an epoch before it is durable', async () => {

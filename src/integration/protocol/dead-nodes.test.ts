@@ -31,7 +31,7 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
     await expectAllKeys(lab);
   });
 
-  it('a join that overtakes the removal that makes room for it waits instead of being rejected', async () => {
+  it('a join that arrives before the removal that it depends on waits instead of being rejected', async () => {
     const lab = await createPopulatedLab({ nodes: 4, placement: 'equal-partitions', partitions: 4 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -92,7 +92,7 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
     await expectAllKeys(lab);
   });
 
-  it('cp waits for a range that has lost its majority, until a second removal gives up the data', async () => {
+  it('cp waits for a range that has lost its majority, until a second removal accepts the data loss', async () => {
     const lab = await createPopulatedLab({ nodes: 5, consistency: 'cp' });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     for (const node of ['n4', 'n5']) await lab.replaceNode(node);
@@ -108,7 +108,7 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
 });
 
 describe.each(['ap', 'cp'] as const)(
-  'rule 33: a second removal gives up the vote of a dead node in %s',
+  'rule 33: a second removal excludes a dead node from the vote in %s',
   (consistency) => {
     it('the last of three nodes replaces the other two', async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });

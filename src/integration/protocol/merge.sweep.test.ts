@@ -86,7 +86,7 @@ describe('conflicts: merge', () => {
   });
 
   // Some merges fail because a partitioned node may lack the ancestor of a client's write.
-  it('merges more often than not', async () => {
+  it('merges most conflicts automatically', async () => {
     let merged = 0;
     let kept = 0;
     for (const seed of sweep({ whole: 20, sample: 10 })) {

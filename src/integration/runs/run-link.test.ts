@@ -108,7 +108,7 @@ describe('a link', () => {
     expect(() => encodeRunLink({ ...SMALL, commands })).toThrow(/would have \d\d,\d{3} characters.*share it as a file/);
   });
 
-  it('that was made by the first version opens', () => {
+  it('from the first release still opens', () => {
     const link = `${PAGE}run=10rlwq0aul-BVI7CQI65MoCT4oC6AetMYUhaSkgzgpSlxySC2FgA`;
     expect(decodeRunLink(link)).toEqual(SMALL);
   });

@@ -47,7 +47,7 @@ it.each<[string, string | Uint8Array]>([
   ['with an unlabelled total row', `${PEOPLE},,71\n`],
   ['in a code fence with prose around it', `Here it is:\n\n~~~csv\n${PEOPLE}~~~\nAnything else?`],
   ['with the key in another column', 'name,age,ID\nZoë,30,u1\n"Smith, Jo",41,u2'],
-])('a table %s', async (_form, given) => {
+])('imports a table %s', async (_form, given) => {
   expect(JSON.parse(JSON.stringify(values(await read(given))).replaceAll('"ID"', '"id"'))).toEqual(EXPECTED);
 });
 
@@ -88,7 +88,7 @@ it.each<[string, string, unknown]>([
   ['a code fence inside a value', 'id,note\na,"see\n```\nx\n```\n"', { a: 'see\n```\nx\n```\n' }],
   ['lists', 'id,cart\na,"[""pen"",2]"\nb,[sic]', { a: ['pen', 2], b: '[sic]' }],
   ['no header', 'cart:1,17\ncart:2,18', { 'cart:1': 17, 'cart:2': 18 }],
-])('cells with %s', async (_what, text, expected) => {
+])('imports cells with %s', async (_what, text, expected) => {
   expect(values(await read(text))).toEqual(expected);
 });
 
@@ -126,7 +126,7 @@ it.each<[string, string, unknown]>([
     '{"a":12345678901234567890,"b":"12345678901234567890 x"}',
     { a: '12345678901234567890', b: '12345678901234567890 x' },
   ],
-])('JSON with %s', async (_what, text, expected) => {
+])('imports JSON with %s', async (_what, text, expected) => {
   expect(values(await read(text))).toEqual(expected);
 });
 

@@ -56,7 +56,7 @@ const inOrder = (stored: readonly StoredKey[]): readonly StoredKey[] =>
     values: [first, ...others].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) as never,
   }));
 
-it('round-trips awkward text and siblings through JSON and CSV, including data on a dead node', async () => {
+it('round-trips special characters and siblings through JSON and CSV, including data on a dead node', async () => {
   const lab = await create({ nodes: 5 }, { seed: 7 });
   for (const [key, value] of AWKWARD) await lab.put(key, value);
   await lab.put('cart', ['pen']);

@@ -48,7 +48,7 @@ it.each([
   expect(participantOf(path)).toMatchObject({ lms, id });
 });
 
-it('keeps students apart whose file names only look like one Canvas account', async () => {
+it('does not merge students whose file names merely resemble one Canvas account', async () => {
   const files = { 'hw_3_1001_ann.json': solved('Ann', 'a1'), 'hw_3_1002_bo.json': solved('Bo', 'b2') };
   expect(buildRoster(ASSIGNMENT, await collect(zip(files))).students).toHaveLength(2);
 });
@@ -66,7 +66,7 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('accounts for every file and keeps namesakes apart', () => {
+  it('reports every file and distinguishes students with the same name', () => {
     expect(gradebook.files.map(({ status }) => status).join(' ')).toBe(
       'graded superseded graded ignored graded unreadable ignored',
     );
@@ -78,7 +78,7 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('writes feedback, and no student text as a formula', () => {
+  it('writes feedback, and escapes formulas in student text', () => {
     const [, late, eve] = Papa.parse(gradesCsv(gradebook), { header: true }).data;
     expect(late).toMatchObject({ late: 'late', 'lms id': '2', points: '3' });
     expect(eve).toMatchObject({ student: "'=cmd()\nEve", feedback: expect.stringContaining('Use the key cart:') });

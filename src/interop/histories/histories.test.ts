@@ -144,7 +144,7 @@ it.each([
   expect(arrows).toEqual([{ from: 0, to: 1 }]);
 });
 
-it.each(['{"a":1}\n{"a":2}\n', 'id,n\na,1\n', '[{"type":"invoke"}]'])('%j is not a history', (text) => {
+it.each(['{"a":1}\n{"a":2}\n', 'id,n\na,1\n', '[{"type":"invoke"}]'])('%j is not detected as a history', (text) => {
   expect(detectHistory(text)).toBeUndefined();
 });
 

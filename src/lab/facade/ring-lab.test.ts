@@ -19,7 +19,7 @@ const silentConductor = {
 } as unknown as ConductorPort;
 
 describe('RingLab.open', () => {
-  it('waits for the initial feed even if the open call returns first', async () => {
+  it('waits for the first batch of events even if the open call returns first', async () => {
     const status = { phase: 'open', problem: undefined, transport: 'on-demand', speed: 'auto', pace: 0 } as const;
     let feed = (_: Feed): void => undefined;
     const opening = RingLab.open(OPTIONS, async (_options, take) => {
@@ -34,7 +34,7 @@ describe('RingLab.open', () => {
 });
 
 describe('RingLab.close', () => {
-  it('rejects calls that are still waiting for the feed', async () => {
+  it('rejects calls that are still waiting for their events', async () => {
     const lab = await RingLab.open(OPTIONS, async () => silentConductor);
     const waiting = [lab.runFor(5), lab.kill('n1'), lab.put('k', 'v'), lab.whenIdle()].map((call) =>
       call.then(
@@ -48,7 +48,7 @@ describe('RingLab.close', () => {
   });
 });
 
-describe('calls on demand', () => {
+describe('calls to an on-demand lab', () => {
   it('reject instead of waiting for a paused node, and the request runs when the node resumes', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.pauseNode('n2');

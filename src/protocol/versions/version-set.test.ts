@@ -55,7 +55,7 @@ describe('rules 9 and 10: creating a version', () => {
   });
 
   // Source: ricardobcl/Dotted-Version-Vectors @27fd1225, sync_update_test (Mary and Peter).
-  it('drops exactly what the context covers: Mary’s blind write survives Peter’s', () => {
+  it('drops exactly the versions that the context covers, and keeps a concurrent blind write', () => {
     const a0 = put(EMPTY_SET, 'a', 'v1');
     const a1 = put(a0, 'a', 'v2');
     expect(show(a1)).toBe('[a:2] a:1=v1 a:2=v2');
@@ -120,7 +120,7 @@ describe('rule 11: syntactic merge', () => {
   });
 });
 
-describe('versioning plain: one vector for all siblings', () => {
+describe('plain vector clocks, shared by all siblings', () => {
   const steps = fc.array(
     fc.record({ at: fc.nat(2), withContext: fc.boolean(), from: fc.nat(2), merge: fc.boolean() }),
     { maxLength: 12 },

@@ -77,14 +77,14 @@ describe('rule 36: compaction bounds read amplification', () => {
     expect([...levels.keys()].sort()).toEqual(expect.arrayContaining([1, 2, 3]));
     for (const [level, { bytes, ranges }] of levels) {
       if (level === 0) continue;
-      // One table more than the limit starts the next merge.
+      // Exceeding the limit by one table starts the next compaction.
       const tableBytes = 2 * MEMTABLE_BYTES;
       expect(bytes).toBeLessThanOrEqual(4 * MEMTABLE_BYTES * 10 ** (level - 1) + 5 * tableBytes);
       for (const [i, [smallest]] of ranges.entries()) expect(smallest > (ranges[i - 1]?.[1] ?? '')).toBe(true);
     }
   });
 
-  it('begins at four tables of level 0, and lets each level hold ten times as much as the one above', () => {
+  it('starts at four level 0 tables, and allows each level ten times the size of the previous one', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 12_000; n++) expectSync(engine.append([put(key((n * 7_919) % 6_000), 'v'.repeat(40))]));
     const merges = only('CompactionStarted');

@@ -46,7 +46,7 @@ export class Compactor {
   private job: CompactionJob | undefined;
   /** Tables in which compaction found corruption. They stay in place until the next open. */
   private readonly damaged = new Set<number>();
-  /** The last `levels` value found to need no compaction. */
+  /** The last `levels` value that needed no compaction, cached to skip planning. */
   private settledLevels: Levels | undefined;
   /** Number of level-0 tables at the last append. */
   private level0 = 0;

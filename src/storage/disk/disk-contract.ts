@@ -72,7 +72,7 @@ function describeTransactions(session: () => DiskSession): void {
     ]);
   });
 
-  it('carries out the writes of a transaction in order', async () => {
+  it('applies the writes of a transaction in order', async () => {
     await session().commit([chunk('wal', 1, 0, 'old'), chunk('wal', 1, 1, 'old')]);
     await session().commit([
       meta('m', '1'),
@@ -91,7 +91,7 @@ function describeTransactions(session: () => DiskSession): void {
     expect((await session().listFiles('wal')).map(({ file }) => file)).toEqual([1, 2, 10]);
   });
 
-  it('carries out transactions in the order of the calls', async () => {
+  it('applies transactions in call order', async () => {
     await Promise.all(Array.from({ length: 20 }, (_, i) => session().commit([meta('n', `${i}`)])));
     expect(await session().readMeta('n')).toEqual(utf8('19'));
   });
@@ -105,7 +105,7 @@ function describeTransactions(session: () => DiskSession): void {
     expect((await session().readChunks('sst', 1, 0, 0))[0]?.length).toBe(MAX_CHUNK_BYTES);
   });
 
-  it('keeps only the bytes of a view, as they were at the call', async () => {
+  it('stores a copy of exactly the bytes of a typed array view', async () => {
     const whole = utf8('0123456789');
     const committed = session().commit([{ kind: 'PutMeta', name: 'view', value: whole.subarray(2, 5) }]);
     whole.fill(0);
@@ -138,7 +138,7 @@ function describeSessions(disk: () => Disk, session: () => DiskSession): void {
     expect(await successor.readMeta('owner')).toEqual(utf8('second'));
   });
 
-  it('is empty after destroy, and the session is over', async () => {
+  it('is empty after destroy, which also closes the session', async () => {
     await session().commit([meta('m', '1'), chunk('wal', 1, 0, 'a')]);
     await disk().destroy();
     await expect((async () => session().readMeta('m'))()).rejects.toMatchObject({ name: 'Fault' });

@@ -95,7 +95,7 @@ class FaultState {
   refuseOpen = false;
   full = false;
   maxCommitBytes = Number.POSITIVE_INFINITY;
-  /** How many sessions there were, and how many of them have lost their connection. */
+  /** Counts of opened sessions, and of those that have lost their connection. */
   sessions = 0;
   disconnected = 0;
   /** Stored chunks in order of first commit; `Damage` indexes into this order. */

@@ -1,5 +1,5 @@
-// Rules 34, 36 and 37 by exhaustion: all workloads of up to three operations, from several states of the tree, with a crash at
-// every disk step and every legal outcome of what was in flight, also during the recovery that follows.
+// Tests rules 34, 36 and 37 exhaustively. Runs all workloads of up to three operations from several initial states,
+// and crashes at every disk step, including during recovery, with every legal outcome of the writes in flight.
 // @module-tag long
 import { createHash } from 'node:crypto';
 import { serialize } from 'node:v8';

@@ -64,7 +64,7 @@ describe('a full disk', () => {
     expect(getText(openEngineSync(disk), 'more')).toBe('1');
   });
 
-  it('receives the same writes at each retry, without growth', () => {
+  it('is retried with the same writes, which do not accumulate', () => {
     const asked: number[] = [];
     const engine = openEngineSync(limitedDisk((writes) => asked.push(writes.length) > 1));
     expectSync(engine.append([put('waits', '1')]));

@@ -1,5 +1,5 @@
-// Read-only inspection of an open engine: the entries of its logs, memtables and tables, and how a get of one key would
-// fare in each table. It uses its own readers and cache, so it changes no statistic and emits no event.
+// Read-only inspection of an open engine: the entries of its logs, memtables and tables, and the result of looking up
+// one key in each table. It uses its own readers and cache, so it changes no statistic and emits no event.
 import { concatBytes } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
 import { type Steps, wait } from '../../base/maybe-promise';
@@ -37,7 +37,7 @@ export const MAX_LISTED_TABLES = 32;
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 
 export interface ContentsQuery<Value> {
-  /** Memtables and tables list the entries nearest to this key, and each table reports how a get of it would fare. */
+  /** Memtables and tables list the entries nearest to this key, and each table reports the result of looking it up. */
   readonly key: Uint8Array;
   /** Summarises a stored value, so that large values need not leave the node. */
   describe(key: Uint8Array, value: Uint8Array): Value;

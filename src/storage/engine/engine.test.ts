@@ -135,7 +135,7 @@ describe('rule 35: read path', () => {
     expect(expectSync(engine.scan(new Uint8Array(0)))).toHaveLength(6);
   });
 
-  it('prints keys so that different keys stay different', () => {
+  it('formats distinct keys as distinct text', () => {
     const events: StorageEvent[] = [];
     const engine = openEngineSync(memoryDisk(), { onEvent: (event) => events.push(event) });
     for (const key of [utf8('ключ'), utf8('a\\x00'), utf8('a\0'), Uint8Array.of(0xff, 0x61)])

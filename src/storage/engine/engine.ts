@@ -84,7 +84,9 @@ export interface Engine {
   readonly refusedBytes: number;
   /** Fails with LabError 'disk-quota' unless a commit of this size would fit. Stores nothing. */
   checkSpace(bytes: number): MaybePromise<void>;
-  /** The newest value of every key that begins with `prefix`, in byte order, deleted ones left out, as of the call. */
+  /**
+   * Returns the newest value of every live key that starts with `prefix`, in byte order, as of the time of the call.
+   */
   scan(prefix: Uint8Array): MaybePromise<KeyValue[]>;
   /** Returns a range's first `count` entries without using the block cache or emitting an event. */
   peek(bounds: RangeBounds, count: number): MaybePromise<KeyValue[]>;
@@ -293,7 +295,7 @@ interface EngineStats {
   /** The full memtable awaiting its flush, which happens at the next append, or later if it is large. */
   immutable: { entries: number; bytes: number } | undefined;
   log: { file: number; bytes: number };
-  /** Appended and not yet given to the disk. */
+  /** Bytes appended but not yet sent to the disk. */
   uncommittedBytes: number;
   lastSequence: number;
   /** In read order. Keys are printable text. */

@@ -5,7 +5,7 @@ import { maskedCrc } from './checksum';
 import { CRC_MASK_DELTA } from './constants';
 import { crc32c } from './crc32c';
 
-/** Takes the mask off again, to compare with the published CRCs. */
+/** Removes the mask, to compare with the published CRCs. */
 function unmasked(masked: number): number {
   const rotated = (masked - CRC_MASK_DELTA) >>> 0;
   return ((rotated >>> 17) | (rotated << 15)) >>> 0;

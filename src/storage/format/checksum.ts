@@ -1,4 +1,5 @@
-// The checksum in front of every log record and behind every table block: CRC-32C, rotated and masked (leveldb util/crc32c.h).
+// The checksum that precedes every log record and follows every table block: CRC-32C, rotated and masked (leveldb
+// util/crc32c.h).
 
 import { CRC_MASK_DELTA } from './constants';
 import { crc32c } from './crc32c';

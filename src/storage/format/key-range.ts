@@ -16,7 +16,7 @@ export interface RangeBounds {
 
 export const EVERY_KEY: KeyRange = {};
 
-/** The smallest key above a key. */
+/** Returns the smallest key that sorts after `key`. */
 const after = (key: Uint8Array): Uint8Array => concatBytes([key, Uint8Array.of(0)]);
 
 export function rangeOf({ gt, gte, lt, lte }: RangeBounds): KeyRange {

@@ -1,4 +1,4 @@
-// The four chunk stores of one node as an IndexedDB database.
+// Opens the IndexedDB database that holds one node's four stores.
 import { type DBSchema, deleteDB, type IDBPDatabase, type IDBPTransaction, openDB, type StoreNames } from 'idb';
 import { FILE_STORES } from '../disk/disk';
 

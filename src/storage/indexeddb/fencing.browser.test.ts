@@ -65,7 +65,7 @@ describe('rule 34: a terminated worker and its successor', () => {
     }
   });
 
-  it('opens only when every older transaction is over', async () => {
+  it('opens only after all older transactions have finished', async () => {
     const name = freshName();
     const disk = diskOf(name);
     await (await disk.open()).close();
@@ -98,7 +98,7 @@ describe('rule 34: a terminated worker and its successor', () => {
 });
 
 describe('rule 34: database failures raise errors instead of hanging', () => {
-  /** A disk whose open times out when the test says so. */
+  /** A disk whose open timeout is triggered manually by the test. */
   function manualTimeoutDisk(
     name: string,
     onError: (fault: LabError) => void = () => undefined,

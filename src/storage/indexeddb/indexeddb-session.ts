@@ -71,7 +71,7 @@ export class IndexedDbSession implements DiskSession {
     this.end(diskError('disk-closed'));
   }
 
-  /** Ends the session for this reason; the first reason counts. Transactions in flight still complete or abort. */
+  /** Ends the session. Only the first reason is kept. Transactions in flight still complete or abort. */
   end(reason: LabError): void {
     if (this.ended) return;
     this.ended = reason;
@@ -149,7 +149,7 @@ function transact(
 function requestWrite(transaction: IDBTransaction, write: DiskWrite): IDBRequest {
   if (write.kind === 'PutMeta') return transaction.objectStore('meta').put(ownBytes(write.value), write.name);
   const store = transaction.objectStore(write.store);
-  // An array sorts after every number, so this range ends behind the file's last chunk.
+  // An array sorts after every number, so this range includes the file's last chunk.
   if (write.kind === 'DeleteFile') return store.delete(IDBKeyRange.bound([write.file], [write.file, []]));
   return store.put(ownBytes(write.value), [write.file, write.chunk]);
 }

@@ -11,7 +11,7 @@ import type { TableStore } from '../persistence/table-store';
 import type { BlockEntry } from '../sstable/block-reader';
 import type { Direction, SourceOptions } from '../sstable/source-options';
 
-/** Running each element yields the next batch, which may be empty. Entries may be kept but not modified. */
+/** Each element, when run, yields the next batch, which may be empty. Entries may be kept but not modified. */
 export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;
 
 /** Large enough to amortise the cost per batch, small enough to keep short reads cheap. */

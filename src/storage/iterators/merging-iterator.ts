@@ -10,12 +10,12 @@ interface Head {
   readonly source: EntrySource;
   entries: readonly BlockEntry[];
   place: number;
-  /** `entries[place]`. */
+  /** The current entry, `entries[place]`. */
   entry: BlockEntry;
 }
 
 export class MergingIterator {
-  /** The sources that have not ended, in no order. */
+  /** The sources that are not exhausted, unordered. */
   private readonly heads: Head[] = [];
   /** The heads with the next entry and the runner-up. Most steps stay in one source and need only one comparison. */
   private first: Head | undefined;

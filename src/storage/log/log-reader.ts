@@ -9,7 +9,7 @@ import { LOG_BLOCK_BYTES, LOG_HEADER_BYTES, RECORD_FIRST, RECORD_FULL, RECORD_LA
 export interface LogContents {
   /** The complete records before any corruption, in order. */
   records: Uint8Array[];
-  /** The bytes at the end that belong to a record that was never finished. */
+  /** The number of trailing bytes that belong to an incomplete record. */
   tornBytes: number;
   /** Describes the corruption, if a once-complete record is unreadable. */
   damage?: { readonly fault: Reason; readonly offset: number };

@@ -1,4 +1,4 @@
-// Group commit: one disk transaction in flight, and whatever is staged meanwhile shares the next one.
+// Group commit: at most one disk transaction is in flight, and all writes staged in the meantime share the next one.
 
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { randomStream } from '../../base/random';

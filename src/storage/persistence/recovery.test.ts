@@ -56,7 +56,7 @@ describe('rule 37: recovery replays the log', () => {
     expect(filesOf(disk).map(([name]) => name)).toEqual(['CURRENT', 'MANIFEST-000001', '000003.log', '000004.ldb']);
   });
 
-  it('keeps a log apart from a MANIFEST of the same number', () => {
+  it('distinguishes a log from a MANIFEST with the same file number', () => {
     const { files, content } = smallDatabase();
     const renamed = files.map(([name, bytes]): ExportedFile => {
       if (name === 'CURRENT') return [name, utf8('MANIFEST-000005\n')];
@@ -217,7 +217,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(scanText(openEngineSync(disk), '')).toEqual({ 'key-1': 'value-1' });
   });
 
-  it('but for an imported log, only if the log itself shows it', () => {
+  it('but for an imported log, only if the log itself shows the loss', () => {
     const disk = memoryDisk();
     for (let n = 1; n <= 12; n++) write(disk, n);
     expectSync(runSteps(replaceFiles(disk, smallDatabase().files)));

@@ -14,7 +14,7 @@ import type { Staging } from './staging';
 type ReadChunks = (first: number, last: number) => Steps<readonly Uint8Array[]>;
 
 export class TableStore {
-  /** Whole tables that the disk may not have yet. */
+  /** In-memory copies of tables that may not be committed yet. */
   private readonly uncommitted = new Map<number, Uint8Array>();
   /** Open readers, with index and filters in memory; at most one for each table that is live or in use. */
   private readonly readers = new Map<number, TableReader>();

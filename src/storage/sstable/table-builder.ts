@@ -31,7 +31,7 @@ const MAX_ENTRY_OVERHEAD_BYTES = 20;
 export interface BuiltTable {
   bytes: Uint8Array;
   entries: number;
-  /** Data blocks only. */
+  /** Applies to data blocks only. */
   blocks: number;
   /** Internal keys. */
   smallest: Uint8Array;

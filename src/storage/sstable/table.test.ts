@@ -192,7 +192,7 @@ describe('rule 37: a corrupt block is never returned as data', () => {
         expect(thrown).toMatchObject({ code: 'corrupt', message: expect.stringContaining('table 5') });
       }
     }
-    // All that may change unnoticed is the padding between the footer's handles (here six bytes) and its magic number.
+    // Only changes to the padding between the footer's handles (here six bytes) and its magic number may go undetected.
     const padding = Array.from({ length: FOOTER_HANDLES_BYTES - 6 }, (_, i) => bytes.length - FOOTER_BYTES + 6 + i);
     expect(harmless).toEqual(padding);
   });

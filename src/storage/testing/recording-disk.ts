@@ -25,7 +25,7 @@ export function recordingDisk(disk = memoryDisk()): RecordingDisk {
   return { disk: recording, transactions };
 }
 
-/** The disk as it is after these transactions. */
+/** Returns a disk with the state after these transactions. */
 export function replayed(transactions: readonly (readonly DiskWrite[])[]): Disk {
   const disk = memoryDisk();
   const session = expectSync(disk.open());

@@ -14,7 +14,7 @@ export function reopen(disk: Disk): { readonly engine: Engine; readonly events: 
   return { engine, events };
 }
 
-/** Two tables and a log, and what is in them. */
+/** Returns a database with two tables and a log, and its expected contents. */
 export function smallDatabase(): { files: ExportedFile[]; content: Record<string, string> } {
   const disk = memoryDisk();
   const engine = openEngineSync(disk, { memtableBytes: 120 });
@@ -26,7 +26,7 @@ export function smallDatabase(): { files: ExportedFile[]; content: Record<string
   return { files: filesOf(disk), content };
 }
 
-/** The files, with one of them changed. */
+/** Returns a copy of the files in which one file is changed. */
 export const replaced = (
   files: readonly ExportedFile[],
   name: string,

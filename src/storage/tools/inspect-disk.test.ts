@@ -49,7 +49,7 @@ describe('inspecting a disk', () => {
     expect(inspect(disk)).toMatchObject({ mark: undefined, entries: { length: 7 } });
   });
 
-  it('finds nothing on an empty disk, and only the mark on a corrupt one', () => {
+  it('finds nothing on an empty disk, and only the watermark on a corrupt one', () => {
     expect(inspect(memoryDisk())).toEqual({ mark: undefined, entries: [] });
     const disk = faultyDisk(memoryDisk());
     usedDisk(disk);

@@ -51,7 +51,7 @@ describe('the hints view', () => {
     expect(shown()?.kept).toBeUndefined();
   });
 
-  it('counts a hint that grew too old as expired', () => {
+  it('counts a hint dropped after the hint window as expired', () => {
     const trace = new TraceBuilder()
       .by('n3', kept('k', 1, 'n3:1'))
       .by('n3', { kind: 'HintExpired', key: 'k', owner, ageMs: 9, heldBy: [], held: 0 });

@@ -34,7 +34,7 @@ function sourceOver(kind: LabEvent['kind']) {
   return { source, asked, moveTo, play };
 }
 
-it.each([true, false])('asks once a second while playing, then for the paused time (live: %s)', async (live) => {
+it.each([true, false])('queries once a second while playing, then once when paused (live: %s)', async (live) => {
   const { source, asked, moveTo, play } = sourceOver('VersionStored');
   await play({ live });
   expect(asked).toHaveLength(3);
@@ -44,14 +44,14 @@ it.each([true, false])('asks once a second while playing, then for the paused ti
   expect(source.snapshot()).toEqual({ at: 25, result: 25, pending: false, problem: undefined });
 });
 
-it('asks an idle cluster only once, unless a load runs', async () => {
+it('queries an idle cluster only once, unless a load is running', async () => {
   const [idle, loaded] = [sourceOver('HeartbeatRaised'), sourceOver('HeartbeatRaised')];
   await idle.play();
   await loaded.play({ hasLoad: true });
   expect([idle.asked.length, loaded.asked.length]).toEqual([1, 3]);
 });
 
-it('discards the answer for a position that the playhead has left, and stops asking when stopped', async () => {
+it('discards the result for a position that the playhead has left, and sends no query after it is stopped', async () => {
   const { source, asked, moveTo } = sourceOver('VersionStored');
   const seen = new Set<unknown>();
   source.subscribe(() => seen.add(source.snapshot().result));

@@ -76,11 +76,11 @@ describe('a module', () => {
     [{ limit: 3 }, undefined, 'exports no function'],
     [{ mergeCard, mergeDeck: pick }, undefined, 'Name the export to check: mergeCard, mergeDeck'],
     [{ mergeCard }, 'mergCard', 'has no function "mergCard"'],
-  ])('is bad input if the function is unclear (%#)', async (module, name, message) => {
+  ])('is rejected if it is ambiguous which function to call (%#)', async (module, name, message) => {
     await expect(runMergeCheck(CARD, { module, export: name })).rejects.toThrow(message);
   });
 
-  it('cannot be named by the data', async () => {
+  it('cannot be loaded by a data file', async () => {
     await expect(runMergeCheck({ ...CARD, module: './merge.js' })).rejects.toThrow('module');
   });
 });
@@ -129,7 +129,7 @@ describe('a framework', () => {
     expect((await runMergeCheck({ ...CARD, ...suggestion }, { module })).verdict).toBe('passed');
   });
 
-  it('lets a PouchDB resolver decline, but not always', async () => {
+  it('lets a PouchDB resolver decline some conflicts, but not all', async () => {
     const input = {
       base: { done: 1 },
       siblings: [{ done: 2 }, { done: 3 }],
@@ -154,7 +154,7 @@ it.each<[string, object, RegExp]>([
   ['(base, [a, b]) => (a > b ? "local" : "remote")', {}, /does not look like your data/],
   ['(base, [a, b]) => (a === b ? a : sum(a, b) - base)', {}, /cannot run in the sandbox.*--module/],
   ['(base, [a, b]) => a + b - base.valueOf()', { base: undefined }, /Without a base/],
-])('does not accuse %s of a call that it was not written for', async (mergeFunction, input, question) => {
+])('reports no counterexample for %s when the signature is wrong', async (mergeFunction, input, question) => {
   const { verdict, text } = await runMergeCheck({
     base: 10,
     siblings: [7, 12],

@@ -67,7 +67,7 @@ describe('a number of unknown type', () => {
     expect((await check(MASK)).text).toMatch(/^Inconclusive.\nSpecify the type of "\$".*model.edits/);
   });
 
-  it('gets a counterexample if the function loses an edit that nothing conflicts with', async () => {
+  it('gets a counterexample if the function loses a non-conflicting edit', async () => {
     const { verdict, counterexample } = await check({ ...MASK, mergeFunction: '(o, [a, b]) => a | b' });
     expect([verdict, counterexample?.siblings]).toEqual(['counterexample', [4, 5]]);
   });

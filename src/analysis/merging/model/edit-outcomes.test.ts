@@ -44,7 +44,7 @@ it.each<[OptionalJson, OptionalJson[], OptionalJson, string[]]>([
   ).toEqual(expected);
 });
 
-it('cuts a long value around the difference', () => {
+it('truncates a long value to the part that differs', () => {
   const text = (word: string) => `${'lorem '.repeat(99)}${word}${' ipsum'.repeat(99)}`;
   expect(excerpt(text('new'), text('old'))).toEqual(['…m lorem lorem lorem ', 'new', ' ipsum ipsum ipsum i…']);
 });

@@ -71,7 +71,7 @@ describe('reconciling a snapshot with the disks', () => {
     expect(resumed.asked).toEqual([add('n4'), remove('n2')]);
   });
 
-  it('treats a removed node with nothing to hand off as having left', () => {
+  it('treats a removed node with nothing to hand off as departed', () => {
     const ring = ringOf(9, [add('n4'), remove('n1'), remove('n4'), remove('n3')]);
     const resumed = reconcileSnapshot(SETTINGS, SNAPSHOT, [disk('n2', { ring }), disk('n3')], undefined);
     expect(hostsOf(resumed)).toEqual(['n1 left 4', 'n2 up 4', 'n3 up 4']);

@@ -122,7 +122,7 @@ describe('the command log', () => {
   });
 });
 
-describe('a log played with another seed or other settings', () => {
+describe('a log replayed with another seed or other settings', () => {
   const others: readonly SettingsInput[] = [
     {},
     { w: 1, r: 1 },

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { visitInOrder } from './window';
 
-it('visits lists by time, the earlier list first at equal times, as a stable sort would', () => {
+it('merges event lists by time, with ties going to the earlier list, like a stable sort', () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 })).map((list) => list.sort((a, b) => a - b));
   fc.assert(
     fc.property(fc.array(times, { maxLength: 60, size: 'max' }), (lists) => {

@@ -36,7 +36,7 @@ test.each([
   expect(await checkCode(PREFERENCE_LIST, source)).toMatchObject({ isPassed: false, failure: undefined });
 });
 
-test('code that only knows the examples fails in the first fault run', async () => {
+test('code that hard-codes the examples fails in the first fault run', async () => {
   const answers = JSON.stringify(
     Object.fromEntries(PREFERENCE_LIST.examples.map(({ args, expected }) => [args[1], expected])),
   );
@@ -51,7 +51,7 @@ test('code that only knows the examples fails in the first fault run', async () 
   });
 });
 
-test('a loop that only a fault run triggers is stopped at most once per node', { tags: 'long' }, async () => {
+test('an infinite loop that only a fault run triggers is stopped at most once per node', { tags: 'long' }, async () => {
   const { failure } = await checkCode(
     PREFERENCE_LIST,
     PREFERENCE_LIST.solution.replace('{', '{ while (ring.length > 4);'),
@@ -72,7 +72,7 @@ test('console.log is captured, and no state survives a call', async () => {
   ]);
 });
 
-test('a custom function is rejected with settings that it cannot drive', () => {
+test('a custom function is rejected with incompatible settings', () => {
   expect(() => settingsFrom({ consistency: 'cp', customFunction: { name: 'reconcile', source: '' } })).toThrow(
     "requires consistency: 'ap'",
   );

@@ -24,7 +24,7 @@ export type WriterMessage =
   | { readonly kind: 'Wrong'; readonly message: string };
 
 const IN_FLIGHT: Record<Target, number> = { disk: 8, engine: 32 };
-/** Small enough that every few batches a flush or a merge is part of a transaction. */
+/** Small enough that a flush or compaction occurs every few batches. */
 const MEMTABLE_BYTES = 12_000;
 /** How often a successor rereads the data before writing, to catch late commits from the dead worker. */
 const RECHECKS = 3;

@@ -31,7 +31,7 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
   };
 }
 
-describe('the opening sentence and the path of a suspicion', () => {
+describe('the headline and the suspicion timeline', () => {
   it('follow a crash from silence to the restart', async () => {
     const lab = await started();
     expect(shown(lab)).toMatchObject({ headline: 'All 5 nodes are running, and none is suspected', isQuiet: true });

@@ -17,7 +17,7 @@ function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
   return { ...annotations, sides, text: describeAnnotations({ sides, groups: sides }, annotations) };
 }
 
-it.each(['ap', 'cp', 'ca'] as const)('claims only what real requests confirm in %s', async (consistency) => {
+it.each(['ap', 'cp', 'ca'] as const)('predicts only outcomes that real requests confirm in %s', async (consistency) => {
   const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
   const wrong: string[] = [];
   for (const seed of sweep({ whole: 60, sample: 5 })) {

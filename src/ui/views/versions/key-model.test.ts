@@ -37,7 +37,7 @@ const lanesText = (model: KeyModel) =>
     ]),
   );
 
-describe('the story of a key', () => {
+describe('the explanation of a key’s versions', () => {
   it('explains siblings by the read, the partition and the two writes', async () => {
     const { lab, model } = await open({ ...QUIET, w: 1 });
     const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
@@ -70,7 +70,7 @@ describe('the story of a key', () => {
     await lab.close();
   });
 
-  it('lets the dots decide when one clock only looks newer', async () => {
+  it('orders versions by their dots when one clock only looks newer', async () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['a', 'b']) await lab.put('k', value, { via: 'n1' });
     const { relation, causes } = story(model());
@@ -93,7 +93,7 @@ describe('the story of a key', () => {
     await lab.close();
   });
 
-  it('rule 14: blames truncation for a false sibling', async () => {
+  it('rule 14: attributes a false sibling to clock truncation', async () => {
     const { lab, model } = await open({ ...QUIET, r: 3, clockLimit: 1, readRepair: true });
     await lab.client('phone').put('k', 'pen', { via: 'n1' });
     await lab.whenIdle();

@@ -36,7 +36,7 @@ describe('what a version changed', () => {
     ]);
   });
 
-  it('says so when the change is past the known part', () => {
+  it('reports when the change lies beyond the truncated preview', () => {
     const cut = (digest: string) => ({ text: '["a","b…', digest, isWhole: false });
     expect(changesOf(cut('new'), [cut('old')], [], 16)).toEqual([{ kind: 'note', text: 'changed past the preview' }]);
   });
