@@ -62,7 +62,7 @@ function explainStaleRead(request: RequestView, view: ClusterView): string {
   return `${notHeard}: that write was stored on fallbacks`;
 }
 
-const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
+export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
   state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;
 
 function explainLostWrite({ overruledBy, minted, key }: RequestView, view: ClusterView): string {

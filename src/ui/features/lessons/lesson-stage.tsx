@@ -7,6 +7,7 @@ import { type ActiveLesson, shownBeside } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { labOf, nameOf, useRuns } from '../../state/runs';
 import { LabelScale } from '../../views/common/use-theme';
+import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
 import { MovedKeys } from './moved-keys';
 import { RequestHistory } from './request-history';
@@ -17,6 +18,8 @@ interface LessonStageProps {
   readonly scene: Scene;
   readonly isNarrow: boolean;
 }
+
+const NO_PARTS: readonly string[] = [];
 
 export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const { run, phase } = lesson;
@@ -31,8 +34,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
   const [frame, size] = useSize<HTMLElement>();
-  const isSpacious =
-    stage === 'ring' && size !== undefined && size.width / (beside.length + 1) > 800 && size.height > 600;
+  const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
+  // The ring's labels grow with the room there is, and more so without its band.
+  const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const inRows = isNarrow || stage === 'waterfall';
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
@@ -52,21 +56,23 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
             className={`flex min-w-0 flex-1 flex-col ${isCompared && inRows && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
           >
             {isCompared && <ClusterTitle id={id} />}
-            <div className="flex min-h-0 flex-1 flex-col [container-type:size]">
-              {stage === 'history' && (
-                <RequestHistory
-                  limit={isNarrow ? ([5, 2][beside.length] ?? 1) : 6}
-                  look={isNarrow ? 'list' : 'lanes'}
-                />
-              )}
-              {stage === 'waterfall' && <RequestTiming />}
-              {stage !== 'history' && stage !== 'waterfall' && (
-                <LabelScale value={isSpacious ? 1.3 : 0}>
-                  <StageView stage={stage} />
-                </LabelScale>
-              )}
-            </div>
             {scene.panels.includes('transfers') && <MovedKeys />}
+            <div className="flex min-h-0 flex-1 flex-col [container-type:size]">
+              <HiddenParts value={scene.hide ?? NO_PARTS}>
+                {stage === 'history' && (
+                  <RequestHistory
+                    limit={isNarrow ? ([5, 2][beside.length] ?? 1) : 6}
+                    look={isNarrow ? 'list' : 'lanes'}
+                  />
+                )}
+                {stage === 'waterfall' && <RequestTiming />}
+                {stage !== 'history' && stage !== 'waterfall' && (
+                  <LabelScale value={stage === 'ring' ? ringScale : 0}>
+                    <StageView stage={stage} />
+                  </LabelScale>
+                )}
+              </HiddenParts>
+            </div>
             {hasHistory && stage !== 'history' && (
               <div className="shrink-0">
                 <RequestHistory limit={1} />

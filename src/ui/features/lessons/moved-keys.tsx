@@ -1,34 +1,29 @@
-// How many keys the latest ring change has moved, and where.
-import { rollups, sum } from 'd3';
-import { NodeName } from '../../components/node-name';
-import { useView } from '../../context/lab-context';
+// How many keys the latest ring change has moved. The ring draws the transfers themselves.
+import { sum } from 'd3';
+import { useLab, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 
 export function MovedKeys() {
-  const transfers = [...useView().view.transfers.values()].filter(({ keys }) => keys > 0);
-  const [only, other] = new Set(transfers.map(({ gainer }) => gainer));
-  if (only === undefined) return null;
-  const counts = rollups(
-    transfers,
-    (group) => sum(group, ({ keys }) => keys),
-    ({ source, gainer }) => (other === undefined ? source : gainer),
-  ).sort(([a], [b]) => a.localeCompare(b));
+  const { transfers, ring } = useView().view;
+  const isReplicated = useLab().config.n > 1; // every previous replica sends its copy
+  const all = [...transfers.values()];
+  const total = sum(all, ({ keys }) => keys);
+  const change = ring.change ?? ring.changes.at(-1);
+  const joiner = change === undefined || change.kind === 'remove' ? undefined : change.member.id;
+  const gainers = new Set(all.flatMap(({ gainer, keys }) => (keys > 0 ? gainer : [])));
+  const toJoiner = sum(all, ({ gainer, keys }) => (gainer === joiner ? keys : 0));
+  const where =
+    gainers.size === 1
+      ? `all to ${[...gainers].join()}`
+      : joiner === undefined
+        ? `to ${gainers.size} nodes`
+        : `${toJoiner} to ${joiner}, ${total - toJoiner} between the other nodes`;
   return (
-    <div className="shrink-0 px-3.5 pb-3 text-center">
-      <p className="text-base font-semibold">
-        {countText(
-          sum(counts, ([, keys]) => keys),
-          'key',
-        )}{' '}
-        moved{other === undefined && `, all to ${only}`}
-      </p>
-      <ul className="flex flex-wrap justify-center gap-x-3 text-sm">
-        {counts.map(([node, keys]) => (
-          <li key={node}>
-            {keys} {other === undefined ? 'from' : 'to'} <NodeName node={node} />
-          </li>
-        ))}
-      </ul>
-    </div>
+    <p className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg ${total === 0 ? 'invisible' : ''}`}>
+      <strong className="font-semibold sm:block sm:text-2xl">
+        {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countText(total, 'key')} moved`}
+      </strong>{' '}
+      {where}
+    </p>
   );
 }

@@ -1,9 +1,15 @@
 // The frame that Versions, Gossip, Merkle and Storage share on the stage, in the side panel and on a phone.
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
 import { useIsExercise } from '../../state/exercise-state';
 import type { Stage } from '../../state/ui-store';
+
+/**
+ * The parts that a lesson step hides, for views that give their room to the other parts. Undefined outside a lesson's
+ * stage.
+ */
+export const HiddenParts = createContext<readonly string[] | undefined>(undefined);
 
 interface ViewFrameProps {
   /** Identifies the view for image export. */
@@ -28,7 +34,7 @@ export function ViewFrame({ name, headline, detail, controls, action, children }
     <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
       <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">
         <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2">
-          <div className="min-w-0 flex-1 basis-72">
+          <div data-part="headline" className="min-w-0 flex-1 basis-72">
             <h2 data-headline="" className="text-sm font-semibold wrap-anywhere @2xl:text-lg">
               {headline}
             </h2>

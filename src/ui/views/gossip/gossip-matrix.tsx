@@ -29,6 +29,8 @@ interface GossipMatrixProps {
   readonly exchange: Exchange | undefined;
   readonly detail: MatrixDetail;
   readonly width: number;
+  /** Outlines the cell whose suspicion is explained. */
+  readonly marksFocus: boolean;
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
 
@@ -40,7 +42,7 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 };
 const COLUMN_CELL_WIDTH = 46;
 
-export function GossipMatrix({ state, focus, exchange, detail, width, onChoose }: GossipMatrixProps) {
+export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus, onChoose }: GossipMatrixProps) {
   const { view, at, nodes, settings } = state;
   const rows = detail === 'column' ? columnRows(state, focus, width) : matrixRows(nodes);
   const isFocus = ([observer, subject]: Pair) => subject === focus.subject && observer === focus.observer;
@@ -76,14 +78,14 @@ export function GossipMatrix({ state, focus, exchange, detail, width, onChoose }
         percent={Math.min(100, Math.max(0, Math.round((100 * silenceUs) / usFromMs(settings.suspectAfterMs))))}
         description={describeMembership({ believer, subject, belief, believerState, at })}
         isUpdated={exchange?.to === believer && exchange.changes.some(({ node }) => node === subject)}
-        isFocus={isFocus(pair)}
+        isFocus={marksFocus && isFocus(pair)}
         isTabStop={pair === tabStop}
       />
     );
   };
   return (
     <table
-      className="h-full w-full table-fixed border-separate border-spacing-0.5 text-center text-xs"
+      className="h-full w-full table-fixed border-separate border-spacing-0.5 text-center text-xs @2xl:text-base"
       style={{ maxHeight: `${rows.length * (detail === 'words' ? 7 : 3.25) + 2.5}rem` }}
       onClick={choose}
       onKeyDown={onKeyDown}
@@ -96,7 +98,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, onChoose }
       {detail !== 'column' && (
         <thead>
           <tr className="h-px">
-            <th scope="col" style={{ width: `${nameWidth(nodes) / 16 - 0.25}rem` }}>
+            <th scope="col" style={{ width: `${(nameWidth(nodes) - 4) / 12}em` }}>
               <span className="sr-only">observer</span>
             </th>
             {nodes.map((node) => (
@@ -211,7 +213,7 @@ const Cell = memo(function Cell(props: CellProps) {
       data-observer={observer}
       data-subject={subject}
       data-state={kind}
-      data-part={symbol === undefined ? 'heartbeat' : kind}
+      data-part={`${symbol === undefined ? 'heartbeat' : kind}${observer === subject ? '' : ` of:${subject} by:${observer}`}`}
       tabIndex={props.isTabStop ? 0 : -1}
       aria-label={description}
       className={`cursor-pointer rounded-md border p-0 leading-none tabular-nums -outline-offset-1 hover:border-ink-2 ${HEIGHTS[detail]} ${CELL_LOOKS[look]} ${props.isFocus ? 'outline-2 outline-ink focus-visible:outline-accent' : ''}`}
@@ -219,7 +221,7 @@ const Cell = memo(function Cell(props: CellProps) {
       {detail === 'words' && (
         <>
           <span
-            className={`block font-mono text-[clamp(0.875rem,3.7cqw,1.25rem)] font-semibold ${isUpdated ? 'text-accent' : look === 'frozen' ? '' : 'text-ink'}`}
+            className={`block font-mono text-[clamp(0.875rem,3.7cqw,1.5rem)] font-semibold ${isUpdated ? 'text-accent' : look === 'frozen' ? '' : 'text-ink'}`}
           >
             {heartbeat ?? '–'}
           </span>

@@ -1,5 +1,5 @@
 // The gossip view: who has heard from whom, how one node's heartbeat spreads, and how a suspicion of it proceeds.
-import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { removedBy } from '../../../trace/projections/ring';
 import { useSize } from '../../browser/use-size';
@@ -15,7 +15,7 @@ import { useUiStore } from '../../state/ui-store';
 import { indexOf } from '../../state/view-at';
 import type { ShownView } from '../../state/view-source';
 import { useTheme } from '../common/use-theme';
-import { ViewFrame } from '../common/view-frame';
+import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { type Focus, focusOf, type GossipState, MAX_FULLY_MONITORED, summarizeGossip } from './gossip-focus';
 import { GossipMatrix, type MatrixDetail, matrixDetail } from './gossip-matrix';
 import { HeartbeatChart } from './heartbeat-chart';
@@ -159,11 +159,16 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
   const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
   const exchange = useMemo(() => latestExchange(trace, index), [trace, index]);
   const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
+  const hidden = useContext(HiddenParts) ?? [];
+  const [hasMatrix, hasPlot, hasDetector] = ['matrix', 'plot', 'detector'].map((part) => !hidden.includes(part));
+  // A part that a lesson shows alone takes the whole width.
+  const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
+  const isDetectorAlone = !hasMatrix && !hasPlot;
   const width = (matrixSize?.width ?? 0) / scale;
   const detail = matrixDetail(state.nodes, width);
-  const column = isWide ? 'flex min-w-0 flex-col gap-3' : 'contents';
+  const column = isSplit ? 'flex min-w-0 flex-col gap-3' : 'contents';
   return (
-    <div ref={whole} className={`grow ${isWide ? 'grid grid-cols-[43fr_57fr] gap-x-8' : 'flex flex-col gap-4'}`}>
+    <div ref={whole} className={`grow ${isSplit ? 'grid grid-cols-[43fr_57fr] gap-x-8' : 'flex flex-col gap-4'}`}>
       <div className={column}>
         <Part
           name="matrix"
@@ -175,12 +180,17 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
           grows={isWide}
         >
           <div ref={matrix} className="@container grid grow">
-            {matrixSize && <GossipMatrix {...{ state, focus, exchange, detail, width, onChoose }} />}
+            {matrixSize && (
+              <GossipMatrix
+                {...{ state, focus, exchange, detail, width, onChoose }}
+                marksFocus={hasDetector === true}
+              />
+            )}
           </div>
           <MatrixLegend subject={subject} detail={detail} state={state} />
         </Part>
-        <div className={isWide ? '' : 'order-1'}>
-          <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />
+        <div className={isWide ? 'empty:hidden' : 'order-1 empty:hidden'}>
+          {!hidden.includes('exchange') && <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />}
         </div>
       </div>
       <div className={column}>
@@ -199,8 +209,11 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
           </div>
         </Part>
         {observer !== undefined && (
-          <Part name="detector" title={`How ${observer} decides whether ${subject} is down`}>
-            <SuspicionSteps steps={suspicionPath(state, focus, isUnreachable)} isRow={isWide} />
+          <Part name="detector" title={`How ${observer} decides whether ${subject} is down`} grows={isDetectorAlone}>
+            <SuspicionSteps
+              steps={suspicionPath(state, focus, isUnreachable)}
+              look={isDetectorAlone ? 'large' : isWide ? 'row' : 'list'}
+            />
           </Part>
         )}
         <details
@@ -250,7 +263,7 @@ function MatrixLegend({ detail, state: { settings, nodes, view }, subject }: Mat
   const [suspected, down] =
     detail === 'column' ? [`suspects ${subject}`, `has marked ${subject} down`] : ['suspected', 'marked down'];
   return (
-    <p className="flex flex-wrap gap-x-2.5 text-xs text-ink-2">
+    <p className="flex flex-wrap gap-x-2.5 text-xs text-ink-2 in-[.lesson-stage]:@2xl:text-sm">
       {(detail === 'words' || detail === 'numbers') && <span>Number: last heartbeat.</span>}
       {hasBars && <span>Bar: silence, up to the {durationText(settings.suspectAfterMs)} suspicion timeout.</span>}
       {nodes.length > MAX_FULLY_MONITORED && (

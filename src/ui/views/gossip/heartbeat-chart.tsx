@@ -109,19 +109,16 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
       <SuspicionMark {...{ state, focus, series, x, yOf }} />
       {groups.slice(0, labelYs.length).map(({ heartbeat, nodes }, i) => {
         const room = (MARGIN.right - 12) / 6.4 - `${heartbeat} at `.length;
-        const named =
-          nodes.join(' ').length <= room ? nodes : nodes.filter((node) => node === subject && node.length + 4 <= room);
-        const others = nodes.length - named.length;
+        const named = nodes.join(' ').length <= room ? nodes : [];
         return (
           <text key={heartbeat} x={x(state.at) + 8} y={labelYs[i]} dy="0.35em">
             <tspan fill="var(--ink)" fontWeight="700">
               {heartbeat}
             </tspan>
-            {named.length > 0 ? ' at' : ''}
+            {named.length > 0 ? ' at' : ` at ${countText(nodes.length, 'node')}`}
             {named.map((node) => (
               <tspan key={node} fill={nodeTextColour(colourIndexOf(lab, node))} fontWeight="600">{` ${node}`}</tspan>
             ))}
-            {others > 0 && (named.length > 0 ? ` +${others}` : ` (${countText(others, 'node')})`)}
           </text>
         );
       })}

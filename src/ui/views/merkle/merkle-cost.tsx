@@ -66,17 +66,17 @@ function Bars({ title, own, full, children }: BarsProps) {
   const bar = (name: string, [size, text]: Amount, colour: string) => (
     <div>
       <p className="flex justify-between gap-2">
-        <span className="text-ink-2">{name}</span>
+        <span className="shrink-0 text-ink-2">{name}</span>
         <span>{text}</span>
       </p>
       <div
-        className={`h-2 min-w-1 rounded-sm forced-color-adjust-none ${colour}`}
+        className={`h-[max(0.5rem,4em-3rem)] min-w-1 rounded-sm forced-color-adjust-none ${colour}`}
         style={{ width: `${(100 * size) / Math.max(1, own[0], full[0])}%` }}
       />
     </div>
   );
   return (
-    <section data-part="cost" aria-label="Cost" className="space-y-1">
+    <section data-part="cost" aria-label="Cost" className="space-y-[max(0.25rem,2em-1.5rem)]">
       <h3 className="font-semibold">{title}</h3>
       {bar('With the tree', own, 'bg-warn')}
       {bar('Full copy', full, 'bg-line-strong')}

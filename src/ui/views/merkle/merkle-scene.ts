@@ -13,6 +13,8 @@ export interface TreeScene {
   /** The nodes whose comparison is in flight. */
   readonly pending: ReadonlySet<number>;
   readonly counts: MerkleComparison['counts'];
+  /** Captions give the number of keys, but not how many of them differ. */
+  readonly onlyTotals?: boolean;
 }
 
 export const levelOf = (id: number): number => 31 - Math.clz32(id);

@@ -98,9 +98,10 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   const state = stateOf(scene, id);
   if (isEmptyAt(scene, id)) return ['empty', ''];
   const [first, end] = bucketsUnder(id, depth);
-  const keys = counts && sumUnder(state === 'differs' ? counts.differing : counts.keys, id, depth);
+  const countsDiffering = state === 'differs' && scene.onlyTotals !== true;
+  const keys = counts && sumUnder(countsDiffering ? counts.differing : counts.keys, id, depth);
   const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
-  if (state !== 'differs') return [what, state === 'matches' ? 'skipped' : ''];
+  if (!countsDiffering) return [what, state === 'matches' ? 'skipped' : ''];
   if (!keys) return [what, end - first === 1 ? 'differs' : 'to search'];
   return [what, keys === 1 ? 'differs' : 'differ'];
 }

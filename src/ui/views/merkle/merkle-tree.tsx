@@ -11,7 +11,7 @@ const LABEL_WIDTH = 56;
 const MARGIN = 3;
 /** A narrower tree has no level labels. */
 const NARROW_WIDTH = 480;
-const MAX_ZOOM = 1.35;
+const MAX_ZOOM = 1.7;
 /** Trees of up to this many rows get two-line boxes even if the view must then scroll. */
 const ALWAYS_ROOMY_ROWS = 4;
 

@@ -1,5 +1,5 @@
 // The Merkle view: two replicas of a range compared as they are at the playhead, or a real anti-entropy round.
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import type { MerkleRoundView } from '../../../trace/views/views';
@@ -9,9 +9,9 @@ import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { clockText } from '../../format/numbers';
+import { clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
-import { ViewFrame } from '../common/view-frame';
+import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { BucketKeys } from './bucket-keys';
 import { makeReplicasDiffer, replayRound, runUntilRepaired } from './merkle-actions';
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
@@ -37,7 +37,10 @@ export function MerkleView() {
     if (live) setChosen((old) => ((old.choice.round ?? NOW) === NOW ? old : { ...old, choice: {} }));
   }, [live]);
   const shown = useMerkle(choice);
-  const { round, survey, comparison, scene, pending, problem } = shown;
+  const { round, survey, comparison, pending, problem } = shown;
+  const hidden = useContext(HiddenParts) ?? [];
+  const onlyTotals = hidden.includes('difference-count');
+  const scene = useMemo(() => shown.scene && { ...shown.scene, onlyTotals }, [shown.scene, onlyTotals]);
   const detail = useDetail(shown);
   const [isBusy, run] = useTask();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
@@ -75,6 +78,11 @@ export function MerkleView() {
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
     );
+  const summary = round ? (
+    <RoundSummary round={round} keys={comparison?.keys} onChoose={choose} />
+  ) : (
+    comparison && <NextRound scene={scene} comparison={comparison} onChoose={choose} isBusy={isBusy} run={run} />
+  );
   return (
     <ViewFrame
       name="merkle"
@@ -82,7 +90,7 @@ export function MerkleView() {
       detail={detail}
     >
       <div aria-busy={pending} className="flex grow flex-col gap-x-6 gap-y-3 @2xl:flex-row">
-        <div className="flex min-w-0 flex-col gap-2 @2xl:flex-1">
+        <div data-part="tree" className="flex min-w-0 flex-col gap-2 @2xl:flex-1">
           <MerkleTree
             scene={scene}
             focus={choice.bucket ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined)}
@@ -91,15 +99,13 @@ export function MerkleView() {
           />
           <Legend scene={scene} />
         </div>
-        <Sidebar comparison={comparison} round={round} controls={controls}>
-          {round ? (
-            <RoundSummary round={round} keys={comparison?.keys} onChoose={choose} />
-          ) : (
-            comparison && (
-              <NextRound scene={scene} comparison={comparison} onChoose={choose} isBusy={isBusy} run={run} />
-            )
-          )}
-        </Sidebar>
+        {!hidden.includes('keys') ? (
+          <Sidebar comparison={comparison} round={round} controls={controls}>
+            {summary}
+          </Sidebar>
+        ) : (
+          !hidden.includes('cost') && <div className="my-auto flex-1 text-base @2xl:text-2xl">{summary}</div>
+        )}
       </div>
     </ViewFrame>
   );
@@ -121,6 +127,7 @@ function useTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) 
 function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): string {
   const { config } = useLab();
   const live = useViewSelector((shown) => shown.live);
+  const isLesson = useContext(HiddenParts) !== undefined; // it has no controls to choose another pair
   const obstacle = useViewSelector(({ view }) => scene && obstacleBetween(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
@@ -130,7 +137,7 @@ function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): 
     !differsAt(scene, 1) && 'One comparison verifies it all; nothing below the root is sent.',
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
-    others > 0 && `${others} other ${others === 1 ? 'pair differs' : 'pairs differ'}.`,
+    others > 0 && !isLesson && `${countText(others, 'other pair')} of replicas ${others === 1 ? 'differs' : 'differ'}.`,
     comparison.counts === undefined && 'The range is too large to list its keys.',
     survey.problems[0],
   ]

@@ -65,10 +65,15 @@ export class AnnotationPlacer {
   }
 
   /** Returns a free box inside the region, or undefined if none fits. */
-  within({ labelAt, outline }: Region, { width, height }: Size): Box | undefined {
+  within({ labelAt, outline }: Region, size: Size): Box | undefined {
+    return this.near(labelAt, size, (box) => samplesOf(grown(box, 4)).every((at) => isInsidePolygon(at, outline)));
+  }
+
+  /** Returns the free box nearest to a point, or undefined if none fits. */
+  near(at: Point, { width, height }: Size, isAllowed = (_: Box) => true): Box | undefined {
     for (let reach = 0; reach < this.layout.inner; reach += 8) {
-      const box = DIRECTIONS.map((angle) => boxAround(polar(labelAt, reach, angle), width, height)).find(
-        (each) => this.isFree(each) && samplesOf(grown(each, 4)).every((at) => isInsidePolygon(at, outline)),
+      const box = DIRECTIONS.map((angle) => boxAround(polar(at, reach, angle), width, height)).find(
+        (each) => this.isFree(each) && isAllowed(each),
       );
       if (box === undefined) continue;
       this.obstacles.boxes.push(box);

@@ -15,6 +15,8 @@ export interface ClientAnnotation {
   /** The node that received the request. */
   readonly node: NodeId;
   readonly request: string;
+  /** Follows `request` for a put: ` = 12`. */
+  readonly written: string;
   readonly response: string;
   readonly tone: Tone | 'outdated';
 }
@@ -23,6 +25,8 @@ export interface HintAnnotation {
   readonly node: NodeId;
   readonly owners: readonly NodeId[];
   readonly count: number;
+  /** All of them have outlived the hint window. */
+  readonly areKept: boolean;
 }
 
 export interface Annotations {
@@ -90,19 +94,23 @@ function lastRequests({ requests }: ClusterView): readonly RequestView[] {
 function clientOf(request: RequestView, partitionedAt: number): ClientAnnotation | undefined {
   const { via, op, key, outcome, startedAt, answeredAt, siblings, merged } = request;
   if (via === 'lab') return undefined;
-  const client = { name: clientName(request), node: via, request: `${op} ${key}` };
+  const written = op === 'put' ? ` = ${summaryText(request.value)}` : '';
+  const client = { name: clientName(request), node: via, request: `${op} ${key}`, written };
   // An old success must not suggest that this side is available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
   const { text, tone } = verdictOf(request);
   const hasValue = op === 'get' && tone === 'ok' && valuesFound(request) > 0;
-  return { ...client, response: hasValue ? summaryText((merged ?? siblings?.[0])?.value) : text, tone };
+  const response = hasValue ? `returns ${summaryText((merged ?? siblings?.[0])?.value)}` : text;
+  const isStale = outcome === 'ok' && request.missed !== undefined;
+  return isStale ? { ...client, response: `stale: ${response}`, tone: 'warn' } : { ...client, response, tone };
 }
 
 function hintsByHolder(hints: HintsView): readonly HintAnnotation[] {
-  const holders = new Map<NodeId, { node: NodeId; owners: NodeId[]; count: number }>();
-  for (const { holder, owner } of hints.held.values()) {
-    const entry = holders.get(holder) ?? { node: holder, owners: [], count: 0 };
+  const holders = new Map<NodeId, { node: NodeId; owners: NodeId[]; count: number; areKept: boolean }>();
+  for (const { holder, owner, kept } of hints.held.values()) {
+    const entry = holders.get(holder) ?? { node: holder, owners: [], count: 0, areKept: true };
+    entry.areKept &&= kept !== undefined;
     if (!entry.owners.includes(owner)) entry.owners.push(owner);
     entry.count++;
     holders.set(holder, entry);

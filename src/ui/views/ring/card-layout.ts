@@ -4,7 +4,7 @@ import type { NodeId } from '../../../base/ids';
 import type { Size } from '../../browser/use-size';
 import { type Box, nearestDistance } from './label-placement';
 import type { NodeGroup } from './node-groups';
-import { layoutRing, MIN_SIDE, type Point, type RingLayout } from './ring-geometry';
+import { layoutRing, MIN_SIDE, type Point, type RingLayout, type RingStyle } from './ring-geometry';
 
 const MAX_CARDS = 4;
 const CARD = { width: 194, minWidth: 156, height: 72 };
@@ -19,6 +19,7 @@ export function layoutWithCards(
   nodeCount: number,
   cardCount: number,
   scale: number,
+  style: RingStyle = {},
 ): { readonly layout: RingLayout; readonly slots: readonly Box[] } {
   const count = Math.min(cardCount, MAX_CARDS);
   const card = { width: Math.min(CARD.width * scale, (width - 3 * MARGIN) / 2), height: CARD.height * scale };
@@ -42,8 +43,8 @@ export function layoutWithCards(
     ...(rowTop(count) <= height ? [arrange((width + card.width) / 2, height / 2, column)] : []),
   ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // a small gain is not worth moving the ring
   if (count === 0 || side < MIN_SIDE || card.width < CARD.minWidth * scale)
-    return { layout: layoutRing(width, height, nodeCount), slots: [] };
-  return { layout: { ...layoutRing(side, side, nodeCount), width, height, centre }, slots };
+    return { layout: layoutRing(width, height, nodeCount, style), slots: [] };
+  return { layout: { ...layoutRing(side, side, nodeCount, style), width, height, centre }, slots };
 }
 
 /** Gives each group the free slot nearest to its nodes. If slots run out, the smallest groups get none. */

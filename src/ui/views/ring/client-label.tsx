@@ -1,6 +1,7 @@
 // A client beside the node it uses, with its last request and the response.
 import type { Callout } from './annotation-placer';
 import type { ClientAnnotation } from './annotations';
+import { clamp } from './ring-geometry';
 import { fitText, textWidth } from './text-fit';
 
 interface ClientLabelProps {
@@ -9,8 +10,15 @@ interface ClientLabelProps {
   readonly scale: number;
 }
 
-/** Fixed, so that the label stays in place when the response arrives. */
-export const CLIENT_SIZE = { width: 124, height: 49 };
+const WIDTH = { min: 124, max: 190 };
+
+/** Depends only on the request, so that the label stays in place when the response arrives. */
+export const clientSize = ({ request, written }: ClientAnnotation, isWide: boolean) => ({
+  width: isWide
+    ? clamp(Math.ceil(textWidth(request + written)) + 13, written === '' ? 144 : WIDTH.min, WIDTH.max)
+    : WIDTH.min,
+  height: 49,
+});
 
 const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   running: 'var(--accent)',
@@ -22,11 +30,15 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
 
 /** Drops the quorum's name before it truncates, so that `unknown · 1 of W=2` keeps its numbers. */
 const fitResponse = (response: string, room: number): string =>
-  fitText(textWidth(response) > room ? response.replace(/ of [RW]=(?=\d+$)/, ' of ') : response, room);
+  fitText(
+    textWidth(response) > room ? response.replace(/returns /, '').replace(/ of [RW]=(?=\d+$)/, ' of ') : response,
+    room,
+  );
 
 export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: ClientLabelProps) {
-  const { name, node, request, response, tone } = client;
-  const room = CLIENT_SIZE.width - 12;
+  const { name, node, request, written, response, tone } = client;
+  const size = { width: box.width / scale, height: box.height / scale };
+  const room = size.width - 12;
   const length = Math.hypot(onNode.x - onBox.x, onNode.y - onBox.y) - 3;
   const degrees = (Math.atan2(onNode.y - onBox.y, onNode.x - onBox.x) * 180) / Math.PI;
   const requestArrow = `M2 -2.5H${length}l-6 -4`;
@@ -45,13 +57,13 @@ export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: 
         <path d={responseArrow} stroke={COLOURS[tone]} />
       </g>
       <g transform={`translate(${box.x} ${box.y}) scale(${scale})`}>
-        <rect {...CLIENT_SIZE} rx="7" fill="var(--panel)" stroke="var(--line-strong)" />
+        <rect {...size} rx="7" fill="var(--panel)" stroke="var(--line-strong)" />
         <text x="6" y="14.5">
           <tspan fontWeight="700">{fitText(name, room - textWidth(via), 700)}</tspan>
           <tspan fill="var(--ink-2)">{via}</tspan>
         </text>
         <text x="6" y="28.5">
-          {fitText(request, room)}
+          {textWidth(request + written) <= room ? request + written : fitText(request, room)}
         </text>
         <text x="6" y="42.5" fill={COLOURS[tone]}>
           {fitResponse(response, room)}

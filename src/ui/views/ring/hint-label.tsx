@@ -17,9 +17,9 @@ interface HintLabelProps {
   readonly scale: number;
 }
 
-export function hintText({ owners, count }: HintAnnotation): string {
+export function hintText({ owners, count, areKept }: HintAnnotation): string {
   const names = owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => fitText(owner, 60)).join(', ');
-  return `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}`;
+  return `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
 }
 
 export function HintLabel({ frame: { layout, points, indexOf }, hint, callout, scale }: HintLabelProps) {
@@ -28,7 +28,7 @@ export function HintLabel({ frame: { layout, points, indexOf }, hint, callout, s
   const { x, y } =
     callout?.onNode ??
     between(points.get(hint.node) ?? layout.centre, layout.centre, (layout.nodeRadius + 2) / layout.orbit);
-  const reach = layout.size === 'full' ? 7.5 : 5;
+  const reach = layout.size === 'full' ? 7.5 * scale : 5;
   return (
     <g data-hints={hint.node} data-part="hint">
       {callout !== undefined && (

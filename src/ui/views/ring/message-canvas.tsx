@@ -21,6 +21,8 @@ interface MessageCanvasProps {
   readonly lingerUs: number;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
+  /** When the lesson step began, unless it is playing. */
+  readonly stepStart: number | undefined;
 }
 
 const TRAIL = 0.3;
@@ -47,6 +49,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
       at,
       lingerUs,
       selected: props.selected,
+      stepStart: props.stepStart,
       steps: reducedMotion.matches,
       cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
     });

@@ -1,6 +1,7 @@
 // Computes each message's position on its link from its send time, due time and outcome.
 import type { MessagesView, MessageView } from '../../../trace/views/views';
 import { CUT_MARK, lossPosition } from '../common/loss-position';
+import { MESSAGE_STYLES } from '../common/message-styles';
 
 export interface MessageSprite {
   readonly flight: MessageView;
@@ -21,6 +22,8 @@ export interface SpriteOptions {
   readonly cutSince: (from: string, to: string) => number | undefined;
   /** Id of a message that is always drawn, even if it overlaps others. */
   readonly selected?: string | undefined;
+  /** Makes a still picture of a lesson step that began at this time. */
+  readonly stepStart?: number | undefined;
 }
 
 /** The longest time for which a message dropped at send time is shown travelling. */
@@ -34,6 +37,7 @@ const SLOTS_PER_LINK = 12;
 const PHASES: readonly MessageSprite['phase'][] = ['flying', 'arrived', 'lost'];
 
 export function spritesAt(messages: MessagesView, options: SpriteOptions): MessageSprite[] {
+  if (options.stepStart !== undefined) return stillSprites(messages, options, options.stepStart);
   const sprites: MessageSprite[] = [];
   for (const flight of messages.inFlight.values()) {
     const sprite = spriteOf(flight, options);
@@ -48,6 +52,19 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
     if (sprite !== undefined) sprites.push(sprite);
   }
   return sprites.length > THINNING_THRESHOLD ? removeOverlaps(sprites, options.selected) : sprites;
+}
+
+/** The step's delivered hints and its messages that are still travelling, without gossip and fading trails. */
+function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions, stepStart: number): MessageSprite[] {
+  const sprites = [...inFlight.values(), ...ended].flatMap((flight): MessageSprite[] => {
+    const { type, sentAt, end } = flight;
+    if (sentAt <= stepStart || MESSAGE_STYLES[type].muted) return [];
+    if (type === 'DeliverHint' && end?.how === 'delivered' && end.at <= options.at)
+      return [{ flight, along: 1, phase: 'arrived', strength: 1 }];
+    const sprite = spriteOf(flight, options);
+    return sprite === undefined || sprite.phase === 'arrived' ? [] : [sprite];
+  });
+  return removeOverlaps(sprites, options.selected);
 }
 
 /**

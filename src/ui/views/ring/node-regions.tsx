@@ -1,6 +1,8 @@
-// Draws groups of nodes: the sides of a partition as tinted regions behind a divide, and datacenters as outlines.
+// Draws groups of nodes: the sides of a partition as tinted regions behind a divide, and datacenters and quorums as
+// outlines.
 import { memo } from 'react';
 import { arcPath } from './band-path';
+import type { Quorum } from './node-status';
 import { regionsOf, runsOf } from './region-geometry';
 import type { Point } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
@@ -25,6 +27,26 @@ export const NodeRegions = memo(function NodeRegions({ frame }: { readonly frame
     </g>
   );
 });
+
+export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--warn)' };
+
+/** A translucent capsule through the nodes of each quorum. The read's is narrower, so that an overlap shows both. */
+export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; readonly quorums: readonly Quorum[] }) {
+  return quorums.map(({ op, nodes }) => (
+    <path
+      key={op}
+      data-quorum={op}
+      d={`${pathThrough([...frame.angles.keys()].flatMap((node) => (nodes.includes(node) && frame.points.get(node)) || []))}Z`}
+      fill="none"
+      stroke={QUORUM_COLOURS[op]}
+      strokeOpacity="0.24"
+      strokeWidth={frame.layout.nodeRadius * (op === 'write' ? 2.9 : 2.5)}
+      strokeLinecap="round"
+      strokeLinejoin="round"
+      pointerEvents="none"
+    />
+  ));
+}
 
 /** A neutral capsule around the nodes of each datacenter. Nothing lies across the links between them. */
 function DatacenterOutlines({ frame: { layout, angles, datacenters } }: { readonly frame: RingFrame }) {

@@ -11,6 +11,7 @@ import {
   rebuildingText,
   ringRole,
 } from '../../selectors/node-conditions';
+import { answeredInTime } from '../../selectors/request-anomalies';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
 
 export interface NodeStatus {
@@ -159,6 +160,27 @@ export function participantsOf(request: RequestView | undefined): ReadonlyMap<No
   if (request.closedAt !== undefined)
     for (const [node, { state }] of parts) if (state === 'waiting') parts.delete(node);
   return parts;
+}
+
+/** The nodes whose responses decided a request. */
+export interface Quorum {
+  readonly op: 'read' | 'write';
+  readonly nodes: readonly NodeId[];
+}
+
+/** Returns the quorums of the key's latest successful write and of the latest successful read after it. */
+export function latestQuorums({ requests }: ClusterView, key: string | undefined): readonly Quorum[] {
+  const done = [...requests.recent.values()].filter((request) => request.key === key && request.outcome === 'ok');
+  const writeIndex = done.findLastIndex(({ op }) => op !== 'get');
+  const latest = [done[writeIndex], done.slice(writeIndex + 1).at(-1)];
+  return latest.flatMap((request) =>
+    request === undefined
+      ? []
+      : {
+          op: request.op === 'get' ? 'read' : 'write',
+          nodes: request.replicas.filter((replica) => answeredInTime(request, replica)).map(({ node }) => node),
+        },
+  );
 }
 
 /** The diagram's accessible label. AccessibleNodeList provides the details. */

@@ -19,7 +19,8 @@ interface DrawnCluster {
 
 export interface ReplicaLabel {
   readonly node: NodeId;
-  readonly status: 'current' | 'sibling' | 'stale';
+  /** `stored` makes no judgement. */
+  readonly status: 'current' | 'sibling' | 'stale' | 'stored';
   /** The versions held and the status, such as `D2 stale`. */
   readonly text: string;
   /** Replaces the text where space is short. */
@@ -42,8 +43,16 @@ const SYMBOLS = { current: '✓', stale: '✕' };
 
 const MAX_VALUE_CHARACTERS = 20;
 
-/** With `byValue`, a single short version is named by its value, as a lesson's text names it. */
-export function keyReplicas(view: ClusterView, name: string, home: readonly NodeId[], byValue = false): KeyReplicas {
+/** A lesson names a single short version by its value, as its text does, and may leave out the status. */
+type Naming = 'version' | 'value' | 'value only';
+
+export function keyReplicas(
+  view: ClusterView,
+  name: string,
+  home: readonly NodeId[],
+  naming: Naming = 'version',
+): KeyReplicas {
+  const byValue = naming !== 'version';
   const summary = summarizeKey(view, name);
   const { key, siblings } = summary;
   const labels = [...new Set([...home, ...(key?.holders.keys() ?? [])])].flatMap((node): ReplicaLabel[] => {
@@ -54,17 +63,23 @@ export function keyReplicas(view: ClusterView, name: string, home: readonly Node
     const value = version && (version.value === undefined ? 'tombstone,' : summaryText(version.value));
     const names = value !== undefined && value.length <= MAX_VALUE_CHARACTERS ? value : labelsOf(key, holds);
     const held = holds.length === 0 ? 'empty,' : isListed ? names : String(holds.length);
+    if (naming === 'value only') {
+      const stored = holds.length === 0 ? 'nothing' : isListed ? names.replace(/,$/, '') : `${held} versions`;
+      const pair = `${name} = ${stored}`;
+      const isPair = version?.value !== undefined && pair.length <= MAX_VALUE_CHARACTERS;
+      return [{ node, status: 'stored', text: isPair ? pair : stored, shortText: stored }];
+    }
     const plural = status === 'sibling' ? 'siblings' : isListed ? status : `${status} versions`;
     const word = holds.length > 1 ? plural : status;
-    const name = holds.length === 0 ? 'empty' : held;
+    const brief = holds.length === 0 ? 'empty' : held;
     const shortText =
       holds.length > 1
         ? isListed
           ? held
           : `${held} ${word}`
         : status === 'sibling'
-          ? `${name} sibling`
-          : `${SYMBOLS[status]} ${name}`;
+          ? `${brief} sibling`
+          : `${SYMBOLS[status]} ${brief}`;
     return [{ node, status, text: `${held} ${word}`, shortText }];
   });
   const [only] = siblings.length === 1 ? siblings : [];

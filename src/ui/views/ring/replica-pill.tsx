@@ -13,12 +13,12 @@ interface ReplicaPillProps {
   readonly scale: number;
 }
 
-const COLOURS = { current: 'var(--ok)', sibling: 'var(--warn)', stale: 'var(--bad)' };
+const COLOURS = { current: 'var(--ok)', sibling: 'var(--warn)', stale: 'var(--bad)', stored: 'var(--ink-2)' };
 
 export function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: ReplicaPillProps) {
   const colour = COLOURS[status];
   return (
-    <g data-replica={node} data-status={status} data-part={status}>
+    <g data-replica={node} data-status={status} data-part={`replica ${status}`}>
       {callout !== undefined && (
         <path
           d={`M${callout.onNode.x} ${callout.onNode.y}L${callout.onBox.x} ${callout.onBox.y}`}

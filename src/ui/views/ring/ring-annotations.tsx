@@ -1,22 +1,27 @@
 // The label layer above the ring: replicas, tokens, side names and cards, stored hints and clients. Renders only when
 // its content changes.
+import { mean } from 'd3';
 import { memo } from 'react';
+import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
+import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { nodeTextColour } from '../../format/node-colours';
 import { useShownLesson } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
 import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
-import { CLIENT_SIZE, ClientLabel } from './client-label';
+import { ClientLabel, clientSize } from './client-label';
 import { HintLabel, hintText } from './hint-label';
 import { BADGE_RADIUS } from './key-label';
 import { type Box, boxAround, centreOf } from './label-placement';
 import { linkLabelBox } from './link-lines';
+import { QUORUM_COLOURS } from './node-regions';
+import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
 import { ReplicaPill } from './replica-pill';
-import { angleOf } from './ring-geometry';
+import { angleOf, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 import { fewTokens } from './token-marks';
@@ -46,6 +51,8 @@ const REPLICA_STYLE: CalloutStyle = {
   insideRingCost: 0,
   otherSideCost: 20,
 };
+const SLOT_STYLE: CalloutStyle = { gaps: [6, 14], overBandCost: 0, insideRingCost: 0, otherSideCost: 0 };
+const MAX_SLOT_LABELS = 12;
 const NAME_FONT_PX = 14;
 const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
 
@@ -65,7 +72,8 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const annotations = useStableValue(hidesText ? withoutUserText(all) : all);
   const occupied = useStableValue(occupiedBoxes(scene));
   const replicas = useStableValue(scene.selectedKey?.replicas.labels ?? []);
-  return <LabelLayer frame={frame} annotations={annotations} replicas={replicas} occupied={occupied} scale={scale} />;
+  const quorums = useStableValue(scene.quorums);
+  return <LabelLayer {...{ frame, annotations, replicas, quorums, occupied, scale }} isLesson={lesson !== undefined} />;
 }
 
 /** Whether this lesson step or the next has an unanswered question, which a predicted outcome could give away. */
@@ -94,16 +102,23 @@ function occupiedBoxes({ selectedKey, links }: RingScene): readonly Box[] {
 interface LabelLayerProps extends Pick<RingAnnotationsProps, 'frame' | 'scale'> {
   readonly annotations: Annotations;
   readonly replicas: readonly ReplicaLabel[];
+  readonly quorums: readonly Quorum[];
   readonly occupied: readonly Box[];
+  readonly isLesson: boolean;
 }
 
-const LabelLayer = memo(function LabelLayer({ frame, annotations, replicas, occupied, scale }: LabelLayerProps) {
+const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
+  const { frame, annotations, replicas, quorums, occupied, isLesson, scale } = props;
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
   const tokens = isCompact ? [] : fewTokens(frame);
+  const slots =
+    isCompact || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
   const description = [
     describeAnnotations(frame, annotations),
     ...replicas.map(({ node, text }) => `Replica ${node}: ${text}.`),
+    ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
+    ...slots.map(({ node }, i) => `Remainder ${i} belongs to ${node}.`),
     tokens.length === 0 ? '' : `Tokens, clockwise: ${tokens.map(({ node }) => node).join(', ')}.`,
   ]
     .filter((part) => part !== '')
@@ -112,6 +127,35 @@ const LabelLayer = memo(function LabelLayer({ frame, annotations, replicas, occu
   const regions = regionsOf(layout, frame.angles, groups, frame.isAtTokens);
   const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()]);
   const scaled = (width: number, height: number) => ({ width: width * scale, height: height * scale });
+  const colourOf = (node: NodeId) => nodeTextColour(frame.indexOf(node));
+  /** Draws the first of `texts` for which `place` finds room. */
+  const label = (
+    key: string,
+    part: string,
+    texts: readonly string[],
+    fill: string,
+    place: (size: Size) => Box | undefined,
+  ) => {
+    for (const text of texts) {
+      const box = place(scaled(textWidth(text, 600), LABEL_FONT_PX));
+      if (box === undefined) continue;
+      return (
+        <text
+          key={key}
+          {...centreOf(box)}
+          {...CENTRED}
+          data-part={part}
+          fontSize={LABEL_FONT_PX * scale}
+          fontWeight="600"
+          fill={fill}
+        >
+          {text}
+        </text>
+      );
+    }
+    return null;
+  };
+  const clientStyle = frame.hasBand ? CLIENT_STYLE : { ...CLIENT_STYLE, overBandCost: 0, insideRingCost: 0 };
   return (
     <svg
       role="img"
@@ -127,28 +171,25 @@ const LabelLayer = memo(function LabelLayer({ frame, annotations, replicas, occu
         const placed = placeReplica(placer, frame, replica, scale);
         return placed && <ReplicaPill key={replica.node} replica={replica} {...placed} scale={scale} />;
       })}
-      {tokens.map(({ token, node }, i) => {
-        const number = tokens.slice(0, i + 1).filter((each) => each.node === node).length;
+      {tokens.map(({ token, node }) => {
         const name = fitText(node, 80);
-        for (const text of frame.isAtTokens ? [`${name}’s token`, name] : [`${name} #${number}`]) {
-          const box = placer.atBand(angleOf(token), scaled(textWidth(text, 600), LABEL_FONT_PX));
-          if (box === undefined) continue;
-          const fill = nodeTextColour(frame.indexOf(node));
-          return (
-            <text
-              key={token}
-              {...centreOf(box)}
-              {...CENTRED}
-              data-part="token"
-              fontSize={LABEL_FONT_PX * scale}
-              fontWeight="600"
-              fill={fill}
-            >
-              {text}
-            </text>
-          );
-        }
-        return null;
+        const texts = frame.isAtTokens ? [`${name}’s token`, name] : [name];
+        return label(`${token}`, 'token', texts, colourOf(node), (size) => placer.atBand(angleOf(token), size));
+      })}
+      {frame.isAtTokens &&
+        tokens.length > 0 &&
+        label('wrap', 'wrap', ['hash wraps around', 'wraps'], 'var(--ink-2)', (size) => placer.atBand(0, size))}
+      {slots.map(({ node }, i) =>
+        label(`slot ${i}`, 'remainder', [`hash mod ${slots.length} = ${i}`], colourOf(node), (size) =>
+          frame.hasBand
+            ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
+            : placer.beside(node, size, SLOT_STYLE)?.box,
+        ),
+      )}
+      {quorums.map(({ op, nodes }) => {
+        const spots = nodes.flatMap((node) => points.get(node) ?? []);
+        const middle = { x: mean(spots, ({ x }) => x) ?? 0, y: mean(spots, ({ y }) => y) ?? 0 };
+        return label(op, 'quorum-name', [`${op} quorum`], QUORUM_COLOURS[op], (size) => placer.near(middle, size));
       })}
       {regions.map((region, i) => {
         const { group, border } = region;
@@ -182,7 +223,8 @@ const LabelLayer = memo(function LabelLayer({ frame, annotations, replicas, occu
         return <HintLabel key={hint.node} frame={frame} hint={hint} callout={callout} scale={scale} />;
       })}
       {(isCompact ? [] : clients).map((client) => {
-        const callout = placer.beside(client.node, scaled(CLIENT_SIZE.width, CLIENT_SIZE.height), CLIENT_STYLE);
+        const { width, height } = clientSize(client, isLesson);
+        const callout = placer.beside(client.node, scaled(width, height), clientStyle);
         return callout && <ClientLabel key={client.name} client={client} callout={callout} scale={scale} />;
       })}
     </svg>

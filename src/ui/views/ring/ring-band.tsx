@@ -14,9 +14,19 @@ interface RingBandProps {
   /** Space-separated ids of the nodes that are down. */
   readonly faded: string;
   readonly highlighted: NodeId | undefined;
+  /** Does not reveal the owners. */
+  readonly isGrey?: boolean;
 }
 
-export const RingBand = memo(function RingBand({ layout, arcs, nodes, indexOf, faded, highlighted }: RingBandProps) {
+export const RingBand = memo(function RingBand({
+  layout,
+  arcs,
+  nodes,
+  indexOf,
+  faded,
+  highlighted,
+  isGrey,
+}: RingBandProps) {
   const patterns = useId();
   const paths = bandPaths(layout, arcs);
   const fadedNodes = new Set(faded.split(' '));
@@ -27,8 +37,8 @@ export const RingBand = memo(function RingBand({ layout, arcs, nodes, indexOf, f
       {nodes.map((node) => {
         const path = paths.get(node);
         if (path === undefined) return null;
-        const fill = nodeColour(indexOf(node));
-        const pattern = nodePattern(indexOf(node));
+        const fill = isGrey ? 'var(--line-strong)' : nodeColour(indexOf(node));
+        const pattern = isGrey ? 'solid' : nodePattern(indexOf(node));
         const muted = fadedNodes.has(node);
         const dimmed = highlighted !== undefined && highlighted !== node;
         return (

@@ -22,10 +22,11 @@ import type { Target } from './ring-targets';
 import type { SuspicionLine } from './suspicion-lines';
 import { TokenMarks } from './token-marks';
 import type { RingGestures } from './use-ring-gestures';
-import type { RingFrame, RingScene } from './use-ring-scene';
+import { type RingFrame, type RingScene, useStepScene } from './use-ring-scene';
 
 const KeyDots = prefetchedComponent(async () => (await import('./key-dots')).KeyDots);
 const NodeRegions = prefetchedComponent(async () => (await import('./node-regions')).NodeRegions);
+const QuorumOutlines = prefetchedComponent(async () => (await import('./node-regions')).QuorumOutlines);
 const SelectedKey = prefetchedComponent(async () => (await import('./selected-key')).SelectedKey);
 const TransferLines = prefetchedComponent(async () => (await import('./transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./heat-summary')).HeatSummary);
@@ -50,6 +51,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;
   const marked = hoveredNode ?? selectedNode;
+  const step = useStepScene();
   const threatened = new Set((meaning?.links ?? []).map((link) => link.id));
   return (
     <svg
@@ -63,7 +65,8 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
     >
       <NodePatterns id={patterns} />
       {frame.groups.length > 0 && <NodeRegions frame={frame} />}
-      {heat === undefined ? (
+      {scene.quorums.length > 0 && <QuorumOutlines frame={frame} quorums={scene.quorums} />}
+      {!frame.hasBand ? null : heat === undefined ? (
         <RingBand
           layout={layout}
           arcs={frame.arcs}
@@ -71,6 +74,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
           indexOf={frame.indexOf}
           faded={nodes.filter((node) => !isLive(node)).join(' ')}
           highlighted={hoveredNode}
+          isGrey={step?.hide?.includes('owners') === true}
         />
       ) : (
         <HeatBand
@@ -81,7 +85,9 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
           hovered={target?.kind === 'slice' ? target.slice.index : undefined}
         />
       )}
-      <MovingRanges layout={layout} moves={frame.moves} transfers={view.transfers} indexOf={frame.indexOf} />
+      {frame.hasBand && (
+        <MovingRanges layout={layout} moves={frame.moves} transfers={view.transfers} indexOf={frame.indexOf} />
+      )}
       <TokenMarks frame={frame} />
       <KeyDots dots={scene.dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       <RingLinks
@@ -92,14 +98,19 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
         tinted={frame.sides.length > 0}
         scale={scale}
       />
-      <TransferLines view={view} frame={frame} scale={scale} />
+      <TransferLines
+        view={view}
+        frame={frame}
+        scale={scale}
+        showsFinished={step?.panels.includes('transfers') === true}
+      />
       <RingSuspicions suspicions={scene.suspicions} />
       {heat === undefined ? (
         <RingNodes patterns={patterns} frame={frame} scene={scene} view={view} hoveredNode={hoveredNode} />
       ) : (
         <HeatSummary frame={frame} view={view} heat={heat} marked={marked} scale={scale} />
       )}
-      {scene.selectedKey !== undefined && (
+      {scene.selectedKey?.marks !== undefined && (
         <SelectedKey
           layout={layout}
           marks={scene.selectedKey.marks}

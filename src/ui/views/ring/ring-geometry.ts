@@ -49,16 +49,25 @@ const ALL_TOKENS = 2 ** 64;
 
 export const clamp = (value: number, low: number, high: number): number => Math.min(high, Math.max(low, value));
 
+export interface RingStyle {
+  /** Without the token band, the nodes take its space. */
+  readonly hasBand?: boolean;
+  /** Lets the nodes grow with their labels. */
+  readonly nodeScale?: number;
+}
+
 /** Fits the ring into the container. */
-export function layoutRing(width: number, height: number, nodeCount: number): RingLayout {
+export function layoutRing(width: number, height: number, nodeCount: number, style: RingStyle = {}): RingLayout {
+  const { hasBand = true, nodeScale = 1 } = style;
   const side = Math.max(MIN_SIDE, Math.min(width, height));
-  const outer = side / 2 - clamp(side * 0.07, side < 300 ? 25 : 30, 50);
-  const inner = outer - clamp(outer * 0.075, 9, 22);
+  const outer = side / 2 - (hasBand ? clamp(side * 0.07, side < 300 ? 25 : 30, 50) : 4);
+  const inner = outer - (hasBand ? clamp(outer * 0.075, 9, 22) : 0);
   const gap = clamp(inner * 0.13, 9, 34);
   const orbitFor = (radius: number): number => inner - gap - radius;
   // Leave almost one node radius between neighbours.
   const share = nodeCount > 1 ? Math.sin(Math.PI / nodeCount) / 1.45 : 1;
-  const nodeRadius = Math.min(clamp(inner * 0.21, 14, 38), Math.max(3, (share * (inner - gap)) / (1 + share)));
+  const fitting = Math.max(3, (share * (inner - gap)) / (1 + share));
+  const nodeRadius = Math.min(clamp(inner * 0.21, 14, 38 * nodeScale), fitting);
   const size = sizeOf(nodeRadius, nodeCount);
   return {
     width,

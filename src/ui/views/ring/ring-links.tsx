@@ -20,6 +20,7 @@ const MAX_DASHED = 60;
 const ACROSS_PARTITION_OPACITY = 0.21;
 /** On a shorter link a mark would hide the line itself. */
 const MIN_MARKED_LENGTH = 24;
+const MIN_ARROW_LENGTH = 80;
 
 export function RingLinks({ links, hovered, intent, threatened, tinted, scale }: RingLinksProps) {
   const cuts = links.filter((link) => link.cut !== 'no' && !link.crossesPartition).length;
@@ -36,9 +37,10 @@ export function RingLinks({ links, hovered, intent, threatened, tinted, scale }:
             strength={link.crossesPartition ? ACROSS_PARTITION_OPACITY : opacity}
           />
           {hovered === link.id && intent !== undefined && <Arrowheads link={link} intent={intent} />}
+          {marks && lengthOf(link) > MIN_ARROW_LENGTH && <OneWayArrows link={link} scale={scale} />}
           {link.cut !== 'no' &&
             ((marks && !link.crossesPartition && lengthOf(link) > MIN_MARKED_LENGTH) || hovered === link.id) && (
-              <CutMark link={link} />
+              <CutMark link={link} scale={scale} />
             )}
           {link.label !== undefined && <ChangeLabel link={link} scale={scale} />}
         </g>
@@ -60,14 +62,15 @@ interface LinkStrokeProps {
 function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
   const { a, b, cut } = link;
   const whole = `M${a.x} ${a.y}L${b.x} ${b.y}`;
+  const isChanged = link.label !== undefined && cut === 'no';
   const bad = cut === 'both' || threatened;
   return (
     <>
       <path d={whole} stroke="transparent" strokeWidth="16" />
       <path
         d={whole}
-        stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : 'inherit'}
-        strokeWidth={hovered || threatened ? 2 : 1.2}
+        stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : isChanged ? 'var(--warn)' : 'inherit'}
+        strokeWidth={hovered || threatened || isChanged ? 2 : 1.2}
         strokeDasharray={bad && (strength > 0.2 || hovered || threatened) ? '4 4' : undefined}
         strokeOpacity={bad && !hovered && !threatened ? strength : 1}
       />
@@ -84,11 +87,34 @@ function cutHalf({ a, b, mark, cut }: ShownLink): string {
   return `M${mark.x} ${mark.y}L${end.x} ${end.y}`;
 }
 
-function CutMark({ link }: { readonly link: ShownLink }) {
+/** On a one-way cut, a red arrow runs up to the cut marker, and a green one beside it shows the direction that works. */
+function OneWayArrows({ link: { a, b, cut, mark }, scale }: { readonly link: ShownLink; readonly scale: number }) {
+  if (cut !== 'forth' && cut !== 'back') return null;
+  const [from, to] = cut === 'forth' ? [a, b] : [b, a];
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  const along = ({ x, y }: ShownLink['a']) => Math.hypot(x - from.x, y - from.y) / scale;
+  return (
+    <g
+      transform={`translate(${from.x} ${from.y}) rotate(${degrees}) scale(${scale})`}
+      strokeWidth="1.6"
+      pointerEvents="none"
+    >
+      <path d={`M0 0H${along(mark) - 10}m-7 -4l7 4l-7 4`} stroke="var(--bad)" />
+      <path d={`M${along(to)} 12H0m7 -4l-7 4l7 4`} stroke="var(--ok)" />
+    </g>
+  );
+}
+
+function CutMark({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
   const { mark, a, b, cut } = link;
   const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + (cut === 'back' ? 180 : 0);
   return (
-    <g transform={`translate(${mark.x} ${mark.y})`} stroke="var(--bad)" strokeWidth="1.5" strokeLinecap="round">
+    <g
+      transform={`translate(${mark.x} ${mark.y}) scale(${scale})`}
+      stroke="var(--bad)"
+      strokeWidth="1.5"
+      strokeLinecap="round"
+    >
       <title>
         {cut === 'both'
           ? `${link.from} ↔ ${link.to} is cut`
@@ -97,7 +123,7 @@ function CutMark({ link }: { readonly link: ShownLink }) {
             : `${link.to} → ${link.from} is cut`}
       </title>
       <circle r="8.5" fill="var(--stage)" />
-      {cut === 'both' ? (
+      {cut === 'both' || lengthOf(link) > MIN_ARROW_LENGTH ? (
         <path d="M-3.4 -3.4L3.4 3.4M-3.4 3.4L3.4 -3.4" strokeWidth="2" />
       ) : (
         <path

@@ -208,7 +208,8 @@ function NodeText({
     );
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  const { shown, size: wordSize } = fitLabel(isFallback ? `for ${clipped(standsInFor, 6)}` : label, radius, scale);
+  const note = condition ?? (isFallback ? `for ${clipped(standsInFor, 6)}` : undefined);
+  const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
     <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>
       {rack !== undefined && (
@@ -223,15 +224,14 @@ function NodeText({
       <text y={Math.max(11, radius * 0.36)} fontSize={wordSize} fill={labelColour(state, label)} {...OUTLINED}>
         {shown}
       </text>
-      {condition !== undefined && (
+      {note !== undefined && (
         <text
           y={Math.max(11, radius * 0.36) + wordSize}
           fontSize={wordSize}
-          fontWeight="600"
-          fill="var(--warn)"
+          {...(condition === undefined ? { fill: 'var(--ink-2)' } : { fill: 'var(--warn)', fontWeight: 600 })}
           {...OUTLINED}
         >
-          {condition}
+          {note}
         </text>
       )}
     </g>

@@ -61,7 +61,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
 
 /** Hit-tests the selected key's dot and badges. */
 function markAt({ selectedKey }: Scene, point: Point): Target | undefined {
-  if (selectedKey === undefined) return undefined;
+  if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
   const badge = nearest(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
   if (badge !== undefined) return { kind: 'badge', node: badge.node, rank: badge.rank };
@@ -71,7 +71,7 @@ function markAt({ selectedKey }: Scene, point: Point): Target | undefined {
 }
 
 function bandAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
-  if (heat !== undefined) return undefined; // the heat map has slices instead of ranges
+  if (heat !== undefined || inner === outer) return undefined; // the heat map has slices, and a lesson may hide the band
   const [dx, dy] = [point.x - centre.x, point.y - centre.y];
   const distance = Math.hypot(dx, dy);
   if (distance < inner || distance > outer + 2) return undefined;

@@ -64,7 +64,7 @@ it('shows the value, hints and client of each side, also at an earlier time', as
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
-  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: "pen".');
+  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: returns "pen".');
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(10_000);
   expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);

@@ -4,17 +4,17 @@ import { nodeColour } from '../../format/node-colours';
 import { angleOf, polar, type Token, TURN } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
 
-const MAX_NAMED_TOKENS = 16;
+const MAX_NAMED_TOKENS = 24;
 const SPOKE_STEPS = 8;
 
 /** Empty if there are too many to name, and under `modulo` placement, which has slots instead. */
-export const fewTokens = ({ ring: { tokens, slotOf } }: RingFrame): readonly Token[] =>
-  slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
+export const fewTokens = ({ ring: { tokens, slotOf }, hasBand }: RingFrame): readonly Token[] =>
+  hasBand && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
 
 export const TokenMarks = memo(function TokenMarks({ frame }: { readonly frame: RingFrame }) {
   const { layout, angles, isAtTokens, indexOf } = frame;
   const { centre, inner, outer, orbit, nodeRadius } = layout;
-  return fewTokens(frame).map(({ token, node }) => {
+  const marks = fewTokens(frame).map(({ token, node }) => {
     const angle = angleOf(token);
     const mark = polar(centre, (inner + outer) / 2, angle);
     // A node that had to make room for a neighbour is joined to its token along a curve.
@@ -31,4 +31,11 @@ export const TokenMarks = memo(function TokenMarks({ frame }: { readonly frame: 
       </g>
     );
   });
+  const seam = `M${centre.x} ${centre.y - inner + 8}V${centre.y - outer - 10}`;
+  return (
+    <>
+      {isAtTokens && marks.length > 0 && <path data-part="wrap" d={seam} stroke="var(--ink)" strokeWidth="2" />}
+      {marks}
+    </>
+  );
 });

@@ -1,4 +1,4 @@
-// Draws each active range transfer as an arrow in the new owner's colour, labelled with the keys streamed so far.
+// Draws each range transfer as an arrow in the new owner's colour, labelled with the keys streamed so far.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { nodeColour } from '../../format/node-colours';
@@ -11,12 +11,16 @@ interface TransferLinesProps {
   readonly view: Pick<ClusterView, 'transfers' | 'nodes'>;
   readonly frame: RingFrame;
   readonly scale: number;
+  /** Keeps the transfers of the latest ring change on screen, including those from a node that has left. */
+  readonly showsFinished: boolean;
 }
 
 const TEXT_SIZE = 12;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
+/** With more finished transfers, labels would hide the arrows. */
+const MAX_LABELS = 8;
 
-export function TransferLines({ view: { transfers, nodes }, frame, scale }: TransferLinesProps) {
+export function TransferLines({ view: { transfers, nodes }, frame, scale, showsFinished }: TransferLinesProps) {
   const { points, layout } = frame;
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
   const labels: Box[] = [];
@@ -31,49 +35,70 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale }: Tran
     return spot;
   };
   const isLive = (node: NodeId): boolean => nodes.get(node)?.state === 'live';
-  const running = [...transfers.values()].filter(
-    ({ state, source, gainer }) => state === 'running' && isLive(source) && isLive(gainer),
+  const shown = [...transfers.values()].filter(({ state, source, gainer, keys }) =>
+    state === 'running' ? isLive(source) && isLive(gainer) : showsFinished && keys > 0,
   );
-  return running.map(({ source, gainer, keys }) => {
-    const from = points.get(source);
+  const departed = shown.find(({ source }) => !points.has(source))?.source;
+  const total = shown.reduce((sum, { keys }) => sum + keys, 0);
+  const arrows = shown.flatMap(({ source, gainer, keys }) => {
     const to = points.get(gainer);
-    const segment = from === undefined || to === undefined ? undefined : linkSegment(from, to, layout.nodeRadius);
-    if (segment === undefined) return null;
+    const segment = to && linkSegment(points.get(source) ?? layout.centre, to, layout.nodeRadius);
+    if (segment === undefined) return [];
     const { a, b } = segment;
     const text = countText(keys, 'key');
-    const label = keys === 0 ? undefined : placeLabel(text, a, b);
-    const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI;
-    return (
-      <g key={`${source} ${gainer}`} data-transfer={`${source}>${gainer}`} pointerEvents="none">
-        <path
-          d={`M${a.x} ${a.y}L${b.x} ${b.y}`}
-          stroke={nodeColour(frame.indexOf(gainer))}
-          strokeWidth="4"
-          strokeOpacity="0.35"
-        />
-        <path
-          transform={`translate(${b.x} ${b.y}) rotate(${degrees})`}
-          d="M-9 -5L0 0L-9 5"
-          fill="none"
-          stroke={nodeColour(frame.indexOf(gainer))}
-          strokeWidth="2"
-        />
-        {label !== undefined && (
-          <text
-            x={label.x}
-            y={label.y}
-            textAnchor="middle"
-            dominantBaseline="central"
-            fontSize={TEXT_SIZE * scale}
-            fill="var(--ink)"
-            stroke="var(--stage)"
-            strokeWidth="4"
-            paintOrder="stroke"
-          >
-            {text}
+    const hasLabel = keys > 0 && (!showsFinished || shown.length <= MAX_LABELS);
+    return {
+      id: `${source}>${gainer}`,
+      colour: nodeColour(frame.indexOf(gainer)),
+      transform: `translate(${a.x} ${a.y}) rotate(${(Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI})`,
+      outline: arrowOutline(
+        Math.hypot(b.x - a.x, b.y - a.y),
+        (showsFinished ? 3 + (14 * keys) / Math.max(total, 1) : 4) * scale,
+        shown.some((other) => other.source === gainer && other.gainer === source),
+      ),
+      text,
+      labelAt: hasLabel ? placeLabel(text, a, b) : undefined,
+    };
+  });
+  return (
+    <g pointerEvents="none" textAnchor="middle" dominantBaseline="central" fontSize={TEXT_SIZE * scale}>
+      {arrows.map(({ id, colour, transform, outline }) => (
+        <path key={id} data-transfer={id} transform={transform} d={outline} fill={colour} fillOpacity="0.75" />
+      ))}
+      {departed !== undefined && (
+        <g transform={`translate(${layout.centre.x} ${layout.centre.y})`} fill="var(--ink-2)">
+          <circle r={layout.nodeRadius} fill="var(--stage)" stroke="var(--ink-2)" strokeDasharray="4 4" />
+          <text y="-0.6em" fontSize="1.25em" fontWeight="650">
+            {departed}
           </text>
+          <text y="0.8em">removed</text>
+        </g>
+      )}
+      <g
+        fill="var(--ink)"
+        fontWeight="600"
+        stroke="var(--stage)"
+        strokeWidth={5 * scale}
+        strokeLinejoin="round"
+        paintOrder="stroke"
+      >
+        {arrows.map(
+          ({ id, text, labelAt }) =>
+            labelAt && (
+              <text key={id} {...labelAt}>
+                {text}
+              </text>
+            ),
         )}
       </g>
-    );
-  });
+    </g>
+  );
+}
+
+/** An arrow along the x axis. It moves aside if another runs the opposite way. */
+function arrowOutline(length: number, width: number, isPaired: boolean): string {
+  const [half, wing] = [width / 2, width / 2 + 5];
+  const y = isPaired ? wing : 0;
+  const neck = Math.max(0, length - 1.8 * wing);
+  return `M0 ${y - half}H${neck}V${y - wing}L${length} ${y}L${neck} ${y + wing}V${y + half}H0Z`;
 }

@@ -8,7 +8,8 @@ import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../context/nodes';
 import { datacenterNames, nodesOfDatacenter } from '../../selectors/datacenters';
-import { type ActiveLesson, useShownLesson } from '../../state/lesson-player';
+import { type ActiveLesson, currentScene, useGuidedLesson } from '../../state/lesson-player';
+import type { Scene } from '../../state/lesson-scene';
 import { useUiStore } from '../../state/ui-store';
 import { assignSlots, layoutWithCards } from './card-layout';
 import { type HeatSlice, heatOf } from './heat';
@@ -21,7 +22,7 @@ import { linksToShow, type ShownLink } from './link-lines';
 import { createMessagePaths, type MessagePaths } from './message-paths';
 import { type MovingArc, movingArcs } from './moving-arcs';
 import { inDifferentGroups, type NodeGroup, orderByGroup } from './node-groups';
-import { type Participation, participantsOf, requestInFocus } from './node-status';
+import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
 import { partitionSides } from './partition-sides';
 import { type KeyReplicas, keyReplicas } from './replica-labels';
 import {
@@ -49,6 +50,8 @@ export interface RingFrame {
   readonly angles: ReadonlyMap<NodeId, number>;
   /** Each node has one token and is drawn at it. Otherwise the nodes are evenly spaced. */
   readonly isAtTokens: boolean;
+  /** False if a lesson step is not about placement: the band and the keys on it are then left out. */
+  readonly hasBand: boolean;
   /** The ring is small, as beside another view, and has only its essential labels. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
@@ -73,7 +76,8 @@ export interface RingFrame {
 export interface SelectedKeyScene {
   readonly name: string;
   readonly token: string;
-  readonly marks: KeyMarks;
+  /** Undefined without the band. */
+  readonly marks: KeyMarks | undefined;
   readonly replicas: KeyReplicas;
 }
 
@@ -82,6 +86,8 @@ export interface RingScene {
   readonly suspicions: readonly SuspicionLine[];
   readonly dots: readonly KeyDot[];
   readonly parts: ReadonlyMap<NodeId, Participation>;
+  /** Empty unless a lesson step highlights them. */
+  readonly quorums: readonly Quorum[];
   readonly selectedKey: SelectedKeyScene | undefined;
   /** Set only when there are too many nodes to draw individually. */
   readonly heat: readonly HeatSlice[] | undefined;
@@ -91,6 +97,12 @@ const MAX_KEY_DOTS = 400;
 /** Nodes at random tokens are drawn smaller, so that fewer have to make room for a neighbour. */
 const PLACES_PER_TOKEN = 1.5;
 const COMPACT = { width: 400, height: 300 };
+
+/** What the current lesson step shows. Undefined outside a lesson's steps. */
+export function useStepScene(): Scene | undefined {
+  const lesson = useGuidedLesson();
+  return lesson && currentScene(lesson);
+}
 
 /** Computes the ring's geometry, nodes and moving ranges at the displayed time. */
 export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number): RingFrame | undefined {
@@ -115,12 +127,18 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       ? []
       : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
+  const step = useStepScene();
+  const hides = (part: string) => step?.hide?.includes(part) === true;
+  const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
+  const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
+  const cardCount = hides('sides') ? 0 : sides.length;
+  const nodeScale = step === undefined ? 1 : scale;
   return useMemo(() => {
     if (size === undefined) return undefined;
-    const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
+    const isAtTokens = hasBand && nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
     const isCompact = size.width < COMPACT.width * scale && size.height < COMPACT.height * scale;
-    const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : sides.length, scale);
+    const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : cardCount, scale, { hasBand, nodeScale });
     const angles = isAtTokens
       ? tokenAngles(layout, nodes, facts.ring, facts.next)
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
@@ -134,6 +152,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       nodes,
       angles,
       isAtTokens,
+      hasBand,
       isCompact,
       sides,
       datacenters,
@@ -144,7 +163,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       points,
       paths,
     };
-  }, [facts, size, nodes, datacenters, sides, scale, lab]);
+  }, [facts, size, nodes, datacenters, sides, scale, lab, hasBand, cardCount, nodeScale]);
 }
 
 /** `focus` is the node whose links are drawn when there are too many to draw all. */
@@ -156,16 +175,18 @@ export function useRingScene(
 ): RingScene | undefined {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-  const lesson = useShownLesson();
+  const lesson = useGuidedLesson();
   if (frame === undefined) return undefined;
   const request = requestInFocus(view, selectedRequest, selectedKey);
   const shownKey = selectedKey ?? request?.key;
+  const showsQuorums = lesson !== undefined && currentScene(lesson).highlight.includes('quorum');
   return {
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: frame.layout.size === 'heat' ? [] : suspicionsOf(frame, view, focus),
     heat: frame.layout.size === 'heat' ? heatOf(frame.ring, view) : undefined,
-    dots: frame.layout.size === 'heat' ? [] : dotsOf(frame, view),
-    parts: participantsOf(request),
+    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : dotsOf(frame, view),
+    parts: participantsOf(showsQuorums ? undefined : request),
+    quorums: showsQuorums ? latestQuorums(view, shownKey) : [],
     selectedKey: shownKey === undefined ? undefined : keyScene(frame, shownKey, request, view, scale, lesson),
   };
 }
@@ -206,11 +227,13 @@ function keyScene(
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
   const walk = walkOf(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
+  const hidesStatus = lesson !== undefined && currentScene(lesson).hide?.includes('status');
+  const naming = hidesStatus ? 'value only' : lesson === undefined ? 'version' : 'value';
   return {
     name,
     token: tokenText(frame.ring, token),
-    replicas: keyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), lesson !== undefined),
-    marks: keyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]),
+    replicas: keyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
+    marks: frame.hasBand ? keyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
   };
 }
 
