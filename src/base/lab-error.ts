@@ -22,3 +22,13 @@ export const thrownMessage = (thrown: unknown): string => (thrown instanceof Err
 /** Returns any thrown value as a reason for the trace. */
 export const thrownReason = (thrown: unknown): Reason =>
   (thrown instanceof LabError && thrown.reasonData) || reasonFor('error', thrownMessage(thrown));
+
+/** Returns the message of the error that `check` throws, or undefined if it throws none. */
+export function errorMessageOf(check: () => unknown): string | undefined {
+  try {
+    check();
+    return undefined;
+  } catch (thrown) {
+    return thrownMessage(thrown);
+  }
+}

@@ -27,51 +27,20 @@ import { branchFromLesson, shownLesson } from '../state/lesson-player';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import type { ActionRunner } from './action-runner';
-import { type BranchActions, branchActions } from './branch-actions';
-import { type NodeActions, nodeActions } from './node-actions';
-import { PAUSED_TOAST, type PlaybackActions, playbackActions } from './playback-actions';
+import { branchActions } from './branch-actions';
+import { nodeActions } from './node-actions';
+import { PAUSED_TOAST, playbackActions } from './playback-actions';
 import { generateFillerData, SAMPLES, type Sample } from './sample-data';
 
-export interface Actions extends PlaybackActions, NodeActions, BranchActions {
-  put(client: string, key: string, value: PlainValue, options: ClientPutOptions): Promise<OperationResult | undefined>;
-  /** If `client` is undefined, no client's causal context is updated. */
-  get(client: string | undefined, key: string, options?: GetOptions): Promise<OperationResult | undefined>;
-  remove(client: string, key: string, options: ClientPutOptions): Promise<OperationResult | undefined>;
-  /** Writes a few sample keys. */
-  loadSamples(): Promise<void>;
-  /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
-  fillMemtables(): Promise<void>;
+export type Actions = ReturnType<typeof createActions>;
 
-  /** Starts the load generator. */
-  startLoad(options: LoadOptions): Promise<void>;
-  /** Stops the load generator. */
-  stopLoad(): Promise<void>;
-
-  /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
-  cutLink(a: NodeId, b: NodeId, oneWay?: boolean): Promise<void>;
-  healLink(a: NodeId, b: NodeId): Promise<void>;
-  /** Heals the link if either direction is cut; otherwise cuts both directions. */
-  toggleLink(a: NodeId, b: NodeId): Promise<void>;
-  /** Cuts several links as one fault, so that a single undo restores them all. */
-  cutLinks(links: readonly (readonly [NodeId, NodeId])[]): Promise<void>;
-  /** Delivers, drops, delays or duplicates an in-flight message. */
-  meddle(message: MessageId, fate: MessageFate): Promise<void>;
-  isolateNode(node: NodeId): Promise<void>;
-  rejoinNode(node: NodeId): Promise<void>;
-  isolateDatacenter(dc: string): Promise<void>;
-  healDatacenter(dc: string): Promise<void>;
-  partition(groups: readonly (readonly NodeId[])[]): Promise<void>;
-  healAll(): Promise<void>;
-  undoLastFault(): Promise<void>;
-}
-
-export function createActions(lab: ObservableLab, past: HistoryPlayer): Actions {
+export function createActions(lab: ObservableLab, past: HistoryPlayer) {
   const run = createActionRunner(lab, past);
   return {
     ...requestActions(lab, run),
     ...nodeActions(lab, run),
     ...linkActions(lab, run),
-    startLoad: async (options) => void (await run(() => lab.startLoad(options))),
+    startLoad: async (options: LoadOptions) => void (await run(() => lab.startLoad(options))),
     stopLoad: async () => void (await run(() => lab.stopLoad())),
     ...playbackActions(lab, past),
     ...branchActions(lab),
@@ -138,10 +107,7 @@ interface ClientRequest {
   readonly follow: (form: ClientForm, result: OperationResult, merged: PlainValue | undefined) => ClientForm;
 }
 
-function requestActions(
-  lab: ObservableLab,
-  run: ActionRunner,
-): Pick<Actions, 'put' | 'get' | 'remove' | 'loadSamples' | 'fillMemtables'> {
+function requestActions(lab: ObservableLab, run: ActionRunner) {
   const runRequest: ActionRunner = (act) => {
     if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
     return run(act);
@@ -173,7 +139,7 @@ function requestActions(
     );
   };
   return {
-    put: (client, key, value, options) =>
+    put: (client: string, key: string, value: PlainValue, options: ClientPutOptions) =>
       sendRequest({
         client,
         op: 'put',
@@ -182,7 +148,8 @@ function requestActions(
         work: (by) => by.put(key, value, options),
         follow: (form, result, merged) => afterPut(form, key, value, result, merged),
       }),
-    get: (client, key, options) =>
+    /** If `client` is undefined, no client's causal context is updated. */
+    get: (client: string | undefined, key: string, options?: GetOptions) =>
       sendRequest({
         client,
         op: 'get',
@@ -190,7 +157,7 @@ function requestActions(
         work: (by) => by.get(key, options),
         follow: (form, result, merged) => afterRead(form, key, result, merged),
       }),
-    remove: (client, key, options) =>
+    remove: (client: string, key: string, options: ClientPutOptions) =>
       sendRequest({
         client,
         op: 'delete',
@@ -200,6 +167,7 @@ function requestActions(
         follow: afterDelete,
       }),
     loadSamples: () => writeAll(SAMPLES),
+    /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
     fillMemtables: () => writeAll(generateFillerData(lab.config, lab.view('nodes').size)),
   };
 }
@@ -259,23 +227,7 @@ const MAX_NAMED_NODES = 6;
 const groupText = (group: readonly NodeId[]): string =>
   group.length > MAX_NAMED_NODES ? `${group.length} nodes` : group.join(' ');
 
-type LinkActions = Pick<
-  Actions,
-  | 'cutLink'
-  | 'healLink'
-  | 'toggleLink'
-  | 'cutLinks'
-  | 'meddle'
-  | 'isolateNode'
-  | 'rejoinNode'
-  | 'isolateDatacenter'
-  | 'healDatacenter'
-  | 'partition'
-  | 'healAll'
-  | 'undoLastFault'
->;
-
-function linkActions(lab: ObservableLab, run: ActionRunner): LinkActions {
+function linkActions(lab: ObservableLab, run: ActionRunner) {
   /** Applies a link change and records an undo that restores the previous set of cuts. */
   const change = (label: string, act: () => Promise<unknown>) =>
     run(async () => {
@@ -291,22 +243,25 @@ function linkActions(lab: ObservableLab, run: ActionRunner): LinkActions {
     return cut.has(`${a}>${b}`) || cut.has(`${b}>${a}`);
   };
   return {
+    /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
     cutLink,
     healLink,
-    toggleLink: (a, b) => (isCut(a, b) ? healLink(a, b) : cutLink(a, b)),
-    cutLinks: (links) => change(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
-    meddle: async (message, fate) => {
-      await run(() => lab.message(message, fate));
-    },
-    isolateNode: (node) => change(`isolate ${node}`, () => lab.partition([[node]])),
-    rejoinNode: (node) => change(`heal all links of ${node}`, () => lab.heal(node)),
-    isolateDatacenter: (dc) =>
+    /** Heals the link if either direction is cut; otherwise cuts both directions. */
+    toggleLink: (a: NodeId, b: NodeId) => (isCut(a, b) ? healLink(a, b) : cutLink(a, b)),
+    /** Cuts several links as one fault, so that a single undo restores them all. */
+    cutLinks: (links: readonly (readonly [NodeId, NodeId])[]) =>
+      change(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
+    /** Delivers, drops, delays or duplicates an in-flight message. */
+    meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
+    isolateNode: (node: NodeId) => change(`isolate ${node}`, () => lab.partition([[node]])),
+    rejoinNode: (node: NodeId) => change(`heal all links of ${node}`, () => lab.heal(node)),
+    isolateDatacenter: (dc: string) =>
       change(`isolate datacenter ${dc}`, async () => {
         await lab.isolateDatacenter(dc);
         showPartitionTip();
       }),
-    healDatacenter: (dc) => change(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
-    partition: (groups) =>
+    healDatacenter: (dc: string) => change(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
+    partition: (groups: readonly (readonly NodeId[])[]) =>
       change(`partition ${groups.map(groupText).join(' | ')}`, async () => {
         await lab.partition(groups);
         showPartitionTip();

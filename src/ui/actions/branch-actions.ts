@@ -16,15 +16,7 @@ const BEGINNING = labTime(0);
 
 type Changes = Parameters<typeof branchOf>[2];
 
-export interface BranchActions {
-  branchHere(): Promise<void>;
-  /** Replays the same commands from the start to the displayed time, with changed settings. */
-  branchWith(changes: Changes, name: string): Promise<void>;
-  /** Branches in process from the present, and keeps playing. The trace is the same as on workers. */
-  continueAsSimulation(): Promise<void>;
-}
-
-export function branchActions(lab: ObservableLab): BranchActions {
+export function branchActions(lab: ObservableLab) {
   const branch = async (changes: Changes, name?: string, options: OpenRunOptions = {}): Promise<boolean> => {
     const { viewPosition } = useUiStore.getState();
     const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
@@ -45,7 +37,9 @@ export function branchActions(lab: ObservableLab): BranchActions {
   };
   return {
     branchHere: async () => void (await branch({})),
-    branchWith: async (changes, name) => void (await branch(changes, name)),
+    /** Replays the same commands from the start to the displayed time, with changed settings. */
+    branchWith: async (changes: Changes, name: string) => void (await branch(changes, name)),
+    /** Branches in process from the present, and keeps playing. The trace is the same as on workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();
       await lab.pause();

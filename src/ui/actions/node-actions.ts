@@ -10,30 +10,7 @@ import { nodesOfDatacenter } from '../selectors/datacenters';
 import { faultHistory, restoreDisk, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 
-export interface NodeActions {
-  killNode(node: NodeId): Promise<void>;
-  startNode(node: NodeId): Promise<void>;
-  /** Kills a live node or starts a dead one. */
-  toggleNode(node: NodeId): Promise<void>;
-  killDatacenter(dc: string): Promise<void>;
-  startDatacenter(dc: string): Promise<void>;
-  wipeNode(node: NodeId): Promise<void>;
-  /** Corrupts one bit on disk, restarting the node if it is live. */
-  flipBit(node: NodeId, file: DamagedFile): Promise<void>;
-  /** Downloads the node's disk as a zip. */
-  exportDisk(node: NodeId): Promise<void>;
-  importDisk(node: NodeId, zip: Blob): Promise<void>;
-  /** Pauses a running node, resumes a paused one. */
-  togglePause(node: NodeId): Promise<void>;
-  setClock(node: NodeId, clock: { readonly offsetMs: number; readonly driftPpm: number }): Promise<void>;
-  setDisk(node: NodeId, latency: DiskLatency): Promise<void>;
-
-  addNode(options: AddNodeOptions): Promise<void>;
-  removeNode(node: NodeId): Promise<void>;
-  replaceNode(node: NodeId, options: AddNodeOptions): Promise<void>;
-}
-
-export const nodeActions = (lab: ObservableLab, run: ActionRunner): NodeActions => ({
+export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
   ...lifecycleActions(lab, run),
   ...datacenterActions(lab, run),
   ...conditionActions(lab, run),
@@ -42,13 +19,7 @@ export const nodeActions = (lab: ObservableLab, run: ActionRunner): NodeActions 
 
 const nodeOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(node);
 
-function lifecycleActions(
-  lab: ObservableLab,
-  run: ActionRunner,
-): Pick<
-  NodeActions,
-  'killNode' | 'startNode' | 'toggleNode' | 'wipeNode' | 'flipBit' | 'exportDisk' | 'importDisk' | 'togglePause'
-> {
+function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   const killNode = (node: NodeId) =>
     run(async () => {
       await lab.kill(node);
@@ -69,15 +40,18 @@ function lifecycleActions(
   return {
     killNode,
     startNode,
-    toggleNode: (node) => (nodeOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
-    wipeNode: (node) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
-    flipBit: (node, file) =>
+    /** Kills a live node or starts a dead one. */
+    toggleNode: (node: NodeId) => (nodeOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
+    wipeNode: (node: NodeId) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
+    /** Corrupts one bit on disk, restarting the node if it is live. */
+    flipBit: (node: NodeId, file: DamagedFile) =>
       run(() => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file))),
-    exportDisk: (node) =>
+    /** Downloads the node's disk as a zip. */
+    exportDisk: (node: NodeId) =>
       run(async () =>
         download(new Blob([(await lab.exportDisk(node)).slice()], { type: 'application/zip' }), `${node}-leveldb.zip`),
       ),
-    importDisk: (node, zip) =>
+    importDisk: (node: NodeId, zip: Blob) =>
       run(async () => {
         // Read at most one byte past the limit, so that a huge file is rejected quickly.
         const bytes = new Uint8Array(await zip.slice(0, MAX_ZIP_BYTES + 1).arrayBuffer());
@@ -86,7 +60,7 @@ function lifecycleActions(
         if (imported !== undefined)
           toast(`Imported a disk with ${countText(imported.records, 'record')} for ${node}. Start ${node} to use it.`);
       }),
-    togglePause: (node) =>
+    togglePause: (node: NodeId) =>
       run(async () => {
         const paused = nodeOf(lab, node)?.paused === true;
         await (paused ? lab.resumeNode(node) : lab.pauseNode(node));
@@ -98,10 +72,7 @@ function lifecycleActions(
 }
 
 /** Undo reverts only the nodes that the action changed. */
-function datacenterActions(
-  lab: ObservableLab,
-  run: ActionRunner,
-): Pick<NodeActions, 'killDatacenter' | 'startDatacenter'> {
+function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   const action = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
     run(async () => {
       const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
@@ -115,9 +86,9 @@ function datacenterActions(
   return { killDatacenter: action('kill', 'start'), startDatacenter: action('start', 'kill') };
 }
 
-function conditionActions(lab: ObservableLab, run: ActionRunner): Pick<NodeActions, 'setClock' | 'setDisk'> {
+function conditionActions(lab: ObservableLab, run: ActionRunner) {
   return {
-    setClock: (node, { offsetMs, driftPpm }) =>
+    setClock: (node: NodeId, { offsetMs, driftPpm }: { readonly offsetMs: number; readonly driftPpm: number }) =>
       run(async () => {
         const before = nodeOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
         await lab.setClock(node, { offsetMs, driftPpm });
@@ -125,7 +96,7 @@ function conditionActions(lab: ObservableLab, run: ActionRunner): Pick<NodeActio
           lab.setClock(node, { offsetMs: before.offsetMs, driftPpm: before.driftPpm }),
         );
       }),
-    setDisk: (node, { minMs, maxMs }) =>
+    setDisk: (node: NodeId, { minMs, maxMs }: DiskLatency) =>
       run(async () => {
         const before = nodeOf(lab, node)?.disk ?? lab.config.disk;
         await lab.setDisk(node, { latency: [minMs, maxMs] });
@@ -137,19 +108,17 @@ function conditionActions(lab: ObservableLab, run: ActionRunner): Pick<NodeActio
 }
 
 /** Membership changes are not faults, so they have no undo. */
-function ringActions(
-  lab: ObservableLab,
-  run: ActionRunner,
-): Pick<NodeActions, 'addNode' | 'removeNode' | 'replaceNode'> {
+function ringActions(lab: ObservableLab, run: ActionRunner) {
   const notify = (text: string) => void toast(text, { id: 'ring' });
   return {
-    addNode: (options) => run(async () => notify(`${await lab.addNode(options)} is about to join the ring.`)),
-    removeNode: (node) =>
+    addNode: (options: AddNodeOptions) =>
+      run(async () => notify(`${await lab.addNode(options)} is about to join the ring.`)),
+    removeNode: (node: NodeId) =>
       run(async () => {
         await lab.removeNode(node);
         notify(`${node} is about to leave the ring.`);
       }),
-    replaceNode: (node, options) =>
+    replaceNode: (node: NodeId, options: AddNodeOptions) =>
       run(async () => notify(`${await lab.replaceNode(node, options)} is about to replace ${node}.`)),
   };
 }

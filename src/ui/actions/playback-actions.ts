@@ -1,56 +1,37 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
-import { thrownMessage } from '../../base/lab-error';
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
-import { toast } from '../browser/toast';
+import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
 import { endsStep, findNextStep, findPreviousStep, type StepMode } from '../state/step-modes';
 import { useUiStore } from '../state/ui-store';
 import { indexOf, nextStepIndex, positionAfter, previousStepIndex } from '../state/view-at';
 
-export interface PlaybackActions {
-  /** Plays or pauses the lab, or the replay while viewing history. */
-  togglePlay(): Promise<void>;
-  /** Steps forward in the current step mode, through history or by advancing the live cluster. */
-  step(): Promise<void>;
-  /** Pauses the lab and steps back in the current step mode. */
-  back(): Promise<void>;
-  setSpeed(speed: Speed): Promise<void>;
-  backToNow(): void;
-  /** Pauses the lab and seeks to the start of the retained trace. */
-  toStart(): Promise<void>;
-  playFromStart(): Promise<void>;
-}
-
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';
 
-export function playbackActions(lab: ObservableLab, player: HistoryPlayer): PlaybackActions {
+export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
   const position = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const run = async (act: () => Promise<void>): Promise<void> => {
-    try {
-      await act();
-    } catch (thrown) {
-      toast.error(thrownMessage(thrown));
-    }
-  };
   const ends = (stride: Exclude<StepMode, 'event'>) => {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => endsStep(event, stride, selectedKey);
   };
   const toStart = async (playing?: true): Promise<void> => {
-    if (lab.status().transport === 'playing') await run(() => lab.pause());
+    if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
   return {
+    /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
       const shown = position();
-      if (shown === 'live') await run(() => (lab.status().transport === 'playing' ? lab.pause() : lab.play()));
+      if (shown === 'live')
+        await withErrorToast(() => (lab.status().transport === 'playing' ? lab.pause() : lab.play()));
       else if (shown.playing === true) player.pause();
       else player.play();
     },
+    /** Steps forward in the current step mode, through history or by advancing the live cluster. */
     step: async () => {
       toast.dismiss(PAUSED_TOAST);
       const { stride } = useUiStore.getState();
@@ -59,20 +40,22 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer): Play
         const index = indexOf(lab, shown);
         const next = stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, ends(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
-      } else if (stride === 'event') await run(() => stepVisibly(lab));
-      else await run(() => stepUntil(lab, ends(stride)));
+      } else if (stride === 'event') await withErrorToast(() => stepVisibly(lab));
+      else await withErrorToast(() => stepUntil(lab, ends(stride)));
     },
+    /** Pauses the lab and steps back in the current step mode. */
     back: async () => {
       const { stride } = useUiStore.getState();
-      if (lab.status().transport === 'playing') await run(() => lab.pause());
+      if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
       const index = indexOf(lab, position());
       const before =
         stride === 'event' ? previousStepIndex(lab, index) : findPreviousStep(lab.trace, index, ends(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },
-    setSpeed: (speed) => run(() => lab.speed(speed)),
+    setSpeed: (speed: Speed) => withErrorToast(() => lab.speed(speed)),
     backToNow: () => player.backToNow(),
+    /** Pauses the lab and seeks to the start of the retained trace. */
     toStart: () => toStart(),
     playFromStart: () => toStart(true),
   };

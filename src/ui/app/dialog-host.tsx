@@ -28,56 +28,41 @@ import { type Dialog, useUiStore } from '../state/ui-store';
 
 const ImportDialog = lazyComponent(async () => (await import('../features/file-import/import-dialog')).ImportDialog);
 
-/** `onClose` is undefined while no dialog is open. */ const DebugConflictDialog = lazyComponent(
+const DebugConflictDialog = lazyComponent(
   async () => (await import('../features/merging/debug-conflict-dialog')).DebugConflictDialog,
 );
 
+/** The dialogs that need no selected node. */
+const DIALOGS = {
+  help: HelpDialog,
+  palette: CommandPalette,
+  settings: SettingsDialog,
+  'new-cluster': NewClusterDialog,
+  share: ShareDialog,
+  runs: SavedRunsDialog,
+  data: ImportDialog,
+  branch: BranchDialog,
+  cut: CutLinkDialog,
+  partition: PartitionDialog,
+  'switch-executor': SwitchExecutorDialog,
+  'find-seed': FindSeedDialog,
+  glossary: GlossaryDialog,
+  'save-image': SaveImageDialog,
+  request: RequestDialog,
+  'what-if': WhatIfDialog,
+  placement: PlacementDialog,
+  'make-lesson': LessonEditorDialog,
+  'debug-conflict': DebugConflictDialog,
+  resolve: ResolveDialog,
+};
+
+/** `onClose` is undefined while no dialog is open. */
 export function DialogHost({ onClose }: { readonly onClose: (() => void) | undefined }) {
   useDeselectRemovedNode();
   const dialog = useUiStore((ui) => ui.dialog);
   const node = useUiStore((ui) => ui.selectedNode);
   if (dialog === undefined || onClose === undefined) return null;
   switch (dialog) {
-    case 'help':
-      return <HelpDialog onClose={onClose} />;
-    case 'palette':
-      return <CommandPalette onClose={onClose} />;
-    case 'settings':
-      return <SettingsDialog onClose={onClose} />;
-    case 'new-cluster':
-      return <NewClusterDialog onClose={onClose} />;
-    case 'share':
-      return <ShareDialog onClose={onClose} />;
-    case 'runs':
-      return <SavedRunsDialog onClose={onClose} />;
-    case 'data':
-      return <ImportDialog onClose={onClose} />;
-    case 'branch':
-      return <BranchDialog onClose={onClose} />;
-    case 'cut':
-      return <CutLinkDialog onClose={onClose} />;
-    case 'partition':
-      return <PartitionDialog onClose={onClose} />;
-    case 'switch-executor':
-      return <SwitchExecutorDialog onClose={onClose} />;
-    case 'find-seed':
-      return <FindSeedDialog onClose={onClose} />;
-    case 'glossary':
-      return <GlossaryDialog onClose={onClose} />;
-    case 'save-image':
-      return <SaveImageDialog onClose={onClose} />;
-    case 'request':
-      return <RequestDialog onClose={onClose} />;
-    case 'what-if':
-      return <WhatIfDialog onClose={onClose} />;
-    case 'placement':
-      return <PlacementDialog onClose={onClose} />;
-    case 'make-lesson':
-      return <LessonEditorDialog onClose={onClose} />;
-    case 'debug-conflict':
-      return <DebugConflictDialog onClose={onClose} />;
-    case 'resolve':
-      return <ResolveDialog onClose={onClose} />;
     case 'add-node':
       return <AddNodeDialog replaces={undefined} onClose={onClose} />;
     case 'replace-node':
@@ -87,6 +72,8 @@ export function DialogHost({ onClose }: { readonly onClose: (() => void) | undef
     case 'conditions':
       return node === undefined ? null : <ClockAndDiskDialog key={node} node={node} onClose={onClose} />;
   }
+  const Shown = DIALOGS[dialog];
+  return <Shown onClose={onClose} />;
 }
 
 const NODE_DIALOGS: ReadonlySet<Dialog | undefined> = new Set<Dialog>(['replace-node', 'remove-node', 'conditions']);

@@ -9,3 +9,6 @@ export function download(file: Blob, name: string): void {
   link.click();
   URL.revokeObjectURL(link.href);
 }
+
+export const saveJson = (text: string, name: string): void =>
+  download(new Blob([text], { type: 'application/json' }), name);

@@ -1,5 +1,6 @@
 // Toast notifications. Loads sonner lazily to keep it out of the first paint.
 import type { ExternalToast, toast as sonnerToast } from 'sonner';
+import { thrownMessage } from '../../base/lab-error';
 
 let connect: (show: typeof sonnerToast) => void;
 const toaster = new Promise<typeof sonnerToast>((resolve) => {
@@ -18,3 +19,14 @@ export const toast = Object.assign(
     dismiss: (id: string): void => withSonner((show) => show.dismiss(id)),
   },
 );
+
+export const showError = (thrown: unknown): void => toast.error(thrownMessage(thrown));
+
+/** Runs an action and shows its error, if any. */
+export async function withErrorToast(act: () => unknown): Promise<void> {
+  try {
+    await act();
+  } catch (thrown) {
+    showError(thrown);
+  }
+}

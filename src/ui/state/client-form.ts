@@ -2,7 +2,7 @@
 // stored here.
 
 import type { RequestId } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
+import { errorMessageOf } from '../../base/lab-error';
 import { parseClientName } from '../../lab/api/client-requests';
 import type { OperationResult, PlainValue } from '../../lab/api/lab-api';
 import type { QuorumOptions } from '../../trace/events/event';
@@ -45,14 +45,7 @@ export const DEFAULT_FORM: ClientForm = {
 export const MAX_CLIENTS = 8;
 
 /** Returns an error message for an invalid client name, otherwise undefined. */
-export function validateClientName(name: string): string | undefined {
-  try {
-    parseClientName(name);
-    return undefined;
-  } catch (thrown) {
-    return thrownMessage(thrown);
-  }
-}
+export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
 /** Applies a user edit. Changing the value or its type marks it as unsaved. */
 export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): ClientForm => ({

@@ -177,6 +177,11 @@ export const useUiStore = create<UiState>()((set) => ({
   choose: (choice) => set(choice),
 }));
 
+/** Opens a dialog, after selecting the node or key that it applies to. */
+export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): void {
+  useUiStore.setState({ ...selection, dialog });
+}
+
 /** Opens an inspector tab, unless its view already has the stage. */
 export function showTab(inspectorTab: InspectorTab): void {
   const { stage, choose } = useUiStore.getState();

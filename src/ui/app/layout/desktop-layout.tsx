@@ -2,7 +2,6 @@
 // windows the client panel takes the full height.
 
 import type { ReactNode } from 'react';
-import { prefetchedComponent } from '../../browser/lazy-component';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { WelcomeCard } from '../../features/help/welcome-card';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
@@ -10,11 +9,7 @@ import { useUiStore } from '../../state/ui-store';
 import { useBreakpoint } from '../../state/use-screen';
 import { ClientColumn } from './client-column';
 import { ResizablePanel } from './resizable-panel';
-import { StagePanel } from './stage-panel';
-
-const TimelineDiagram = prefetchedComponent(
-  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
-);
+import { StagePanel, TimelineDiagram } from './stage-panel';
 
 /** Projector mode stores its own sizes, with wider default panels. */
 export function DesktopLayout() {

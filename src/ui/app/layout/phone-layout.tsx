@@ -2,18 +2,13 @@
 
 import { CircleDot, Database, GanttChart, type LucideIcon, PanelRight } from 'lucide-react';
 import { Tabs } from 'radix-ui';
-import { prefetchedComponent } from '../../browser/lazy-component';
 import { useViewSelector } from '../../context/lab-context';
 import { ClientPanel } from '../../features/client-panel/client-panel';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { HistoryBanner } from '../../features/playback/history-banner';
 import { type PhoneTab, useUiStore } from '../../state/ui-store';
 import { CourseCard } from './course-card';
-import { StagePanel } from './stage-panel';
-
-const TimelineDiagram = prefetchedComponent(
-  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
-);
+import { StagePanel, TimelineDiagram } from './stage-panel';
 
 const TABS: readonly { readonly value: PhoneTab; readonly label: string; readonly icon: LucideIcon }[] = [
   { value: 'ring', label: 'Ring', icon: CircleDot },

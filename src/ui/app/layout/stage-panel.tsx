@@ -25,6 +25,10 @@ const OwnershipCard = prefetchedComponent(
   async () => (await import('../../features/placement/ownership-card')).OwnershipCard,
 );
 
+export const TimelineDiagram = prefetchedComponent(
+  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
+);
+
 /** `only` fixes the view and hides the switch. */
 export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = useUiStore((ui) => only ?? ui.stage);

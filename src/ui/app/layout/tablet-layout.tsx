@@ -1,14 +1,10 @@
 // Tablet layout: two drawers that push the stage aside. On wide tablets the client panel stays open.
-import { prefetchedComponent } from '../../browser/lazy-component';
+
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { useUiStore } from '../../state/ui-store';
 import { useBreakpoint } from '../../state/use-screen';
 import { ClientColumn } from './client-column';
-import { StagePanel } from './stage-panel';
-
-const TimelineDiagram = prefetchedComponent(
-  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
-);
+import { StagePanel, TimelineDiagram } from './stage-panel';
 
 export function TabletLayout() {
   const drawer = useUiStore((ui) => ui.drawer);

@@ -7,16 +7,22 @@ import { type Theme, useUiStore } from '../../state/ui-store';
 
 const THEMES: readonly { readonly value: Theme; readonly label: string }[] = [
   { value: 'system', label: 'System theme' },
-  { value: 'light', label: 'Light' },
-  { value: 'dark', label: 'Dark' },
+  { value: 'light', label: 'Light theme' },
+  { value: 'dark', label: 'Dark theme' },
 ];
 
-export function AppearanceMenu() {
+export const AppearanceMenu = () => (
+  <Menu trigger={<IconButton icon={SunMoon} label="Appearance" framed />}>
+    <AppearanceItems />
+  </Menu>
+);
+
+export function AppearanceItems() {
   const theme = useUiStore((ui) => ui.theme);
   const projector = useUiStore((ui) => ui.projector);
   const choose = useUiStore((ui) => ui.choose);
   return (
-    <Menu trigger={<IconButton icon={SunMoon} label="Appearance" framed />}>
+    <>
       {THEMES.map(({ value, label }) => (
         <MenuItem key={value} checked={theme === value} onSelect={() => choose({ theme: value })}>
           {label}
@@ -26,6 +32,6 @@ export function AppearanceMenu() {
       <MenuItem checked={projector} onSelect={() => choose({ projector: !projector })}>
         Projector: larger text and lines
       </MenuItem>
-    </Menu>
+    </>
   );
 }

@@ -10,9 +10,8 @@ import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { useLastFault } from '../../state/fault-history';
-import { type Dialog, showTab, type Theme, useUiStore } from '../../state/ui-store';
-
-const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
+import { type Dialog, showTab, useUiStore } from '../../state/ui-store';
+import { AppearanceItems } from './appearance-menu';
 
 export function ClusterMenu({ compact = false }: { readonly compact?: boolean }) {
   const lab = useLab();
@@ -84,7 +83,13 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
       <MenuItem onSelect={open('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>
-      {compact && <AppearanceItems />}
+      {compact && (
+        <>
+          <hr className="my-1 border-line" />
+          <AppearanceItems />
+          <MenuItem onSelect={open('help')}>Help</MenuItem>
+        </>
+      )}
     </Menu>
   );
 }
@@ -95,25 +100,5 @@ function Group({ label, children }: { readonly label: string; readonly children:
       <legend className="px-2 pt-1.5 pb-0.5 text-xs font-semibold text-ink-2">{label}</legend>
       {children}
     </fieldset>
-  );
-}
-
-function AppearanceItems() {
-  const theme = useUiStore((ui) => ui.theme);
-  const projector = useUiStore((ui) => ui.projector);
-  const choose = useUiStore((ui) => ui.choose);
-  return (
-    <>
-      <hr className="my-1 border-line" />
-      {THEMES.map((each) => (
-        <MenuItem key={each} checked={theme === each} onSelect={() => choose({ theme: each })}>
-          Theme: {each}
-        </MenuItem>
-      ))}
-      <MenuItem checked={projector} onSelect={() => choose({ projector: !projector })}>
-        Projector: larger text and lines
-      </MenuItem>
-      <MenuItem onSelect={() => choose({ dialog: 'help' })}>Help</MenuItem>
-    </>
   );
 }

@@ -1,8 +1,8 @@
 // Banner shown when the lab is stalled, failed, closed or owned by another tab.
 import { Eye, TriangleAlert } from 'lucide-react';
-import { thrownMessage } from '../../../base/lab-error';
+import type { ReactNode } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
-import { toast } from '../../browser/toast';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
@@ -26,40 +26,50 @@ export function StatusBanner() {
   if (phase === 'closed' && replacing) return null;
   if (phase !== 'open') {
     return (
-      <div role="alert" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-bad bg-panel px-4 py-2">
-        <TriangleAlert aria-hidden size="1rem" className="shrink-0 text-bad" />
-        <p className="min-w-0 flex-1 basis-64">
-          <strong className="font-semibold text-bad">{PHASE_TITLES[phase]}.</strong> {problem}{' '}
-          <span className="text-ink-2">You can still inspect the run up to this point.</span>
-        </p>
+      <ErrorBanner
+        title={PHASE_TITLES[phase]}
+        problem={problem}
+        advice="You can still inspect the run up to this point."
+      >
         <Button onClick={() => location.reload()}>Reload</Button>
         <Button onClick={() => choose({ dialog: 'new-cluster' })}>New cluster…</Button>
-      </div>
+      </ErrorBanner>
     );
   }
   if (noDisks !== undefined) return <NoDisks reason={noDisks} />;
-  if (unsaved !== undefined) return <Unsaved reason={unsaved} />;
-  if (!watching) return null;
+  if (unsaved === undefined && !watching) return null;
+  const Icon = unsaved === undefined ? Eye : TriangleAlert;
   return (
-    <div role="status" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line bg-raised px-4 py-2">
-      <Eye aria-hidden size="1rem" className="shrink-0 text-ink-2" />
-      <p className="min-w-0 flex-1 basis-64">You are watching another tab’s cluster. Actions are disabled here.</p>
-      {takeOver !== undefined && <Button onClick={() => void takeOver()}>Take over</Button>}
+    <div role="status" className={`${BANNER_CLASS} border-line bg-raised`}>
+      <Icon aria-hidden size="1rem" className="shrink-0 text-ink-2" />
+      <p className="min-w-0 flex-1 basis-64">
+        {unsaved === undefined
+          ? 'You are watching another tab’s cluster. Actions are disabled here.'
+          : `A reload will restore only the stored data, not the cluster’s current state. ${unsaved}`}
+      </p>
+      {unsaved === undefined && takeOver !== undefined && <Button onClick={() => void takeOver()}>Take over</Button>}
     </div>
   );
 }
 
-/** Warns that membership and faults are not being persisted. The nodes' data is still durable. */
-function Unsaved({ reason }: { readonly reason: string }) {
-  return (
-    <div role="status" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line bg-raised px-4 py-2">
-      <TriangleAlert aria-hidden size="1rem" className="shrink-0 text-ink-2" />
-      <p className="min-w-0 flex-1 basis-64">
-        A reload will restore only the stored data, not the cluster’s current state. {reason}
-      </p>
-    </div>
-  );
-}
+const BANNER_CLASS = 'flex flex-wrap items-center gap-x-3 gap-y-1 border-b px-4 py-2';
+
+/** `children` are its buttons. */
+const ErrorBanner = ({
+  title,
+  problem,
+  advice,
+  children,
+}: Record<'title' | 'problem' | 'advice' | 'children', ReactNode>) => (
+  <div role="alert" className={`${BANNER_CLASS} border-bad bg-panel`}>
+    <TriangleAlert aria-hidden size="1rem" className="shrink-0 text-bad" />
+    <p className="min-w-0 flex-1 basis-64">
+      <strong className="font-semibold text-bad">{title}.</strong> {problem}{' '}
+      <span className="text-ink-2">{advice}</span>
+    </p>
+    {children}
+  </div>
+);
 
 /** Returns a crash reason if every node has crashed, otherwise undefined. */
 function reasonAllCrashed(view: ClusterView): string | undefined {
@@ -74,19 +84,15 @@ function NoDisks({ reason }: { readonly reason: string }) {
   const { create } = usePage();
   const runInMemory = () =>
     create({ ...lab.config, nodes: [...lab.config.nodes] }, { seed: lab.seed, executor: 'in-process' }).catch(
-      (thrown: unknown) => void toast.error(thrownMessage(thrown)),
+      showError,
     );
+  const advice = 'A Simulation still works: the same cluster with its disks in memory.';
   return (
-    <div role="alert" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-bad bg-panel px-4 py-2">
-      <TriangleAlert aria-hidden size="1rem" className="shrink-0 text-bad" />
-      <p className="min-w-0 flex-1 basis-64">
-        <strong className="font-semibold text-bad">Every node has crashed.</strong> {reason}{' '}
-        <span className="text-ink-2">A Simulation still works: the same cluster with its disks in memory.</span>
-      </p>
+    <ErrorBanner title="Every node has crashed" problem={reason} advice={advice}>
       <Button look="primary" onClick={() => void runInMemory()}>
         Run as Simulation
       </Button>
       <Button onClick={() => location.reload()}>Reload</Button>
-    </div>
+    </ErrorBanner>
   );
 }

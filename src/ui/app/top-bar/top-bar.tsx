@@ -11,7 +11,7 @@ import { LabClock } from '../../features/playback/lab-clock';
 import { PlaybackControls } from '../../features/playback/playback-controls';
 import { SpeedControl } from '../../features/playback/speed-control';
 import { SettingsChip } from '../../features/settings/settings-chip';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import { useInCourse } from '../../state/use-in-course';
 import { type Screen, useBreakpoint } from '../../state/use-screen';
 import { AppearanceMenu } from './appearance-menu';
@@ -47,22 +47,14 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
           <ExecutorSwitch />
         </span>
       )}
-      {screen === 'desk' && !isFirstScreen && <ShareButton />}
+      {screen === 'desk' && !isFirstScreen && <Button onClick={() => openDialog('share')}>Share</Button>}
       {screen === 'desk' ? <AppearanceMenu /> : <ClusterMenu compact />}
-      {screen !== 'phone' && <HelpButton />}
+      {screen !== 'phone' && (
+        <IconButton icon={CircleHelp} label="Help (?)" framed onClick={() => openDialog('help')} />
+      )}
       {screen === 'tablet' && <DrawerButton drawer="inspector" />}
     </header>
   );
-}
-
-function ShareButton() {
-  const choose = useUiStore((ui) => ui.choose);
-  return <Button onClick={() => choose({ dialog: 'share' })}>Share</Button>;
-}
-
-function HelpButton() {
-  const choose = useUiStore((ui) => ui.choose);
-  return <IconButton icon={CircleHelp} label="Help (?)" framed onClick={() => choose({ dialog: 'help' })} />;
 }
 
 function DrawerButton({ drawer }: { readonly drawer: 'client' | 'inspector' }) {
@@ -88,13 +80,12 @@ const OPTIONS = [
 /** Shows the current executor. Switching asks for confirmation, because it creates a new cluster. */
 function ExecutorSwitch() {
   const lab = useLab();
-  const choose = useUiStore((ui) => ui.choose);
   return (
     <SegmentedControl
       label="Executor"
       value={lab.executor}
       options={OPTIONS}
-      onChange={() => choose({ dialog: 'switch-executor' })}
+      onChange={() => openDialog('switch-executor')}
     />
   );
 }

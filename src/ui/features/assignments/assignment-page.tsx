@@ -15,15 +15,16 @@ import {
 } from '../../../course/assignments/assignment';
 import { type Student, submissionText, type Work } from '../../../course/assignments/submission';
 import { checkForms } from '../../browser/frame-sandbox';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { FileButton, Input } from '../../components/fields';
 import { syncProgressAcrossTabs } from '../../state/course-progress';
 import { assignmentRoute, findEnrolment } from '../../state/enrolments';
 import { lessonRoute } from '../lessons/lesson-routes';
 import { Field } from './field';
-import { FileButton } from './file-button';
 import { HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { collectWork, enrol, restoreSubmission } from './student-work';
-import { openTextFile, saveTextFile, showError } from './text-files';
+import { openTextFile, saveTextFile } from './text-files';
 
 function assignmentAt(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
@@ -70,11 +71,11 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
         <form onSubmit={start} className={PANEL_CLASS}>
           <div className="flex flex-wrap gap-3">
             <Field label="Your name">
-              {(props) => <input {...props} {...input} name="name" autoComplete="name" defaultValue={student?.name} />}
+              {(props) => <Input {...props} {...input} name="name" autoComplete="name" defaultValue={student?.name} />}
             </Field>
             <Field label="Student id">
               {(props) => (
-                <input {...props} {...input} name="student" autoCapitalize="none" defaultValue={student?.id} />
+                <Input {...props} {...input} name="student" autoCapitalize="none" defaultValue={student?.id} />
               )}
             </Field>
           </div>

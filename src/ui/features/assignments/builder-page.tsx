@@ -8,7 +8,6 @@ import {
   assignmentText,
   CATALOGUE,
   catalogueKey,
-  catalogueName,
   emptyAssignment,
   type Item,
   itemKey,
@@ -20,18 +19,19 @@ import { getExercise } from '../../../course/content/exercises';
 import { settingsOf } from '../../../course/grading/task';
 import { reveal } from '../../browser/reveal';
 import { Button } from '../../components/button';
+import { Checkbox, FileButton, Input, Select } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { INPUT_CLASS } from '../../components/input-class';
 import { GRADING_ROUTE } from '../lessons/lesson-routes';
 import { LinkField } from '../sharing/link-field';
 import { localhostWarning } from '../sharing/run-names-and-links';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field } from './field';
-import { FileButton } from './file-button';
 import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { openTextFile, saveTextFile } from './text-files';
 import { useVerification } from './use-verification';
+
+const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
 
 const open = (files: Iterable<File>): void => void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
 
@@ -49,25 +49,17 @@ export function BuilderPage() {
         <div className="flex flex-wrap gap-3">
           <Field label="Title, as in your gradebook">
             {(props) => (
-              <input
-                {...props}
-                maxLength={120}
-                value={title}
-                onChange={({ target }) => changeDraft({ title: target.value })}
-              />
+              <Input {...props} maxLength={120} value={title} onChange={(typed) => changeDraft({ title: typed })} />
             )}
           </Field>
           <Field label="Hint policy">
             {(props) => (
-              <select
+              <Select
                 {...props}
                 value={hints}
-                onChange={({ target }) => changeDraft({ hints: target.value as Assignment['hints'] })}
-              >
-                <option value="all">All hints</option>
-                <option value="all-but-last">All but the last hint</option>
-                <option value="none">No hints</option>
-              </select>
+                options={Object.entries(HINT_POLICIES)}
+                onChange={(policy) => changeDraft({ hints: policy as Assignment['hints'] })}
+              />
             )}
           </Field>
         </div>
@@ -105,21 +97,18 @@ function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; re
       <summary className="cursor-pointer py-1 font-medium">{label}</summary>
       <div className="sm:columns-2">
         {CATALOGUE[kind].map((entry) => (
-          <label key={entry.name} className="flex items-center gap-2 py-1">
-            <input
-              type="checkbox"
-              className="accent-accent"
-              checked={keys.includes(itemKey({ kind, name: entry.name }))}
-              onChange={({ target }) =>
-                target.checked
-                  ? addItem({ kind, name: entry.name, points: 1 })
-                  : changeDraft({
-                      items: items.filter((item) => item.kind !== kind || catalogueName(item) !== entry.name),
-                    })
-              }
-            />
+          <Checkbox
+            key={entry.name}
+            className="gap-2 py-1"
+            checked={keys.includes(itemKey({ kind, name: entry.name }))}
+            onChange={(isOn) =>
+              isOn
+                ? addItem({ kind, name: entry.name, points: 1 })
+                : changeDraft({ items: items.filter((item) => item.kind !== kind || item.name !== entry.name) })
+            }
+          >
             {entry.title}
-          </label>
+          </Checkbox>
         ))}
       </div>
     </details>
@@ -142,13 +131,13 @@ function variantNote(item: Item): string {
 const numberField = (label: string, value: number, onChange: (value: number) => void) => (
   <label key={label} className="flex items-center gap-1.5">
     {label}
-    <input
+    <Input
       type="number"
       min={0}
       step="any"
       value={value}
-      onChange={({ target }) => onChange(Number(target.value))}
-      className={`${INPUT_CLASS} h-8 max-w-16`}
+      onChange={(typed) => onChange(Number(typed))}
+      className="h-8 max-w-16"
     />
   </label>
 );

@@ -2,13 +2,14 @@
 import { useState } from 'react';
 import { LabError } from '../../../base/lab-error';
 import { beginsWithData, captureRun, parseRun, type Run } from '../../../lab/runs/run-file';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { FileButton } from '../../components/fields';
 import { labOf, useRuns } from '../../state/runs';
 import { CLUSTER_ROUTE } from '../lessons/lesson-routes';
 import { CustomExerciseForm } from './custom-exercise-form';
-import { FileButton } from './file-button';
-import { openTextFile, showError } from './text-files';
+import { openTextFile } from './text-files';
 
 const MAX_COMMANDS = 500;
 

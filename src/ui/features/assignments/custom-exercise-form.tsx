@@ -10,7 +10,7 @@ import { REUSABLE_GOALS } from '../../../course/grading/custom-exercise';
 import { commandText } from '../../../lab/runs/command-text';
 import type { Run } from '../../../lab/runs/run-file';
 import { Button } from '../../components/button';
-import { CheckboxGroup } from '../../components/checkbox-group';
+import { CheckboxGroup, Input, Select, TextArea } from '../../components/fields';
 import { addItem, randomId, useDraft } from './draft';
 import { Field } from './field';
 import { useVerification } from './use-verification';
@@ -33,23 +33,22 @@ function itemOf(run: Run, form: FormData, actions: readonly Action[]): Item {
 
 /** Simultaneous commands cannot be split between the setup and the solution. */
 const startOptions = ({ commands }: Run) =>
-  commands.map(
-    ({ at, command }, i) =>
-      at !== commands[i - 1]?.at && (
-        <option key={at} value={at}>
-          {i + 1}. {commandText(command)}
-        </option>
-      ),
+  commands.flatMap(({ at, command }, i) =>
+    at === commands[i - 1]?.at ? [] : [[at, `${i + 1}. ${commandText(command)}`] as const],
   );
 
-const keyOptions = ({ commands }: Run) =>
-  [...new Set(commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])))].map(
-    (key) => (
-      <option key={key} value={key}>
-        Vary the nodes and the key {key}
-      </option>
-    ),
-  );
+function keyOptions({ commands }: Run) {
+  const keys = new Set(commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])));
+  return [
+    ...[...keys].map((key) => [key, `Vary the nodes and the key ${key}`] as const),
+    ['', 'The same for all students'] as const,
+  ];
+}
+
+const CHECKS = [
+  ['', 'A lesson formula'] as const,
+  ...REUSABLE_GOALS.map((name) => [name, getExercise(name).line] as const),
+];
 
 export function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAdded: () => void }) {
   const [actions, setActions] = useState<readonly Action[]>(['kill', 'cut']);
@@ -66,33 +65,22 @@ export function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readon
   return (
     <form onSubmit={submit} className="grid gap-x-6 gap-y-3 sm:grid-cols-[minmax(0,1fr)_auto]">
       <div className="space-y-3">
-        <Field label="Exercise title">{(props) => <input {...props} name="title" required maxLength={80} />}</Field>
+        <Field label="Exercise title">{(props) => <Input {...props} name="title" required maxLength={80} />}</Field>
         <Field label="Goal, as students read it">
-          {(props) => <textarea {...props} name="goal" required maxLength={600} />}
+          {(props) => <TextArea {...props} name="goal" required maxLength={600} />}
         </Field>
         <Field label="First command of your solution (earlier ones are the setup)">
-          {(props) => (
-            <select {...props} name="start">
-              {startOptions(run)}
-            </select>
-          )}
+          {(props) => <Select {...props} name="start" options={startOptions(run)} />}
         </Field>
         <Field label="Check the goal with">
           {(props) => (
-            <select {...props} name="check" onChange={({ target }) => setFormula(target.value === '')}>
-              <option value="">A lesson formula</option>
-              {REUSABLE_GOALS.map((name) => (
-                <option key={name} value={name}>
-                  {getExercise(name).line}
-                </option>
-              ))}
-            </select>
+            <Select {...props} name="check" options={CHECKS} onChange={(check) => setFormula(check === '')} />
           )}
         </Field>
         {isFormula && (
           <Field label="Formula">
             {(props) => (
-              <input
+              <Input
                 {...props}
                 name="formula"
                 required
@@ -102,15 +90,8 @@ export function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readon
             )}
           </Field>
         )}
-        <Field label="Up to three hints, one per line">{(props) => <textarea {...props} name="hints" />}</Field>
-        <Field label="Variants">
-          {(props) => (
-            <select {...props} name="key">
-              {keyOptions(run)}
-              <option value="">The same for all students</option>
-            </select>
-          )}
-        </Field>
+        <Field label="Up to three hints, one per line">{(props) => <TextArea {...props} name="hints" />}</Field>
+        <Field label="Variants">{(props) => <Select {...props} name="key" options={keyOptions(run)} />}</Field>
       </div>
       <div>
         <CheckboxGroup

@@ -1,6 +1,5 @@
 // A labelled form control.
 import { type ReactNode, useId } from 'react';
-import { INPUT_CLASS } from '../../components/input-class';
 
 interface FieldProps {
   readonly label: string;
@@ -14,7 +13,7 @@ export function Field({ label, children }: FieldProps) {
       <label htmlFor={id} className="mb-1 block">
         {label}
       </label>
-      {children({ id, className: `${INPUT_CLASS} min-h-8 py-1.5` })}
+      {children({ id, className: 'min-h-8 py-1.5' })}
     </div>
   );
 }

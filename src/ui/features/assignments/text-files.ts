@@ -7,8 +7,6 @@ import { toFileName } from '../../format/file-name';
 
 const MAX_MIB = 8;
 
-export const showError = (thrown: unknown): void => void toast.error(thrownMessage(thrown));
-
 /** Passes the first file's text to `open`, and shows any error. */
 export async function openTextFile([file]: Iterable<File>, open: (text: string) => unknown): Promise<void> {
   if (file === undefined) return;

@@ -3,7 +3,7 @@ import { type FormEvent, useState } from 'react';
 import { checkSettings } from '../../../lab/settings/validate-settings';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Input, Labelled } from '../../components/fields';
 import { useActions, useLab, useView } from '../../context/lab-context';
 import type { ConfigInput } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
@@ -71,16 +71,9 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
           />
         ))}
         <MergeFunctionField values={values} onChange={(mergeFunction) => setValues({ ...values, mergeFunction })} />
-        <label className="block">
-          <span className="mb-1 block">Name</span>
-          <input
-            value={name}
-            placeholder={defaultName}
-            maxLength={200}
-            onChange={(event) => setName(event.target.value)}
-            className={`${INPUT_CLASS} h-8`}
-          />
-        </label>
+        <Labelled label="Name">
+          <Input value={name} placeholder={defaultName} maxLength={200} onChange={setName} />
+        </Labelled>
       </form>
     </DialogFrame>
   );

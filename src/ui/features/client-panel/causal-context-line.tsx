@@ -6,7 +6,7 @@ import { useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { adoptLastValue, canAdoptLastValue } from '../../state/client-form';
 import { changeForm } from '../../state/clients';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { describeCausalContext, unmergedSiblingCount } from './causal-context-text';
 import type { useClient } from './use-client';
 
@@ -25,14 +25,9 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const isWriting = useViewSelector(({ view }) => keepsBoth && hasPendingWrite(view.requests, name, form.key));
   const reloaded = useViewSelector(({ view }) => view.cluster.session > 1);
   const canAct = useCanAct();
-  const select = useUiStore((ui) => ui.select);
-  const choose = useUiStore((ui) => ui.choose);
   const hasSiblings = !form.blind && known !== undefined && unmergedSiblingCount(known) > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
-  const resolve = () => {
-    select({ selectedKey: form.key });
-    choose({ dialog: 'resolve' });
-  };
+  const resolve = () => openDialog('resolve', { selectedKey: form.key });
   return (
     <p className={`text-xs break-words ${hasSiblings ? 'text-warn' : 'text-ink-2'}`} data-testid="known">
       <GlossaryText

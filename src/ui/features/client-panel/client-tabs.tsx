@@ -3,8 +3,8 @@
 import { Ellipsis, Plus } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { Input } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { INPUT_CLASS } from '../../components/input-class';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { useIsFirstScreen } from '../../context/use-first-screen';
@@ -97,15 +97,14 @@ function ClientNameInput({ name, isNew, onDone }: ClientNameInputProps) {
   };
   return (
     <div className="flex-1 px-1 pb-0.5">
-      <input
-        // biome-ignore lint/a11y/noAutofocus: the user has just chosen to enter a name
+      <Input
         autoFocus
         aria-label="Client name"
         aria-invalid={error !== undefined}
         aria-describedby={descriptionId}
         value={text}
         onFocus={(event) => event.target.select()}
-        onChange={(event) => setText(event.target.value)}
+        onChange={setText}
         onKeyDown={onKeyDown}
         onBlur={() => {
           renameClient(name, text.trim());
@@ -113,7 +112,7 @@ function ClientNameInput({ name, isNew, onDone }: ClientNameInputProps) {
         }}
         autoComplete="off"
         spellCheck={false}
-        className={`${INPUT_CLASS} h-7`}
+        className="h-7"
       />
       {(error !== undefined || !isNew) && (
         <p id={descriptionId} className={`mt-1 text-xs ${error === undefined ? 'text-ink-2' : 'text-bad'}`}>

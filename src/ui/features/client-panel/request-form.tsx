@@ -5,7 +5,7 @@ import type { FormEvent } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Checkbox, Input, TextArea } from '../../components/fields';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { NodeName } from '../../components/node-name';
@@ -44,15 +44,14 @@ export function RequestForm() {
   };
   return (
     <form onSubmit={submit} aria-label="Client" className="space-y-2 px-3.5 pt-2 pb-2.5">
-      <input
+      <Input
         id={KEY_INPUT_ID}
         aria-label="Key"
         placeholder="key"
         value={form.key}
-        onChange={(event) => client.edit({ key: event.target.value })}
+        onChange={(typed) => client.edit({ key: typed })}
         autoComplete="off"
         spellCheck={false}
-        className={`${INPUT_CLASS} h-8`}
       />
       {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
       <ValueField text={form.text} read={read} onText={(text) => client.edit({ text })} />
@@ -90,13 +89,13 @@ interface ValueFieldProps {
 function ValueField({ text, read, onText }: ValueFieldProps) {
   return (
     <div className="space-y-1">
-      <textarea
+      <TextArea
         aria-label="Value"
         aria-invalid={!read.ok}
         placeholder="value"
         rows={2}
         value={text}
-        onChange={(event) => onText(event.target.value)}
+        onChange={onText}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -104,7 +103,7 @@ function ValueField({ text, read, onText }: ValueFieldProps) {
           event.currentTarget.form?.requestSubmit();
         }}
         spellCheck={false}
-        className={`${INPUT_CLASS} block max-h-40 min-h-13 resize-y py-1.5`}
+        className="block max-h-40 min-h-13 resize-y py-1.5"
       />
       {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}
@@ -184,15 +183,14 @@ function RequestOptions({ client }: { readonly client: ReturnType<typeof useClie
             />
             {read.ok && <span className="min-w-0 flex-1 truncate text-ink-2">{read.as}</span>}
           </div>
-          <label className="flex min-h-6 items-center gap-1.5 text-ink-2" title={BLIND_TOOLTIP}>
-            <input
-              type="checkbox"
-              checked={form.blind}
-              onChange={(event) => edit({ blind: event.target.checked })}
-              className="accent-accent"
-            />
+          <Checkbox
+            className="min-h-6 gap-1.5 text-ink-2"
+            title={BLIND_TOOLTIP}
+            checked={form.blind}
+            onChange={(blind) => edit({ blind })}
+          >
             Write blind, without a context
-          </label>
+          </Checkbox>
         </>
       )}
       {(isOpen || needsQuorum) && <QuorumDisclosure quorum={form.quorum} onChange={(quorum) => edit({ quorum })} />}

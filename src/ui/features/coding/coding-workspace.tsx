@@ -1,19 +1,17 @@
 // One coding exercise: the task and the editor, beside the result of the last check and its run or the examples.
-import { type FormEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { codeResultText } from '../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../course/coding/coding-exercise';
 import type { CheckedCall } from '../../../course/coding/trial';
-import { download } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { Heading } from '../../components/heading';
-import { INPUT_CLASS } from '../../components/input-class';
 import { LabProvider } from '../../context/lab-context';
-import { toFileName } from '../../format/file-name';
 import { markExercise } from '../../state/course-progress';
-import { useExercise } from '../../state/exercise-state';
 import { shownRun, useRuns } from '../../state/runs';
 import { isCodeUnsaved, readCode, type StoredCode, updateCode } from '../../state/work-store';
+import { HandInForm } from '../exercises/hand-in-form';
 import { CodeEditor } from '../merging/code-editor';
 import { CallDetails } from './call-details';
 import { CheckResult } from './check-result';
@@ -107,7 +105,15 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
               </li>
             ))}
           </ol>
-          {solution !== undefined && !isAssigned && <CodeSubmissionForm exercise={exercise.name} source={solution} />}
+          {solution !== undefined && !isAssigned && (
+            <HandInForm
+              name={exercise.name}
+              note="The result file contains the last version of your code that passed."
+              textOf={(student) =>
+                codeResultText({ student: student.trim(), exercise: exercise.name, source: solution })
+              }
+            />
+          )}
         </section>
       </div>
       <div className="flex flex-col bg-stage lg:overflow-y-auto">
@@ -204,32 +210,4 @@ function useSavedCode(exercise: CodingExercise) {
     );
   };
   return { code, update, isSaved };
-}
-
-/** Downloads the student's last passing code as a result file. */
-function CodeSubmissionForm({ exercise, source }: { readonly exercise: string; readonly source: string }) {
-  const student = useExercise((state) => state.student);
-  const save = (event: FormEvent): void => {
-    event.preventDefault();
-    const file = new Blob([codeResultText({ student: student.trim(), exercise, source })], {
-      type: 'application/json',
-    });
-    download(file, `${toFileName(`${exercise} ${student}`, exercise)}.json`);
-  };
-  return (
-    <form aria-label="Hand in" onSubmit={save} className="flex flex-wrap items-center gap-2">
-      <p className="basis-full text-ink-2">The result file contains the last version of your code that passed.</p>
-      <input
-        aria-label="Your name"
-        placeholder="Your name"
-        required
-        pattern=".*\S.*"
-        value={student}
-        maxLength={200}
-        onChange={(event) => useExercise.setState({ student: event.target.value })}
-        className={`${INPUT_CLASS} h-8 min-w-32 flex-1`}
-      />
-      <Button type="submit">Save result</Button>
-    </form>
-  );
 }

@@ -6,7 +6,7 @@ import type { CodingExercise } from '../../../course/coding/coding-exercise';
 import { codingRunOf } from '../../../course/coding/fault-runs';
 import { checkCodeInWorker } from '../../../course/grading/code-check-client';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { toast } from '../../browser/toast';
+import { showError } from '../../browser/toast';
 import { closeRun, openRun } from '../../state/runs';
 import { CLUSTER_ROUTE } from '../lessons/lesson-routes';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -76,7 +76,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     openRun: (checked: CheckedCode) => start((signal) => open(checked, signal)),
     openInLab: (checked: CheckedCode) => {
       window.location.assign(CLUSTER_ROUTE);
-      openSharedRun(openRun, runOf(checked)).catch((thrown) => toast.error(thrownMessage(thrown)));
+      openSharedRun(openRun, runOf(checked)).catch(showError);
     },
     stop: () => running.current?.abort(),
   };

@@ -4,7 +4,7 @@ import { nodesNow } from '../../context/nodes';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import { hintsHeldBy } from '../../selectors/held-hints';
-import { type Dialog, useUiStore } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import type { PaletteContext, PaletteItem } from './palette-item';
 
 const MAX_NODES = 64;
@@ -29,12 +29,6 @@ const datacenterItems = ({ actions, canAct }: PaletteContext, dc: string): reado
     run: () => void act(dc),
   }));
 
-const openDialog = (dialog: Dialog, node: NodeId) => {
-  const { select, choose } = useUiStore.getState();
-  select({ selectedNode: node });
-  choose({ dialog });
-};
-
 function lifecycleItems({ view, actions, canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
   const disabled = !canAct;
   const state = view.nodes.get(node);
@@ -56,7 +50,7 @@ function lifecycleItems({ view, actions, canAct }: PaletteContext, node: NodeId)
       run: () => void actions.isolateNode(node),
     },
     { label: `Heal all links of ${node}`, disabled, run: () => void actions.rejoinNode(node) },
-    { label: `Clock and disk of ${node}…`, disabled, run: () => openDialog('conditions', node) },
+    { label: `Clock and disk of ${node}…`, disabled, run: () => openDialog('conditions', { selectedNode: node }) },
   ];
 }
 
@@ -85,10 +79,15 @@ function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): rea
   ];
 }
 
-function ringItems({ canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
-  const disabled = !canAct;
-  return [
-    { label: `Remove ${node} from the ring…`, disabled, run: () => openDialog('remove-node', node) },
-    { label: `Replace ${node} with a new node…`, disabled, run: () => openDialog('replace-node', node) },
-  ];
-}
+const ringItems = ({ canAct }: PaletteContext, selectedNode: NodeId): readonly PaletteItem[] => [
+  {
+    label: `Remove ${selectedNode} from the ring…`,
+    disabled: !canAct,
+    run: () => openDialog('remove-node', { selectedNode }),
+  },
+  {
+    label: `Replace ${selectedNode} with a new node…`,
+    disabled: !canAct,
+    run: () => openDialog('replace-node', { selectedNode }),
+  },
+];

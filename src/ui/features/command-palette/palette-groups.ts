@@ -14,7 +14,7 @@ import { activateClient, addClient } from '../../state/clients';
 import { focusClientForm } from '../../state/focus-client-form';
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
-import { INSPECTOR_TABS, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
+import { INSPECTOR_TABS, openDialog, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
 import { clientRequests } from '../client-panel/client-requests';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 import { nodeItems } from './node-items';
@@ -70,7 +70,7 @@ const timeItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[]
   { label: 'Back to now', key: 'Esc', run: () => actions.backToNow() },
   { label: 'Branch from here', key: 'b', run: () => void actions.branchHere() },
   ...runItems(),
-  { label: 'Rerun with other settings…', run: () => useUiStore.getState().choose({ dialog: 'branch' }) },
+  { label: 'Rerun with other settings…', run: () => openDialog('branch') },
   ...STEP_MODES.map(([stride, each]) => ({
     label: `Step by ${each}`,
     words: ['step'],
@@ -91,11 +91,10 @@ function runItems(): readonly PaletteItem[] {
 }
 
 function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
-  const { choose } = useUiStore.getState();
   const disabled = !canAct;
   return [
     { label: 'Load sample data', disabled, run: () => void actions.loadSamples() },
-    { label: 'Import data…', words: ['csv', 'json', 'leveldb', 'file'], run: () => choose({ dialog: 'data' }) },
+    { label: 'Import data…', words: ['csv', 'json', 'leveldb', 'file'], run: () => openDialog('data') },
     { label: 'Generate load…', words: ['clients', 'throughput', 'latency', 'benchmark'], run: () => showTab('load') },
     {
       label: 'Write until the memtables are full',
@@ -107,9 +106,9 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
       key: 'p',
       words: ['split', 'cut', 'network'],
       disabled,
-      run: () => choose({ dialog: 'partition' }),
+      run: () => openDialog('partition'),
     },
-    { label: 'Cut a link…', key: 'c', disabled, run: () => choose({ dialog: 'cut' }) },
+    { label: 'Cut a link…', key: 'c', disabled, run: () => openDialog('cut') },
     { label: 'Heal every link', words: ['partition'], disabled, run: () => void actions.healAll() },
     ...(view.hints.held.size > 0
       ? []
@@ -122,21 +121,21 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
           },
         ]),
     { label: 'Undo last fault', key: 'u', disabled, run: () => void actions.undoLastFault() },
-    { label: 'Add a node…', words: ['join'], disabled, run: () => choose({ dialog: 'add-node' }) },
-    { label: 'New cluster…', run: () => choose({ dialog: 'new-cluster' }) },
-    { label: 'Debug a conflict…', run: () => choose({ dialog: 'debug-conflict' }) },
-    { label: 'Find a seed in which …', run: () => choose({ dialog: 'find-seed' }) },
-    { label: 'Compare placement strategies', run: () => choose({ dialog: 'placement' }) },
-    { label: 'All settings of this cluster', run: () => choose({ dialog: 'settings' }) },
+    { label: 'Add a node…', words: ['join'], disabled, run: () => openDialog('add-node') },
+    { label: 'New cluster…', run: () => openDialog('new-cluster') },
+    { label: 'Debug a conflict…', run: () => openDialog('debug-conflict') },
+    { label: 'Find a seed in which …', run: () => openDialog('find-seed') },
+    { label: 'Compare placement strategies', run: () => openDialog('placement') },
+    { label: 'All settings of this cluster', run: () => openDialog('settings') },
     {
       label: 'Share this run…',
       words: ['export', 'link', 'save', 'csv', 'json', 'keys'],
-      run: () => choose({ dialog: 'share' }),
+      run: () => openDialog('share'),
     },
-    { label: 'Open a run…', words: ['import', 'file'], run: () => choose({ dialog: 'runs' }) },
-    { label: 'Create a lesson from this run…', run: () => choose({ dialog: 'make-lesson' }) },
+    { label: 'Open a run…', words: ['import', 'file'], run: () => openDialog('runs') },
+    { label: 'Create a lesson from this run…', run: () => openDialog('make-lesson') },
     { label: 'Lessons', words: ['course', 'learn'], run: () => window.location.assign(COURSE_ROUTE) },
-    { label: 'Workers or Simulation…', run: () => choose({ dialog: 'switch-executor' }) },
+    { label: 'Workers or Simulation…', run: () => openDialog('switch-executor') },
   ];
 }
 
@@ -161,7 +160,7 @@ function pageItems(): readonly PaletteItem[] {
     })),
     ...THEMES.map((theme) => ({ label: `Theme: ${theme}`, run: () => choose({ theme }) })),
     { label: projector ? 'Projector off' : 'Projector on', run: () => choose({ projector: !projector }) },
-    { label: 'Help and keyboard shortcuts', key: '?', run: () => choose({ dialog: 'help' }) },
+    { label: 'Help and keyboard shortcuts', key: '?', run: () => openDialog('help') },
   ];
 }
 
@@ -177,11 +176,7 @@ const isolateRtl = (text: string): string =>
   /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
 const short = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
 
-const resolve = (key: string) => {
-  const { select, choose } = useUiStore.getState();
-  select({ selectedKey: key });
-  choose({ dialog: 'resolve' });
-};
+const resolve = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
 /** Command palette items for the active client and for each key. */
 function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
@@ -246,7 +241,7 @@ function explanationItems({ view: { requests, versions } }: PaletteContext): rea
     {
       label: 'What if …: predict read and write availability under faults',
       words: ['partition', 'quorum'],
-      run: () => choose({ dialog: 'what-if' }),
+      run: () => openDialog('what-if'),
     },
     ...(request === undefined
       ? []
@@ -254,10 +249,7 @@ function explanationItems({ view: { requests, versions } }: PaletteContext): rea
           {
             label: `Waterfall of ${request.op} ${request.key}: response time of each replica`,
             words: ['latency', 'quorum'],
-            run: () => {
-              select({ selectedRequest: request.request });
-              choose({ dialog: 'request' });
-            },
+            run: () => openDialog('request', { selectedRequest: request.request }),
           },
         ]),
     ...[...versions.keys()].slice(-MAX_KEYS).map((key) => ({
@@ -268,7 +260,7 @@ function explanationItems({ view: { requests, versions } }: PaletteContext): rea
         choose({ explained: 'key', phoneTab: 'ring' });
       },
     })),
-    { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => choose({ dialog: 'save-image' }) },
+    { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => openDialog('save-image') },
   ];
 }
 

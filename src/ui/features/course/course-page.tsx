@@ -1,16 +1,15 @@
 // The course page: starting points, then all lessons with their duration and completion status.
-import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { useEffect, useState } from 'react';
 import { decodeText } from '../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../course/content/coding';
 import { EXERCISES } from '../../../course/content/exercises';
 import type { Lesson } from '../../../course/lessons/lesson';
-import { download } from '../../browser/download';
-import { takeSelectedFile } from '../../browser/file-input';
+import { saveJson } from '../../browser/download';
 import { lazyComponent } from '../../browser/lazy-component';
-import { toast } from '../../browser/toast';
+import { withErrorToast } from '../../browser/toast';
 import { useRemoveShell } from '../../browser/use-remove-shell';
 import { Button } from '../../components/button';
+import { FileButton } from '../../components/fields';
 import { Logo } from '../../components/logo';
 import {
   importProgress,
@@ -151,20 +150,9 @@ function AssignmentLinks() {
 
 /** Shows course progress, with buttons to export and import it as a file. */
 function ProgressFile({ done, of }: { readonly done: number; readonly of: number }) {
-  const input = useRef<HTMLInputElement>(null);
-  const save = () =>
-    download(
-      new Blob([serializeProgress(useProgress.getState())], { type: 'application/json' }),
-      'ringside-progress.json',
-    );
-  const importFile = async (file: File | undefined) => {
-    if (file === undefined) return;
-    try {
-      importProgress(decodeText(new Uint8Array(await file.arrayBuffer())));
-    } catch (thrown) {
-      toast.error(thrownMessage(thrown));
-    }
-  };
+  const save = () => saveJson(serializeProgress(useProgress.getState()), 'ringside-progress.json');
+  const open = ([file]: readonly [File, ...File[]]) =>
+    void withErrorToast(async () => importProgress(decodeText(new Uint8Array(await file.arrayBuffer()))));
   return (
     <p className="ml-auto flex gap-3 text-ink-2">
       <span className="font-medium">
@@ -173,17 +161,9 @@ function ProgressFile({ done, of }: { readonly done: number; readonly of: number
       <Button look="link" onClick={save}>
         Export progress
       </Button>
-      <Button look="link" onClick={() => input.current?.click()}>
+      <FileButton look="link" label="Progress file" accept=".json,application/json,text/plain" onFiles={open}>
         Import
-      </Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".json,application/json,text/plain"
-        aria-label="Progress file"
-        className="hidden"
-        onChange={({ target }) => void importFile(takeSelectedFile(target))}
-      />
+      </FileButton>
     </p>
   );
 }

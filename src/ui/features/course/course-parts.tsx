@@ -7,8 +7,8 @@ import { CODING_EXERCISES } from '../../../course/content/coding';
 import { EXERCISES } from '../../../course/content/exercises';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
+import { Input } from '../../components/fields';
 import { Heading } from '../../components/heading';
-import { INPUT_CLASS } from '../../components/input-class';
 import { countText } from '../../format/numbers';
 import { useProgress } from '../../state/course-progress';
 import { paletteMatch } from '../command-palette/palette-item';
@@ -32,13 +32,13 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
   };
   return (
     <>
-      <input
+      <Input
         type="search"
         aria-label="Search the course"
         placeholder="Search: CAP, quorum, LSM…"
         value={search}
-        onChange={(event) => setSearch(event.target.value)}
-        className={`${INPUT_CLASS} mt-8 h-9 max-w-sm`}
+        onChange={setSearch}
+        className="mt-8 h-9 max-w-sm"
       />
       <p role="status" className="mt-2 text-ink-2">
         {foundLessons.length + foundExercises.length + foundCoding.length === 0 && 'No matching lessons or exercises.'}

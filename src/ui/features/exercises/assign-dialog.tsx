@@ -1,6 +1,6 @@
 // Lets a teacher build an assignment link with custom settings, allowed actions and hidden hints.
 import { useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { errorMessageOf } from '../../../base/lab-error';
 import { EXERCISES } from '../../../course/content/exercises/index';
 import { ACTION_LABELS } from '../../../course/exercises/allowed-actions';
 import { ACTIONS, type Action } from '../../../course/exercises/exercise';
@@ -13,9 +13,8 @@ import {
   type Task,
   taskLink,
 } from '../../../course/grading/task';
-import { CheckboxGroup } from '../../components/checkbox-group';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { CheckboxGroup, Select } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
 import { BUILDER_ROUTE } from '../lessons/lesson-routes';
 import { LinkField } from '../sharing/link-field';
@@ -38,18 +37,13 @@ export function AssignDialog({ onClose }: { readonly onClose: () => void }) {
       description="Your choices are encoded in the link. Nothing is uploaded."
       onClose={onClose}
     >
-      <select
+      <Select
         aria-label="Exercise"
         value={name}
-        onChange={({ target }) => setName(target.value)}
-        className={`${INPUT_CLASS} h-8 font-sans`}
-      >
-        {EXERCISES.map((exercise) => (
-          <option key={exercise.name} value={exercise.name}>
-            {exercise.title}
-          </option>
-        ))}
-      </select>
+        options={EXERCISES.map(({ name, title }) => [name, title])}
+        onChange={setName}
+        className="h-8 font-sans"
+      />
       <TaskOptions key={name} task={requireTask(`exercise=${name}`)} />
     </DialogFrame>
   );
@@ -62,7 +56,7 @@ function TaskOptions({ task }: { readonly task: Task }) {
   const { n, r, w } = settingsOf(exercise, 0);
   const [quorum, setQuorum] = useState({ n, r, w });
   const link = taskLink(task, { actions, hides, settings: exercise.choices === undefined ? quorum : {} });
-  const error = validateLink(link);
+  const error = errorMessageOf(() => parseTaskLink(link));
   const address = `${window.location.origin}${window.location.pathname}#${link}`;
   return (
     <>
@@ -111,13 +105,4 @@ function TaskOptions({ task }: { readonly task: Task }) {
       </div>
     </>
   );
-}
-
-function validateLink(link: string): string | undefined {
-  try {
-    parseTaskLink(link);
-    return undefined;
-  } catch (thrown) {
-    return thrownMessage(thrown);
-  }
 }

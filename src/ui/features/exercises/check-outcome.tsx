@@ -3,13 +3,14 @@ import { CircleCheck, CircleX } from 'lucide-react';
 import type { GoalResult } from '../../../course/exercises/exercise';
 import { runOfWork, type StudentWork } from '../../../course/grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../../course/grading/grading';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import type { Check, OpenExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
-import { captureWork, showError } from './check-work';
+import { captureWork } from './check-work';
 import { SubmissionForm } from './submission-form';
 
 interface CheckOutcomeProps {

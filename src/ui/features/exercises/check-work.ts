@@ -1,12 +1,11 @@
 // Checks an exercise against the current trace. If the goal is met, replays the same commands on many seeds to rule out
 // luck.
-import { thrownMessage } from '../../../base/lab-error';
 import { checkGoal, countCommands, exceededLimit, type StudentWork } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { gradeInWorker } from '../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { toast } from '../../browser/toast';
+import { showError } from '../../browser/toast';
 import { markExercise } from '../../state/course-progress';
 import { type Check, changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
 import { labOf, whenOpened } from '../../state/runs';
@@ -18,8 +17,6 @@ export function captureWork(lab: ObservableLab, { task, choice, variant, begins 
 }
 
 let grading: AbortController | undefined;
-
-export const showError = (thrown: unknown): void => void toast.error(thrownMessage(thrown));
 
 /** Checks the open exercise. If it is being restarted, for example with another choice, checks the new attempt. */
 export async function checkExercise(): Promise<void> {

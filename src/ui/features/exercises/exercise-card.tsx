@@ -5,6 +5,7 @@ import { countCommands, runOfWork, setupRunOf } from '../../../course/grading/at
 import { isPassed } from '../../../course/grading/grading';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { IS_EMBED, mayMoveFocus } from '../../browser/embedding';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
@@ -13,7 +14,7 @@ import { assignmentRoute } from '../../state/enrolments';
 import { changeExercise, type OpenExercise, type Solution, useShownExercise } from '../../state/exercise-state';
 import { closeRun, useRuns } from '../../state/runs';
 import { CheckOutcome } from './check-outcome';
-import { captureWork, checkExercise, showError } from './check-work';
+import { captureWork, checkExercise } from './check-work';
 import { restartExercise, saveWork } from './open-exercise';
 import { SubmissionForm } from './submission-form';
 

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { Input, Labelled } from '../../components/fields';
 import { Heading } from '../../components/heading';
-import { INPUT_CLASS } from '../../components/input-class';
 import { useActions, useLab, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 
@@ -87,8 +87,12 @@ function NumberPairForm({ title, labels, now, verb, onSet, choices }: NumberPair
     <section aria-label={title} className="space-y-2">
       <Heading>{title}</Heading>
       <div className="flex flex-wrap items-end gap-3">
-        <NumberInput label={labels[0]} value={one} onChange={setOne} />
-        <NumberInput label={labels[1]} value={other} onChange={setOther} />
+        <Labelled label={labels[0]}>
+          <Input type="number" step="any" value={one} onChange={setOne} className="h-8 max-w-36" />
+        </Labelled>
+        <Labelled label={labels[1]}>
+          <Input type="number" step="any" value={other} onChange={setOther} className="h-8 max-w-36" />
+        </Labelled>
         <Button
           look="primary"
           disabled={!canAct || !isNumber(one) || !isNumber(other)}
@@ -109,22 +113,3 @@ function NumberPairForm({ title, labels, now, verb, onSet, choices }: NumberPair
 }
 
 const isNumber = (typed: string): boolean => typed.trim() !== '' && Number.isFinite(Number(typed));
-
-interface NumberInputProps {
-  readonly label: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-const NumberInput = ({ label, value, onChange }: NumberInputProps) => (
-  <label>
-    <span className="mb-1 block">{label}</span>
-    <input
-      type="number"
-      step="any"
-      value={value}
-      onChange={({ target }) => onChange(target.value)}
-      className={`${INPUT_CLASS} h-8 max-w-36`}
-    />
-  </label>
-);

@@ -14,8 +14,12 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
   const { view } = useView();
   const { cutLink, healLink } = useActions();
   const canAct = useCanAct();
-  const [from, setFrom] = useState<NodeId | undefined>(useUiStore.getState().selectedNode ?? nodes[0]);
-  const [to, setTo] = useState<NodeId | undefined>();
+  const [source, setSource] = useState(() => {
+    const { selectedNode } = useUiStore.getState();
+    return selectedNode === undefined ? nodes.slice(0, 1) : ([selectedNode] as readonly NodeId[]);
+  });
+  const [target, setTarget] = useState<readonly NodeId[]>([]);
+  const [[from], [to]] = [source, target];
   const exists = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node); // a node may leave while the dialog is open
   const chosen = exists(from) && exists(to) && from !== to ? { from, to } : undefined;
   const isForwardCut = chosen !== undefined && view.links.cut.has(`${chosen.from}>${chosen.to}`);
@@ -59,8 +63,8 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
       }
     >
       <div className="space-y-3">
-        <NodePicker label="From" nodes={nodes} chosen={from} without={undefined} onChoose={setFrom} />
-        <NodePicker label="To" nodes={nodes} chosen={to} without={from} focusFirst onChoose={setTo} />
+        <NodePicker label="From" nodes={nodes} chosen={source} onChoose={setSource} />
+        <NodePicker label="To" nodes={nodes} chosen={target} without={from} focusFirst onChoose={setTarget} />
       </div>
     </DialogFrame>
   );

@@ -1,4 +1,5 @@
 // Dialog for creating a partition by selecting one side: the keyboard and touch alternative to the ring's lasso.
+
 import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { Button } from '../../components/button';
@@ -7,7 +8,7 @@ import { useActions } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
-import { NodesPicker } from './node-picker';
+import { NodePicker } from './node-picker';
 
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const nodes = useNodes();
@@ -43,7 +44,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
         </>
       }
     >
-      <NodesPicker label="One side" nodes={nodes} chosen={side} onChoose={setChosen} />
+      <NodePicker multiple focusFirst label="One side" nodes={nodes} chosen={side} onChoose={setChosen} />
     </DialogFrame>
   );
 }

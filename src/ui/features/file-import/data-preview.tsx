@@ -7,9 +7,10 @@ import { describeLayout } from '../../../interop/data/import-summary';
 import { putEntries } from '../../../interop/data/put-entries';
 import { readDataInWorker } from '../../../interop/files/files-client';
 import type { PlainValue } from '../../../lab/api/lab-api';
-import { toast } from '../../browser/toast';
+import { showError, toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { Labelled, Select } from '../../components/fields';
 import { useLab } from '../../context/lab-context';
 import { useCanAct, usePage } from '../../context/page-context';
 import { truncateMiddle } from '../../format/truncate';
@@ -17,7 +18,6 @@ import { toValueInput } from '../../format/values';
 import { inspectKey } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { FormatField } from './format-field';
-import { SelectField } from './select-field';
 
 const NUMBERS: Readonly<Record<NumberFormat, string>> = {
   point: '1,234.5',
@@ -202,41 +202,37 @@ function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: T
   if (key === undefined) return null;
   return (
     <>
-      <SelectField label="Key column" value={key} onChange={(value) => onChange({ key: Number(value) })}>
-        {columns.map((name, i) => (
-          <option key={name} value={i}>
-            {truncateMiddle(name, 40)}
-          </option>
-        ))}
-      </SelectField>
+      <Labelled small label="Key column" className="min-w-32">
+        <Select
+          value={key}
+          options={columns.map((name, i) => [i, truncateMiddle(name, 40)])}
+          onChange={(value) => onChange({ key: Number(value) })}
+        />
+      </Labelled>
       {header !== undefined && (
-        <SelectField
-          label="Column headers"
-          value={header}
-          onChange={(value) => onChange({ header: Number(value), key: undefined })}
-        >
-          <option value={0}>none</option>
-          {rowsUpTo(Math.max(10, header)).map((row) => (
-            <option key={row} value={row}>
-              in row {row}
-            </option>
-          ))}
-        </SelectField>
+        <Labelled small label="Column headers" className="min-w-32">
+          <Select
+            value={header}
+            options={headerOptions(Math.max(10, header))}
+            onChange={(value) => onChange({ header: Number(value), key: undefined })}
+          />
+        </Labelled>
       )}
       {numbers !== undefined && (
-        <SelectField label="Numbers" value={numbers} onChange={(value) => onChange({ numbers: value as NumberFormat })}>
-          {Object.entries(NUMBERS).map(([value, example]) => (
-            <option key={value} value={value}>
-              {example}
-            </option>
-          ))}
-        </SelectField>
+        <Labelled small label="Numbers" className="min-w-32">
+          <Select
+            value={numbers}
+            options={Object.entries(NUMBERS)}
+            onChange={(value) => onChange({ numbers: value as NumberFormat })}
+          />
+        </Labelled>
       )}
     </>
   );
 }
 
-const rowsUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
+const headerOptions = (lastRow: number) =>
+  Array.from({ length: lastRow + 1 }, (_, row) => [row, row === 0 ? 'none' : `in row ${row}`] as const);
 
 interface RejectedEntries {
   readonly title: string;
@@ -285,7 +281,7 @@ function useBulkPut(client: string, onStored: () => void) {
         if (!signal.aborted) onStored();
       }
     } catch (thrown) {
-      toast.error(thrownMessage(thrown));
+      showError(thrown);
     }
     setDone(undefined);
   };

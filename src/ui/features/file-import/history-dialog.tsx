@@ -7,11 +7,10 @@ import { describeMinimisation } from '../../../interop/histories/minimisation';
 import type { SpaceTime } from '../../../interop/histories/space-time';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Checkbox, Input, Labelled, Select } from '../../components/fields';
 import { truncateMiddle } from '../../format/truncate';
 import { SpaceTimeDiagram } from '../../views/space-time/space-time-diagram';
 import { FormatField } from './format-field';
-import { SelectField } from './select-field';
 import { type CheckState, useHistoryCheck } from './use-history-check';
 
 const SYMBOLS = { true: '✓', false: '✗', undefined: '?' } as const;
@@ -55,20 +54,18 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
           <FormatField />
           {isCheckable && <InitialValueForm onSubmit={setInitial} />}
           {executions.length > 1 && (
-            <SelectField label="Execution" value={shown} onChange={(value) => setShown(Number(value))}>
-              {executions.map((execution, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: names may repeat, and the list does not change
-                <option key={i} value={i}>
-                  {truncateMiddle(execution.name, 40)}
-                </option>
-              ))}
-            </SelectField>
+            <Labelled small label="Execution" className="min-w-32">
+              <Select
+                value={shown}
+                options={executions.map((execution, i) => [i, truncateMiddle(execution.name, 40)])}
+                onChange={(value) => setShown(Number(value))}
+              />
+            </Labelled>
           )}
           {rows !== undefined && (
-            <label className="flex min-h-8 items-center gap-2">
-              <input type="checkbox" checked={onlyMarked} onChange={({ target }) => setOnlyMarked(target.checked)} />
+            <Checkbox className="min-h-8 gap-2" checked={onlyMarked} onChange={setOnlyMarked}>
               Show only the counterexample
-            </label>
+            </Checkbox>
           )}
         </div>
       </div>
@@ -113,15 +110,9 @@ function InitialValueForm({ onSubmit }: { readonly onSubmit: (initial: string | 
         onSubmit(text.trim() || undefined);
       }}
     >
-      <label className="w-28">
-        <span className="mb-1 block text-xs text-ink-2">Initial value</span>
-        <input
-          value={text}
-          placeholder="nil"
-          onChange={({ target }) => setText(target.value)}
-          className={`${INPUT_CLASS} h-8 font-mono`}
-        />
-      </label>
+      <Labelled small label="Initial value" className="w-28">
+        <Input value={text} placeholder="nil" onChange={setText} />
+      </Labelled>
       <Button type="submit">Check again</Button>
     </form>
   );

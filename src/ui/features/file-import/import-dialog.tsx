@@ -1,11 +1,10 @@
 // The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../interop/data/data-file';
 import { closeFiles } from '../../../interop/files/files-client';
-import { takeSelectedFile } from '../../browser/file-input';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { FileButton, Labelled, Select } from '../../components/fields';
 import { usePage } from '../../context/page-context';
 import { DataPreview } from './data-preview';
 import { FormatField } from './format-field';
@@ -32,7 +31,6 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
 
 function ChooseFile({ onClose }: { readonly onClose: () => void }) {
   const { openFile } = useOpenRun();
-  const input = useRef<HTMLInputElement>(null);
   return (
     <DialogFrame
       title="Import data"
@@ -41,19 +39,9 @@ function ChooseFile({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
-          <Button look="primary" onClick={() => input.current?.click()}>
+          <FileButton look="primary" label="Data file" onFiles={([file]) => void openFile(file)}>
             Choose a file…
-          </Button>
-          <input
-            ref={input}
-            type="file"
-            aria-label="Data file"
-            className="hidden"
-            onChange={({ target }) => {
-              const file = takeSelectedFile(target);
-              if (file !== undefined) void openFile(file);
-            }}
-          />
+          </FileButton>
         </>
       }
     >
@@ -99,23 +87,13 @@ function OpenedFile({ file, onClose }: { readonly file: SelectedFile; readonly o
         </div>
       )}
       {opened.asksEncoding && (
-        <label className="mt-3 block">
-          <span className="mb-1 block">Encoding</span>
-          <select
-            value={encoding}
-            onChange={({ target }) => choose(target.value)}
-            className={`${INPUT_CLASS} h-8 max-w-80`}
-          >
+        <Labelled label="Encoding" className="mt-3 block">
+          <Select value={encoding} options={Object.entries(ENCODINGS)} onChange={choose} className="h-8 max-w-80">
             <option value="" disabled>
               Choose an encoding…
             </option>
-            {Object.entries(ENCODINGS).map(([label, words]) => (
-              <option key={label} value={label}>
-                {words}
-              </option>
-            ))}
-          </select>
-        </label>
+          </Select>
+        </Labelled>
       )}
     </DialogFrame>
   );

@@ -3,11 +3,11 @@ import { sumPoints } from '../../../course/assignments/assignment';
 import { runOfResult } from '../../../course/grading/grading-job';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from '../../../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../interop/gradebook/reports';
-import { toast } from '../../browser/toast';
+import { showError, toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { closeRun, openRun, useRuns } from '../../state/runs';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
-import { saveTextFile, showError } from '../assignments/text-files';
+import { saveTextFile } from '../assignments/text-files';
 import { CLUSTER_ROUTE, GRADING_ROUTE } from '../lessons/lesson-routes';
 
 export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {

@@ -6,11 +6,12 @@ import { type FilledSheet, fillSheet, gradeColumn } from '../../../interop/grade
 import type { Gradebook } from '../../../interop/gradebook/gradebook';
 import { withSheet } from '../../../interop/gradebook/match-rows';
 import type { Sheet } from '../../../interop/gradebook/sheet';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { Checkbox, FileButton, Select } from '../../components/fields';
 import { Field } from '../assignments/field';
-import { FileButton } from '../assignments/file-button';
 import { HEADING_CLASS, PANEL_CLASS, PageFrame } from '../assignments/page-frame';
-import { saveTextFile, showError } from '../assignments/text-files';
+import { saveTextFile } from '../assignments/text-files';
 import { getDroppedItems } from '../file-import/dropped-items';
 import { ClassResults } from './class-results';
 import { changeInputs, chooseAssignment, chooseDropped, chooseSheet, useGrading } from './grading-state';
@@ -37,15 +38,9 @@ export function GradingPage() {
           <FileButton label="Choose grade sheet" onFiles={chooseSheet} />
           <p>{sheet?.name ?? 'Optional: a Canvas gradebook export or Moodle grading worksheet (CSV)'}</p>
         </div>
-        <label className="flex items-center gap-2">
-          <input
-            type="checkbox"
-            className="accent-accent"
-            checked={allSeeds}
-            onChange={({ target }) => changeInputs({ allSeeds: target.checked })}
-          />
+        <Checkbox checked={allSeeds} onChange={(isOn) => changeInputs({ allSeeds: isOn })}>
           Replay every seed of each solution instead of a sample (slower)
-        </label>
+        </Checkbox>
       </section>
       {progress !== undefined && (
         <p className="flex items-center gap-3">
@@ -105,13 +100,14 @@ function SheetPanel({ name, content, gradebook }: SheetPanelProps) {
       <div className="flex flex-wrap items-end gap-3">
         <Field label="Grade column">
           {(props) => (
-            <select {...props} value={heading} onChange={({ target }) => setChosen(target.value)}>
-              {[...new Set(['', ...content.headings])].map((each) => (
-                <option key={each} value={each} disabled={each === ''}>
-                  {each}
-                </option>
-              ))}
-            </select>
+            <Select
+              {...props}
+              value={heading}
+              options={[...new Set(content.headings)].filter(Boolean)}
+              onChange={setChosen}
+            >
+              <option value="" disabled />
+            </Select>
           )}
         </Field>
         <Button

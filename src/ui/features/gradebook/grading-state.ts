@@ -8,7 +8,8 @@ import { gradeInWorkers, type NamedBlobs } from '../../../interop/gradebook/grad
 import { participantOf } from '../../../interop/gradebook/participant';
 import { checkSheetSize, parseSheet, type Sheet } from '../../../interop/gradebook/sheet';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { openTextFile, showError } from '../assignments/text-files';
+import { showError } from '../../browser/toast';
+import { openTextFile } from '../assignments/text-files';
 import type { DroppedItems } from '../file-import/dropped-items';
 import { readDroppedFiles } from '../file-import/folder-files';
 

@@ -1,8 +1,8 @@
 // The searchable glossary.
 import { useState } from 'react';
 import { DialogFrame } from '../../components/dialog-frame';
+import { Input } from '../../components/fields';
 import { TERMS, type Term } from '../../components/glossary/terms';
-import { INPUT_CLASS } from '../../components/input-class';
 import { useUiStore } from '../../state/ui-store';
 
 export function GlossaryDialog({ onClose }: { readonly onClose: () => void }) {
@@ -11,13 +11,7 @@ export function GlossaryDialog({ onClose }: { readonly onClose: () => void }) {
   const found = TERMS.filter((term) => matches(term, search));
   return (
     <DialogFrame title="Glossary" description="Definitions of the terms used in Ringside." onClose={onClose}>
-      <input
-        aria-label="Find a term"
-        placeholder="find a term"
-        value={search}
-        onChange={(event) => setSearch(event.target.value)}
-        className={`${INPUT_CLASS} h-9`}
-      />
+      <Input aria-label="Find a term" placeholder="find a term" value={search} onChange={setSearch} className="h-9" />
       <dl className="mt-2">
         {found.map(({ name, definition }) => (
           <div

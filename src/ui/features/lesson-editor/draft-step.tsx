@@ -2,8 +2,8 @@
 import { ArrowDown, ArrowUp, Merge } from 'lucide-react';
 import { LESSON_STAGES } from '../../../course/lessons/lesson-schema';
 import { Button } from '../../components/button';
+import { Input, TextArea } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { INPUT_CLASS } from '../../components/input-class';
 import { LESSON_STAGE_NAMES } from '../../state/lesson-scene';
 import {
   actionText,
@@ -66,12 +66,12 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
       {ask !== undefined && (
         <DraftQuestion ask={ask} onChange={(next) => change({ ask: next })} onRemove={removeQuestion} />
       )}
-      <textarea
+      <TextArea
         aria-label={`What step ${place + 1} says`}
         value={say}
         rows={2}
-        onChange={({ target }) => change({ say: target.value })}
-        className={`${INPUT_CLASS} mt-2 py-1.5 font-sans`}
+        onChange={(typed) => change({ say: typed })}
+        className="mt-2 py-1.5 font-sans"
       />
       <label className="mr-3 text-xs text-ink-2">
         View{' '}
@@ -115,36 +115,36 @@ function DraftQuestion({ ask, onChange, onRemove }: DraftQuestionProps) {
   return (
     <fieldset className="mt-2 space-y-1.5 border-l-2 border-accent pl-3">
       <legend className="sr-only">Question</legend>
-      <input
+      <Input
         aria-label="Question"
         value={question}
-        onChange={({ target }) => onChange({ ...ask, question: target.value })}
-        className={`${INPUT_CLASS} h-8 font-sans`}
+        onChange={(typed) => onChange({ ...ask, question: typed })}
+        className="h-8 font-sans"
       />
       {answers.map((answer, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: answers are identified by index, and their inputs are stateless
         <div key={i} className="flex items-center gap-2">
-          <input
+          <Input
             aria-label={`Answer ${i + 1}`}
             value={answer.answer}
-            onChange={({ target }) => changeAnswer(i, { answer: target.value })}
-            className={`${INPUT_CLASS} h-7 font-sans`}
+            onChange={(typed) => changeAnswer(i, { answer: typed })}
+            className="h-7 font-sans"
           />
           <span className="shrink-0 text-ink-2">is correct if</span>
-          <input
+          <Input
             aria-label={`When answer ${i + 1} is right`}
             value={answer.if}
             spellCheck={false}
-            onChange={({ target }) => changeAnswer(i, { if: target.value })}
-            className={`${INPUT_CLASS} h-7`}
+            onChange={(typed) => changeAnswer(i, { if: typed })}
+            className="h-7"
           />
         </div>
       ))}
-      <input
+      <Input
         aria-label="Why"
         value={because}
-        onChange={({ target }) => onChange({ ...ask, because: target.value })}
-        className={`${INPUT_CLASS} h-8 font-sans`}
+        onChange={(typed) => onChange({ ...ask, because: typed })}
+        className="h-8 font-sans"
       />
       <p className="flex gap-3 text-xs">
         {answers.length < MAX_ANSWERS && (

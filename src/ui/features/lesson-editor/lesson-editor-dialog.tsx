@@ -3,11 +3,11 @@ import { useEffect, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { lessonFromRun } from '../../../course/lessons/lesson-from-run';
 import type { LessonFile } from '../../../course/lessons/lesson-schema';
-import { download } from '../../browser/download';
-import { toast } from '../../browser/toast';
+import { saveJson } from '../../browser/download';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Input, Labelled } from '../../components/fields';
 import { toFileName } from '../../format/file-name';
 import { startLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
@@ -48,12 +48,20 @@ function DraftLoader({ onClose }: { readonly onClose: () => void }) {
 const textOf = (draft: LessonFile): string => `${JSON.stringify(draft, undefined, 2)}\n`;
 
 function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClose: () => void }) {
+  const field = (label: string, name: 'title' | 'about' | 'try') => (
+    <Labelled label={label}>
+      <Input
+        value={draft[name]}
+        onChange={(text) => changeDraft((now) => ({ ...now, [name]: text }))}
+        className="h-8 font-sans"
+      />
+    </Labelled>
+  );
   const preview = () => {
     onClose();
-    startLesson(textOf(draft)).catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
+    startLesson(textOf(draft)).catch(showError);
   };
-  const save = () =>
-    download(new Blob([textOf(draft)], { type: 'application/json' }), `${toFileName(draft.title, 'lesson')}.json`);
+  const save = () => saveJson(textOf(draft), `${toFileName(draft.title, 'lesson')}.json`);
   return (
     <DialogFrame
       title="Create a lesson from this run"
@@ -74,12 +82,8 @@ function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClo
     >
       <div className="space-y-4">
         <div className="grid gap-3 sm:grid-cols-2">
-          <TextField label="Title" text={draft.title} onChange={(title) => changeDraft((now) => ({ ...now, title }))} />
-          <TextField
-            label="Summary"
-            text={draft.about}
-            onChange={(about) => changeDraft((now) => ({ ...now, about }))}
-          />
+          {field('Title', 'title')}
+          {field('Summary', 'about')}
         </div>
         <ol aria-label="Steps" className="space-y-3">
           {draft.steps.map((step, place) => (
@@ -87,32 +91,9 @@ function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClo
             <DraftStep key={place} step={step} place={place} isLast={place === draft.steps.length - 1} />
           ))}
         </ol>
-        <TextField
-          label="Follow-up task"
-          text={draft.try}
-          onChange={(last) => changeDraft((now) => ({ ...now, try: last }))}
-        />
+        {field('Follow-up task', 'try')}
         <LinkField {...lessonLink(JSON.stringify(draft), window.location)} />
       </div>
     </DialogFrame>
-  );
-}
-
-interface TextFieldProps {
-  readonly label: string;
-  readonly text: string;
-  readonly onChange: (text: string) => void;
-}
-
-function TextField({ label, text, onChange }: TextFieldProps) {
-  return (
-    <label className="block">
-      <span className="mb-1 block">{label}</span>
-      <input
-        value={text}
-        onChange={({ target }) => onChange(target.value)}
-        className={`${INPUT_CLASS} h-8 font-sans`}
-      />
-    </label>
   );
 }

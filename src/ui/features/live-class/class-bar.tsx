@@ -14,7 +14,7 @@ import { countText } from '../../format/numbers';
 import { summarizeKey } from '../../selectors/key-summary';
 import { type ActiveLesson, replayStep, useShownLesson } from '../../state/lesson-player';
 import { MAIN_RUN, useRuns } from '../../state/runs';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { COURSE_ROUTE } from '../lessons/lesson-routes';
 import { endClass, leaveClass, openClass } from './class-session';
 import { attempt, type LiveClass, showClassDialog, useClass } from './class-store';
@@ -164,11 +164,7 @@ function OpenCart({ live }: { readonly live: LiveClass }) {
       .then(healAll)
       .finally(() => setHealing(false));
   };
-  const showSiblings = () => {
-    const { select, choose } = useUiStore.getState();
-    select({ selectedKey: CART_KEY });
-    choose({ dialog: 'resolve' });
-  };
+  const showSiblings = () => openDialog('resolve', { selectedKey: CART_KEY });
   const seated = (name: string) => students.filter(({ number }) => seatOf(number, sides).side.name === name).length;
   const facts = [
     ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(seated(name), 'student')}`) : []),

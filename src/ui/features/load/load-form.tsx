@@ -1,11 +1,10 @@
 // Form for configuring and starting the load generator.
-import type { ReactNode } from 'react';
 import { create } from 'zustand';
 import type { LoadOptions } from '../../../lab/api/load-options';
 import type { QuorumOptions } from '../../../trace/events/event';
 import { singleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Checkbox, Input, Labelled, Select } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useActions } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
@@ -104,32 +103,22 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
     </div>
     <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
       <NumberField label="Value, bytes" name="valueBytes" />
-      <Labelled label="Via">
-        <select
+      <Labelled small label="Via">
+        <Select
           value={via}
-          onChange={({ target }) => change({ via: target.value })}
-          className={`${INPUT_CLASS} h-7.5 max-w-32`}
-        >
-          <option value="">all nodes</option>
-          {nodes.map((node) => (
-            <option key={node} value={node}>
-              {node}
-            </option>
-          ))}
-        </select>
-      </Labelled>
-      <label
-        className="flex h-7.5 items-center gap-2"
-        title="Write without reading first, so that puts carry no causal context"
-      >
-        <input
-          type="checkbox"
-          checked={choice.blind}
-          onChange={({ target }) => change({ blind: target.checked })}
-          className="size-4 accent-(--accent)"
+          options={[['', 'all nodes'], ...nodes]}
+          onChange={(node) => change({ via: node })}
+          className="h-7.5 max-w-32"
         />
+      </Labelled>
+      <Checkbox
+        className="h-7.5 gap-2 *:size-4"
+        title="Write without reading first, so that puts carry no causal context"
+        checked={choice.blind}
+        onChange={(blind) => change({ blind })}
+      >
         blind writes
-      </label>
+      </Checkbox>
     </div>
     <div>
       <p className="mb-1 text-xs text-ink-2">Tracing</p>
@@ -158,26 +147,18 @@ type NumberName = 'clients' | 'perSecond' | 'seconds' | 'readsPercent' | 'keys' 
 function NumberField({ label, name }: { readonly label: string; readonly name: NumberName }) {
   const value = useLoadForm((choice) => choice[name]);
   return (
-    <Labelled label={label}>
-      <input
+    <Labelled small label={label}>
+      <Input
         type="number"
         step="any"
         min={0}
         value={value}
-        onChange={({ target }) => change({ [name]: target.value })}
-        className={`${INPUT_CLASS} h-7.5 max-w-20`}
+        onChange={(typed) => change({ [name]: typed })}
+        className="h-7.5 max-w-20"
       />
     </Labelled>
   );
 }
-
-const Labelled = ({ label, children }: { readonly label: string; readonly children: ReactNode }) => (
-  // biome-ignore lint/a11y/noLabelWithoutControl: the control is the child.
-  <label className="block">
-    <span className="mb-1 block text-xs text-ink-2">{label}</span>
-    {children}
-  </label>
-);
 
 interface LoadFormState {
   readonly pace: 'clients' | 'perSecond';

@@ -1,10 +1,10 @@
 // Fields for the base and the siblings. Each accepts one value or a whole conflict, pasted or dropped.
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { EXAMPLES } from '../../../analysis/merging/examples';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { FileButton, TextArea } from '../../components/fields';
 import { formOf, importConflict, useConflictForm } from './conflict-form';
 
 const MAX_FILE_MIB = 2;
@@ -33,12 +33,9 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
 export function ConflictInputs({ error }: { readonly error: string | undefined }) {
   const { base, siblings, note } = useConflictForm();
   const [importError, setImportError] = useState<string>();
-  const picker = useRef<HTMLInputElement>(null);
-  const load = useCallback((files: FileList | null, target?: number) => {
+  const load = useCallback((files: Iterable<File>, target?: number) => {
     setImportError(undefined);
-    loadFiles([...(files ?? [])], target).catch((thrown: unknown) =>
-      setImportError(`Import failed: ${thrownMessage(thrown)}`),
-    );
+    loadFiles([...files], target).catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
   }, []);
   // While the dialog is open, it takes all file drops before the page's own handler does.
   useEffect(() => {
@@ -70,15 +67,15 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
         {fields.map(({ text, label }, i) => (
           <label key={label} className="text-xs text-ink-2">
             {label}
-            <textarea
+            <TextArea
               aria-label={label}
               data-field={i}
               rows={3}
               spellCheck={false}
               value={text}
               placeholder={i === 0 ? 'The common ancestor as JSON, if known' : 'JSON, or the word deleted'}
-              onChange={({ target }) => enter(i, target.value)}
-              className={`${INPUT_CLASS} mt-1 block py-1.5`}
+              onChange={(typed) => enter(i, typed)}
+              className="mt-1 block py-1.5"
             />
           </label>
         ))}
@@ -87,19 +84,7 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
         <Button size="tiny" onClick={() => setField(fields.length, '')}>
           Add a sibling
         </Button>
-        <Button size="tiny" onClick={() => picker.current?.click()}>
-          Open files…
-        </Button>
-        <input
-          ref={picker}
-          type="file"
-          multiple
-          hidden
-          onChange={({ target }) => {
-            load(target.files);
-            target.value = '';
-          }}
-        />
+        <FileButton size="tiny" label="Open files" multiple onFiles={load} />
         <span className="text-ink-2 sm:ml-auto">Examples</span>
         {Object.entries(EXAMPLES).map(([name, example]) => (
           <Button

@@ -5,7 +5,7 @@ import type { Preview } from '../../../analysis/merging/preview';
 import { declaredSignature, SIGNATURES, signatureWarning, withSignature } from '../../../base/text/merge-signature';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Select } from '../../components/fields';
 import { CodeEditor } from './code-editor';
 
 interface MergeEditorProps {
@@ -30,15 +30,12 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
         <h3 className="font-semibold">Merge function</h3>
         <label className="flex items-center gap-2 text-xs text-ink-2">
           Signature
-          <select
+          <Select
             value={signature}
-            onChange={({ target }) => write(withSignature(text, target.value))}
-            className={`${INPUT_CLASS} h-7`}
-          >
-            {[...new Set([...SIGNATURES, signature])].map((one) => (
-              <option key={one}>{one}</option>
-            ))}
-          </select>
+            options={[...new Set([...SIGNATURES, signature])]}
+            onChange={(chosen) => write(withSignature(text, chosen))}
+            className="h-7"
+          />
         </label>
       </div>
       <div className="flex flex-wrap items-center gap-1.5 text-xs">

@@ -3,7 +3,7 @@ import { allFields, type Field, isArray, isObject } from '../../../analysis/merg
 import { type FieldSpec, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
 import { normalisePath } from '../../../analysis/merging/model/resolve-model';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Checkbox, Select, TextArea } from '../../components/fields';
 import type { ModelState } from './use-model';
 
 const JSON_PLACEHOLDER = `{
@@ -41,44 +41,37 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
       </ul>
       <div className="flex flex-wrap gap-x-4 gap-y-1 text-xs">
         {flags.map(([name, label, inferred]) => (
-          <label key={name} className="flex min-h-6 items-center gap-1.5">
-            <input
-              type="checkbox"
-              checked={Boolean(model[name] ?? inferred)}
-              onChange={({ target }) => update({ [name]: target.checked })}
-            />
+          <Checkbox
+            key={name}
+            className="min-h-6 gap-1.5"
+            checked={Boolean(model[name] ?? inferred)}
+            onChange={(isOn) => update({ [name]: isOn })}
+          >
             {label}
-          </label>
+          </Checkbox>
         ))}
         <label className="flex min-h-6 items-center gap-1.5 whitespace-nowrap">
           Conflicts are won by
-          <select
+          <Select
             value={model.winner ?? ''}
-            onChange={({ target }) => update({ winner: WINNERS.find((one) => one === target.value) })}
-            className={`${INPUT_CLASS} h-7 w-auto`}
-          >
-            <option value="">no fixed side</option>
-            {WINNERS.map((one, i) => (
-              <option key={one} value={one}>
-                {one} (sibling {i + 1})
-              </option>
-            ))}
-          </select>
+            options={[['', 'no fixed side'], ...WINNERS.map((one, i) => [one, `${one} (sibling ${i + 1})`] as const)]}
+            onChange={(side) => update({ winner: WINNERS.find((one) => one === side) })}
+            className="h-7 w-auto"
+          />
         </label>
       </div>
       <details className="text-xs">
         <summary className="cursor-pointer py-1 text-ink-2">
           Edit as JSON: options, custom edits and an invariant
         </summary>
-        <textarea
+        <TextArea
           aria-label="Data model as JSON"
           rows={7}
           spellCheck={false}
           value={text}
           placeholder={JSON_PLACEHOLDER}
           aria-invalid={error !== undefined}
-          onChange={({ target }) => setText(target.value)}
-          className={`${INPUT_CLASS} block py-1.5`}
+          onChange={setText}
         />
       </details>
       {error !== undefined && (
@@ -102,16 +95,13 @@ function FieldRow({ field, onChange }: { readonly field: Field; readonly onChang
       <span className="font-mono break-words">
         {name} {source === 'ambiguous' && <span className="font-sans text-warn">ambiguous</span>}
       </span>
-      <select
+      <Select
         aria-label={`Type of ${path}`}
         value={specText(spec)}
-        onChange={({ target }) => onChange(choices.get(target.value) ?? spec)}
-        className={`${INPUT_CLASS} h-7`}
-      >
-        {[...choices.keys()].map((label) => (
-          <option key={label}>{label}</option>
-        ))}
-      </select>
+        options={[...choices.keys()]}
+        onChange={(label) => onChange(choices.get(label) ?? spec)}
+        className="h-7"
+      />
       {source !== 'given' && candidates.length > 1 ? (
         <Button size="tiny" aria-label={`Confirm the type of ${path}`} onClick={() => onChange(spec)}>
           Confirm

@@ -6,7 +6,7 @@ import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { TextArea } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -230,13 +230,13 @@ function MergedValue({ value, read, about, other, onChange }: MergedValueProps) 
       <label htmlFor="merged" className="text-ink-2">
         {about}
       </label>
-      <textarea
+      <TextArea
         id="merged"
         rows={4}
         value={value.text}
-        onChange={(event) => onChange({ text: event.target.value, type: value.type })}
+        onChange={(typed) => onChange({ text: typed, type: value.type })}
         spellCheck={false}
-        className={`${INPUT_CLASS} block resize-y py-1.5`}
+        className="block resize-y py-1.5"
       />
       <div className="flex items-center gap-2 text-xs">
         <SegmentedControl

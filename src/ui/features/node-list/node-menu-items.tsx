@@ -3,48 +3,38 @@ import type { NodeId } from '../../../base/ids';
 import { MenuItem } from '../../components/menu-item';
 import { useActions, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { type Dialog, useUiStore } from '../../state/ui-store';
+import { type Dialog, openDialog, useUiStore } from '../../state/ui-store';
 
 export function NodeMenuItems({ node }: { readonly node: NodeId }) {
   const { view } = useView();
-  const { killNode, startNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
+  const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const canAct = useCanAct();
   const select = useUiStore((ui) => ui.select);
-  const choose = useUiStore((ui) => ui.choose);
-  const openDialog = (dialog: Dialog) => {
-    select({ selectedNode: node });
-    choose({ dialog });
-  };
+  const open = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
   const isLive = view.nodes.get(node)?.state === 'live';
   const hasCuts = [...view.links.cut.values()].some(({ from, to }) => from === node || to === node);
   return (
     <>
       <MenuItem onSelect={() => select({ selectedNode: node })}>Select {node}</MenuItem>
-      {isLive ? (
-        <MenuItem disabled={!canAct} hint="k" onSelect={() => void killNode(node)}>
-          Kill
-        </MenuItem>
-      ) : (
-        <MenuItem disabled={!canAct} hint="k" onSelect={() => void startNode(node)}>
-          Start
-        </MenuItem>
-      )}
+      <MenuItem disabled={!canAct} hint="k" onSelect={() => void toggleNode(node)}>
+        {isLive ? 'Kill' : 'Start'}
+      </MenuItem>
       {isLive && (
         <MenuItem disabled={!canAct} onSelect={() => void togglePause(node)}>
           {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
         </MenuItem>
       )}
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('conditions')}>
+      <MenuItem disabled={!canAct} onSelect={() => open('conditions')}>
         Clock and disk…
       </MenuItem>
       <hr className="my-1 border-line" />
       <MenuItem disabled={!canAct} onSelect={() => void isolateNode(node)}>
         Isolate: cut all its links
       </MenuItem>
-      <MenuItem disabled={!canAct} hint="c" onSelect={() => openDialog('cut')}>
+      <MenuItem disabled={!canAct} hint="c" onSelect={() => open('cut')}>
         Cut one link…
       </MenuItem>
-      <MenuItem disabled={!canAct} hint="p" onSelect={() => openDialog('partition')}>
+      <MenuItem disabled={!canAct} hint="p" onSelect={() => open('partition')}>
         Partition with other nodes…
       </MenuItem>
       {hasCuts && (
@@ -56,10 +46,10 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
         Wipe its disk
       </MenuItem>
       <hr className="my-1 border-line" />
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('remove-node')}>
+      <MenuItem disabled={!canAct} onSelect={() => open('remove-node')}>
         Remove from the ring…
       </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('replace-node')}>
+      <MenuItem disabled={!canAct} onSelect={() => open('replace-node')}>
         Replace with a new node…
       </MenuItem>
     </>

@@ -4,8 +4,8 @@ import { type FormEvent, useState } from 'react';
 import type { ThumbnailData } from '../../../lab/runs/run-thumbnail';
 import type { SavedRun } from '../../../lab/runs/saved-runs';
 import { Button } from '../../components/button';
+import { Input } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { INPUT_CLASS } from '../../components/input-class';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { clockText } from '../../format/numbers';
@@ -83,19 +83,18 @@ function RenameForm({ name, onDone }: RenameFormProps) {
   };
   return (
     <form onSubmit={submit} className="flex min-w-0 flex-1 items-center gap-2 p-2">
-      <input
+      <Input
         ref={(field) => field?.focus()}
         aria-label="Name of the run"
         data-own-escape=""
         value={typed}
         maxLength={100}
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={setTyped}
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return;
           event.stopPropagation();
           onDone(undefined);
         }}
-        className={`${INPUT_CLASS} h-8`}
       />
       <Button type="submit">Rename</Button>
     </form>

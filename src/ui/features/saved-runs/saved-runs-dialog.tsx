@@ -1,8 +1,7 @@
 // Dialog for opening a run saved in this browser or in a file.
-import { useRef } from 'react';
-import { takeSelectedFile } from '../../browser/file-input';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { FileButton } from '../../components/fields';
 import { useOpenRun } from '../file-import/use-open-run';
 import { SavedRunRow } from './saved-run-row';
 import { useSavedRuns } from './use-saved-runs';
@@ -10,9 +9,7 @@ import { useSavedRuns } from './use-saved-runs';
 export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
   const { runs, problem, deleted, actions } = useSavedRuns();
   const { openFile, openSavedRun } = useOpenRun();
-  const input = useRef<HTMLInputElement>(null);
-  const choose = (file: File | undefined) => {
-    if (file === undefined) return;
+  const choose = ([file]: readonly [File, ...File[]]) => {
     onClose();
     void openFile(file);
   };
@@ -24,14 +21,9 @@ export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
-          <Button onClick={() => input.current?.click()}>Open a file…</Button>
-          <input
-            ref={input}
-            type="file"
-            aria-label="Run file"
-            className="hidden"
-            onChange={({ target }) => choose(takeSelectedFile(target))}
-          />
+          <FileButton label="Run file" onFiles={choose}>
+            Open a file…
+          </FileButton>
         </>
       }
     >

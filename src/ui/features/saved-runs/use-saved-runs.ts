@@ -3,8 +3,8 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseRun, runText } from '../../../lab/runs/run-file';
 import { deleteSaved, listSavedRuns, renameSaved, type SavedRun, textOfSaved } from '../../../lab/runs/saved-runs';
-import { download } from '../../browser/download';
-import { toast } from '../../browser/toast';
+import { saveJson } from '../../browser/download';
+import { withErrorToast } from '../../browser/toast';
 import { runFileName } from '../sharing/run-names-and-links';
 
 export interface SavedRunActions {
@@ -33,21 +33,14 @@ export function useSavedRuns() {
   );
   useEffect(() => void read(), [read]);
   const actions = useMemo<SavedRunActions>(() => {
-    const act = async (change: () => Promise<unknown>): Promise<void> => {
-      try {
-        await change();
-      } catch (thrown) {
-        toast.error(thrownMessage(thrown));
-      }
-      await read();
-    };
+    const act = (change: () => Promise<unknown>): Promise<void> => withErrorToast(change).then(read);
     return {
       rename: ({ id }, name) => void act(() => renameSaved(id, name)),
       downloadFile: (saved) =>
         void act(async () => {
           const name = nameOfSaved(saved);
           const text = withRunName(await textOfSaved(saved.id), name);
-          download(new Blob([text], { type: 'application/json' }), runFileName(name));
+          saveJson(text, runFileName(name));
         }),
       remove: (saved) =>
         void act(async () => {

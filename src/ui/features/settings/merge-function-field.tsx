@@ -1,7 +1,7 @@
 // Input for a custom merge function, shown only when `conflicts` is `merge`.
 import { useId } from 'react';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { TextArea } from '../../components/fields';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import type { FormValues } from './cluster-form';
 
@@ -20,15 +20,15 @@ export function MergeFunctionField({ values, onChange }: MergeFunctionFieldProps
       <label htmlFor={id} className="mb-1 block">
         Merge function
       </label>
-      <textarea
+      <TextArea
         id={id}
         rows={text === '' ? 1 : 6}
         value={text}
         placeholder="(base, siblings) => …"
         spellCheck={false}
         aria-describedby={`${id}description`}
-        onChange={(event) => onChange(event.target.value)}
-        className={`${INPUT_CLASS} block resize-y py-1.5`}
+        onChange={onChange}
+        className="block resize-y py-1.5"
       />
       <p id={`${id}description`} className="mt-1 text-xs text-ink-2">
         Replaces the built-in three-way merge. Leave empty to use the built-in merge.{' '}

@@ -6,8 +6,8 @@ import { THREE_REGIONS, TWO_REGIONS } from '../../../lab/settings/region-presets
 import { checkSettings, defaultSettings } from '../../../lab/settings/validate-settings';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { Input, Select } from '../../components/fields';
 import { Heading } from '../../components/heading';
-import { INPUT_CLASS } from '../../components/input-class';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab } from '../../context/lab-context';
 import { type ConfigInput, usePage } from '../../context/page-context';
@@ -208,37 +208,32 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
               <span className="max-w-24 min-w-6 shrink-0 truncate" title={name}>
                 {name}
               </span>
-              <input
+              <Input
                 type="number"
                 min={CAPACITY.min}
                 max={CAPACITY.max}
                 value={capacity}
                 aria-label={`Capacity of ${name}`}
                 aria-invalid={!isInRange(CAPACITY, capacity)}
-                onChange={(event) => change(index, { capacity: event.target.value })}
-                className={`${INPUT_CLASS} h-7 max-w-16`}
+                onChange={(typed) => change(index, { capacity: typed })}
+                className="h-7 max-w-16"
               />
               {dc !== undefined && (
-                <select
+                <Select
                   value={dc}
                   aria-label={`Datacenter of ${name}`}
-                  onChange={(event) => change(index, { dc: event.target.value })}
-                  className={`${INPUT_CLASS} h-7 max-w-24`}
-                >
-                  {datacenters.map((each) => (
-                    <option key={each} value={each}>
-                      {each}
-                    </option>
-                  ))}
-                </select>
+                  options={datacenters}
+                  onChange={(chosen) => change(index, { dc: chosen })}
+                  className="h-7 max-w-24"
+                />
               )}
-              <input
+              <Input
                 value={rack}
                 maxLength={32}
                 placeholder="rack"
                 aria-label={`Rack of ${name}`}
-                onChange={(event) => change(index, { rack: event.target.value })}
-                className={`${INPUT_CLASS} h-7 max-w-20`}
+                onChange={(typed) => change(index, { rack: typed })}
+                className="h-7 max-w-20"
               />
             </div>
           );

@@ -1,5 +1,4 @@
 // Types and helpers for a setting's UI metadata: label, description and allowed values.
-import { defaultSettings } from '../../../lab/settings/validate-settings';
 import type { Settings } from '../../../trace/events/event';
 import { bytesText, durationText } from '../../format/numbers';
 
@@ -89,23 +88,3 @@ export function isInRange({ unit, min, max = Number.POSITIVE_INFINITY }: NumberS
 export const describeSetting = (setting: Setting, value: unknown): string =>
   (setting.kind === 'choice' ? setting.options.find((option) => option.value === value)?.description : undefined) ??
   setting.description;
-
-/** Lists the dotted paths of all scalar settings, e.g. `link.latency.minMs`. Excludes `nodes`. */
-export function settingNames(settings: Settings): readonly string[] {
-  const names = (part: object, before: string): string[] =>
-    Object.entries(part).flatMap(([name, value]) =>
-      typeof value === 'object' && value !== null ? names(value, `${before}${name}.`) : [`${before}${name}`],
-    );
-  const { nodes: _, ...rest } = settings;
-  return names(rest, '');
-}
-
-/** Generates metadata for a setting missing from the catalogue, so that the UI never omits one. */
-export function genericSetting(name: string): Setting {
-  const value = settingValue(defaultSettings(), name);
-  const base = { name, label: name, description: 'No description is available for this setting.' };
-  if (typeof value === 'boolean') return { ...base, kind: 'switch' };
-  if (typeof value === 'number')
-    return { ...base, kind: 'number', unit: 'count', min: 0, max: undefined, atMost: undefined };
-  return { ...base, kind: 'choice', options: [{ value: String(value), description: base.description }] };
-}

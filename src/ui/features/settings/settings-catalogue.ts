@@ -1,14 +1,6 @@
 // Labels, descriptions and bounds of all cluster settings, for the new-cluster form and the settings dialog. Describe
 // new settings here.
-import { defaultSettings } from '../../../lab/settings/validate-settings';
-import {
-  type ChoiceSetting,
-  genericSetting,
-  type NumberSetting,
-  type SettingGroup,
-  type SwitchSetting,
-  settingNames,
-} from './setting';
+import type { ChoiceSetting, NumberSetting, SettingGroup, SwitchSetting } from './setting';
 
 type Bounds = Partial<Pick<NumberSetting, 'unit' | 'min' | 'max' | 'atMost'>>;
 
@@ -47,11 +39,18 @@ const onOff = (name: string, label: string, description: string): SwitchSetting 
   description,
 });
 
-const NODES = number('nodes', 'Nodes', 'How many nodes the cluster starts with; at most 64 in Web Workers.', {
-  max: 10_000,
-});
+/** Separate from the groups, because each node also has its own capacity and rack. */
+export const NODE_COUNT = number(
+  'nodes',
+  'Nodes',
+  'How many nodes the cluster starts with; at most 64 in Web Workers.',
+  {
+    max: 10_000,
+  },
+);
 
-const DESCRIBED: readonly SettingGroup[] = [
+/** A test checks that every setting is here. */
+export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Quorums',
     settings: [
@@ -237,18 +236,6 @@ const DESCRIBED: readonly SettingGroup[] = [
     ],
   },
 ];
-
-/** All groups, plus a final group for any settings not described above. */
-export const SETTING_GROUPS: readonly SettingGroup[] = addUndescribedSettings(DESCRIBED);
-
-/** Separate from the groups, because each node also has its own capacity and rack. */
-export const NODE_COUNT: NumberSetting = NODES;
-
-function addUndescribedSettings(groups: readonly SettingGroup[]): readonly SettingGroup[] {
-  const described = new Set(groups.flatMap((group) => group.settings.map(({ name }) => name)));
-  const rest = settingNames(defaultSettings()).filter((name) => !described.has(name));
-  return rest.length === 0 ? groups : [...groups, { title: 'Other settings', settings: rest.map(genericSetting) }];
-}
 
 export const REPLICAS_PREFIX = 'replicasPerDc.';
 

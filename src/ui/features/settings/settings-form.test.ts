@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { THREE_REGIONS, TWO_REGIONS } from '../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../lab/settings/validate-settings';
 import { configOf, nodeFormValuesOf, resizedNodes, valuesOf } from './cluster-form';
-import { isInRange, rangeText, settingNames, settingValue, valueText } from './setting';
+import { isInRange, rangeText, settingValue, valueText } from './setting';
 import { SETTING_GROUPS } from './settings-catalogue';
 import { concernsSetting, withFormLabels } from './validation-text';
 
@@ -15,8 +15,12 @@ const settingsFor = (config: unknown) => {
 
 describe('the settings form', () => {
   it('describes every cluster setting exactly once', () => {
-    expect(all.map(({ name }) => name).sort()).toEqual([...settingNames(defaultSettings())].sort());
-    expect(SETTING_GROUPS.map(({ title }) => title)).not.toContain('Other settings');
+    const paths = (part: object, before = ''): string[] =>
+      Object.entries(part).flatMap(([name, value]) =>
+        typeof value === 'object' && value !== null ? paths(value, `${before}${name}.`) : `${before}${name}`,
+      );
+    const { nodes: _, ...scalars } = defaultSettings();
+    expect(all.map(({ name }) => name).sort()).toEqual(paths(scalars).sort());
     for (const setting of all) expect(setting.description).toMatch(/\.$/);
   });
 

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Input, Labelled } from '../../components/fields';
 import type { RunLink } from './run-names-and-links';
 
 interface LinkFieldProps extends RunLink {
@@ -22,10 +22,9 @@ export function LinkField({ address, note, label = 'Link' }: LinkFieldProps) {
     <div>
       {address !== undefined && (
         <div className="flex items-end gap-2">
-          <label className="min-w-0 flex-1">
-            <span className="mb-1 block">{label}</span>
-            <input ref={field} readOnly value={address} className={`${INPUT_CLASS} h-8`} />
-          </label>
+          <Labelled label={label} className="min-w-0 flex-1">
+            <Input ref={field} readOnly value={address} />
+          </Labelled>
           <Button look="primary" onClick={() => void copy(address)}>
             {copied === address ? 'Copied' : `Copy ${label.toLowerCase()}`}
           </Button>

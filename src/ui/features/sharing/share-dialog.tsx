@@ -2,7 +2,6 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../interop/data/key-export';
 import { EXPORTERS, type ExportFormat, exportTrace } from '../../../interop/exporters/exporters';
 import { exportKeysInWorker } from '../../../interop/files/files-client';
@@ -10,11 +9,11 @@ import { type Run, runText } from '../../../lab/runs/run-file';
 import type { ThumbnailData } from '../../../lab/runs/run-thumbnail';
 import { saveRun } from '../../../lab/runs/saved-runs';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { download } from '../../browser/download';
-import { toast } from '../../browser/toast';
+import { download, saveJson } from '../../browser/download';
+import { showError, withErrorToast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { Input, Labelled } from '../../components/fields';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { SegmentedControl } from '../../components/segmented-control';
@@ -62,12 +61,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
   const named = { ...run, name: name === '' ? defaultName : name };
   const save = async () => {
     setSaving(true); // prevent a double click from saving twice
-    try {
-      await saveRun(named, sketch);
-      setSaved(named.name);
-    } catch (thrown) {
-      toast.error(thrownMessage(thrown));
-    }
+    await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
   };
   return (
@@ -84,11 +78,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
           <p role="status" className="mr-auto text-xs text-ink-2">
             {saved !== undefined && 'To reopen it, choose “Open a run…” in the menu.'}
           </p>
-          <Button
-            onClick={() => download(new Blob([runText(named)], { type: 'application/json' }), runFileName(named.name))}
-          >
-            Download file
-          </Button>
+          <Button onClick={() => saveJson(runText(named), runFileName(named.name))}>Download file</Button>
           <Button disabled={isSaving || saved === named.name} onClick={() => void save()}>
             {saved === named.name ? 'Saved' : 'Save in this browser'}
           </Button>
@@ -97,16 +87,9 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
     >
       <div className="space-y-4">
         <SegmentedControl label="Share as" value={format} options={FORMATS} onChange={setFormat} />
-        <label className="block">
-          <span className="mb-1 block">Name</span>
-          <input
-            value={typed}
-            placeholder={defaultName}
-            maxLength={100}
-            onChange={({ target }) => setTyped(target.value)}
-            className={`${INPUT_CLASS} h-8`}
-          />
-        </label>
+        <Labelled label="Name">
+          <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
+        </Labelled>
         {format === 'embed' ? (
           <EmbedForm run={named} />
         ) : (
@@ -125,13 +108,10 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
 /** Menu for exporting the trace or the stored keys in other tools' formats. */
 function ExportMenu({ name }: { readonly name: string }) {
   const lab = useLab();
-  const save = async (content: Promise<BlobPart>, type: string, extension: string) => {
-    try {
-      download(new Blob([await content], { type }), `${toFileName(name, 'run')}.${extension}`);
-    } catch (thrown) {
-      toast.error(thrownMessage(thrown));
-    }
-  };
+  const save = (content: Promise<BlobPart>, type: string, extension: string) =>
+    withErrorToast(async () =>
+      download(new Blob([await content], { type }), `${toFileName(name, 'run')}.${extension}`),
+    );
   const saveTrace = (kind: ExportFormat) => {
     const { type, extension } = EXPORTERS[kind];
     void save(

@@ -10,8 +10,8 @@ import { checkSettings } from '../../../lab/settings/validate-settings';
 import type { Settings } from '../../../trace/events/event';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { Select } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
-import { INPUT_CLASS } from '../../components/input-class';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { NodeName } from '../../components/node-name';
@@ -247,17 +247,12 @@ function Choice({ name, value, max, onChange }: ChoiceProps) {
   return (
     <label className="inline-flex items-center gap-2">
       {name}
-      <select
+      <Select
         value={value}
-        onChange={({ target }) => onChange(Number(target.value))}
-        className={`${INPUT_CLASS} h-8 w-16`}
-      >
-        {Array.from({ length: max }, (_, i) => i + 1).map((count) => (
-          <option key={count} value={count}>
-            {count}
-          </option>
-        ))}
-      </select>
+        options={Array.from({ length: max }, (_, i) => `${i + 1}`)}
+        onChange={(count) => onChange(Number(count))}
+        className="h-8 w-16"
+      />
     </label>
   );
 }

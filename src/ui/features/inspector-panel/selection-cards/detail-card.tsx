@@ -7,7 +7,8 @@ import { IconButton } from '../../../components/icon-button';
 interface DetailCardProps {
   readonly title: ReactNode;
   readonly label: string;
-  readonly facts: readonly (readonly [name: string, value: ReactNode])[];
+  /** By name. Those that are undefined or false are left out. */
+  readonly facts: Readonly<Record<string, ReactNode>>;
   readonly onClose: () => void;
   readonly children?: ReactNode;
 }
@@ -20,12 +21,14 @@ export function DetailCard({ title, label, facts, onClose, children }: DetailCar
         <IconButton icon={X} label={`Deselect ${label}`} small onClick={onClose} />
       </div>
       <dl className="mt-1 grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-0.5 text-xs">
-        {facts.map(([name, value]) => (
-          <div key={name} className="contents">
-            <dt className="text-ink-2">{name}</dt>
-            <dd className="truncate">{value}</dd>
-          </div>
-        ))}
+        {Object.entries(facts)
+          .filter(([, value]) => value)
+          .map(([name, value]) => (
+            <div key={name} className="contents">
+              <dt className="text-ink-2">{name}</dt>
+              <dd className="truncate">{value}</dd>
+            </div>
+          ))}
       </dl>
       {children}
     </aside>

@@ -37,39 +37,20 @@ export function MessageCard() {
         </>
       }
       onClose={onClose}
-      facts={[
-        [
-          'sent',
-          <span key="sent" className="font-mono">
-            {clockText(message.sentAt)}
-          </span>,
-        ],
-        [
-          'due',
-          <span
-            key="due"
-            className="font-mono"
-          >{`${clockText(message.due)} (${durationText((message.due - message.sentAt) / 1000)})`}</span>,
-        ],
-        [
-          'state',
-          <WrappedText key="state" text={message.copy ? `${endText(message)} · a duplicate` : endText(message)} />,
-        ],
-        ...(key === undefined
-          ? []
-          : [['key', <SelectButton key="key" text={key} onClick={() => select({ selectedKey: key })} />] as const]),
-        ...(request === undefined
-          ? []
-          : [
-              [
-                'request',
-                <span key="request">
-                  <SelectButton text={request} onClick={() => select({ selectedRequest: request })} /> ·{' '}
-                  <WaterfallButton request={request} />
-                </span>,
-              ] as const,
-            ]),
-      ]}
+      facts={{
+        sent: <span className="font-mono">{clockText(message.sentAt)}</span>,
+        due: (
+          <span className="font-mono">{`${clockText(message.due)} (${durationText((message.due - message.sentAt) / 1000)})`}</span>
+        ),
+        state: <WrappedText text={message.copy ? `${endText(message)} · a duplicate` : endText(message)} />,
+        key: key && <SelectButton text={key} onClick={() => select({ selectedKey: key })} />,
+        request: request && (
+          <>
+            <SelectButton text={request} onClick={() => select({ selectedRequest: request })} /> ·{' '}
+            <WaterfallButton request={request} />
+          </>
+        ),
+      }}
     >
       {message.end === undefined && <MessageActionButtons id={id} />}
     </DetailCard>

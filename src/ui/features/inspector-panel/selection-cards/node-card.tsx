@@ -40,24 +40,15 @@ export function NodeCard() {
         </>
       }
       onClose={() => select({ selectedNode: undefined })}
-      facts={[
-        ...(state.reason === undefined
-          ? []
-          : [['because', <WrappedText key="because" text={state.reason} />] as const]),
-        ...(state.full === undefined
-          ? []
-          : [['disk', <WrappedText key="full" text={diskFullText(state.full)} />] as const]),
-        ...(state.rebuilding === undefined
-          ? []
-          : [['copies', <WrappedText key="copies" text={rebuildingText(state.rebuilding)} />] as const]),
+      facts={{
+        because: state.reason && <WrappedText text={state.reason} />,
+        disk: state.full !== undefined && <WrappedText text={diskFullText(state.full)} />,
+        copies: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
         ...conditionFacts(view, node),
-        ['state', `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`],
-        ['holds', storedDataText(view, node)],
-        [
-          'links',
-          cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
-        ],
-      ]}
+        state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
+        holds: storedDataText(view, node),
+        links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
+      }}
     >
       <div className="mt-2 flex flex-wrap gap-2">
         <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
@@ -94,19 +85,17 @@ function storedDataText({ nodes, storage }: ClusterView, node: NodeId): string {
 }
 
 /** Rows for non-default properties: ring role, datacenter, capacity, rack, clock skew and disk latency. */
-function conditionFacts(view: ClusterView, node: NodeId): readonly (readonly [string, string])[] {
-  const state = view.nodes.get(node);
+function conditionFacts(view: ClusterView, node: NodeId) {
   const role = ringRole(view, node);
-  const { capacity = 1, rack, dc, clock, disk } = state ?? {};
-  return [
-    ...(role === 'member' ? [] : [['ring', role] as const]),
-    ...(dc === undefined ? [] : [['datacenter', dc] as const]),
-    ...(capacity === 1 && rack === undefined
-      ? []
-      : [['place', `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}`] as const]),
-    ...(clock === undefined ? [] : [['clock', clockOffsetText(clock)] as const]),
-    ...(disk === undefined ? [] : [['disk speed', `${diskText(disk)} per access`] as const]),
-  ];
+  const { capacity = 1, rack, dc, clock, disk } = view.nodes.get(node) ?? {};
+  return {
+    ring: role !== 'member' && role,
+    datacenter: dc,
+    place:
+      (capacity !== 1 || rack !== undefined) && `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}`,
+    clock: clock && clockOffsetText(clock),
+    'disk speed': disk && `${diskText(disk)} per access`,
+  };
 }
 
 /** Lists the hints that the selected node holds for others and those that others hold for it. */

@@ -29,19 +29,16 @@ export function RequestCard() {
         </>
       }
       onClose={onClose}
-      facts={[
-        ['route', <RequestRoute key="asked" request={request} />],
-        [
-          'time',
-          <span key="time">
+      facts={{
+        route: <RequestRoute request={request} />,
+        time: (
+          <>
             {timeText(request)} · <WaterfallButton request={request.request} />
-          </span>,
-        ],
-        ...(anomaly === undefined ? [] : [['why', <WrappedText key="why" text={anomaly.explanation} />] as const]),
-        ...(request.reason === undefined
-          ? []
-          : [['because', <WrappedText key="because" text={request.reason} />] as const]),
-      ]}
+          </>
+        ),
+        why: anomaly && <WrappedText text={anomaly.explanation} />,
+        because: request.reason && <WrappedText text={request.reason} />,
+      }}
     >
       {shortfall === undefined ? <ReplicaTable request={request} /> : <ShortfallNote shortfall={shortfall} />}
     </DetailCard>

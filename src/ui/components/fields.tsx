@@ -1,0 +1,122 @@
+// Form controls in the page's style. `onChange` receives the new value.
+import { type ComponentProps, type ReactNode, useRef } from 'react';
+import { Button } from './button';
+import { INPUT_CLASS } from './input-class';
+
+type ControlProps<Tag extends 'input' | 'select' | 'textarea', Value = string> = Omit<
+  ComponentProps<Tag>,
+  'onChange'
+> & {
+  readonly onChange?: (value: Value) => void;
+};
+
+export const Input = ({ onChange, className = 'h-8', ...rest }: ControlProps<'input'>) => (
+  <input {...rest} onChange={({ target }) => onChange?.(target.value)} className={`${INPUT_CLASS} ${className}`} />
+);
+
+export const TextArea = ({ onChange, className = 'block py-1.5', ...rest }: ControlProps<'textarea'>) => (
+  <textarea {...rest} onChange={({ target }) => onChange?.(target.value)} className={`${INPUT_CLASS} ${className}`} />
+);
+
+interface SelectProps extends ControlProps<'select'> {
+  /** Listed after any `children`. A plain value is its own label. */
+  readonly options: readonly (string | readonly [value: string | number, label: string])[];
+}
+
+export const Select = ({ options, children, onChange, className = 'h-8', ...rest }: SelectProps) => (
+  <select {...rest} onChange={({ target }) => onChange?.(target.value)} className={`${INPUT_CLASS} ${className}`}>
+    {children}
+    {options.map((option) => {
+      const [value, label] = typeof option === 'string' ? [option, option] : option;
+      return (
+        <option key={value} value={value}>
+          {label}
+        </option>
+      );
+    })}
+  </select>
+);
+
+interface LabelledProps {
+  readonly label: string;
+  readonly small?: boolean;
+  readonly className?: string;
+  readonly children: ReactNode;
+}
+
+/** A control below its label. */
+export const Labelled = ({ label, small = false, className = 'block', children }: LabelledProps) => (
+  // biome-ignore lint/a11y/noLabelWithoutControl: the control is the child
+  <label className={className}>
+    <span className={`mb-1 block ${small ? 'text-xs text-ink-2' : ''}`}>{label}</span>
+    {children}
+  </label>
+);
+
+/** `children`, `title` and `className` belong to its label. */
+export const Checkbox = ({
+  children,
+  title,
+  className = 'gap-2',
+  onChange,
+  ...rest
+}: ControlProps<'input', boolean>) => (
+  <label className={`flex items-center ${className}`} title={title}>
+    <input {...rest} type="checkbox" onChange={({ target }) => onChange?.(target.checked)} className="accent-accent" />
+    {children}
+  </label>
+);
+
+interface CheckboxGroupProps<Word extends string> {
+  readonly title: string;
+  readonly all: readonly Word[];
+  readonly labels: Readonly<Record<Word, string>>;
+  readonly chosen: readonly Word[];
+  readonly onChange: (chosen: readonly Word[]) => void;
+}
+
+export function CheckboxGroup<Word extends string>({ title, all, labels, chosen, onChange }: CheckboxGroupProps<Word>) {
+  const set = (word: Word) => (isOn: boolean) =>
+    onChange(all.filter((each) => (each === word ? isOn : chosen.includes(each))));
+  return (
+    <fieldset className="mt-4 first:mt-0">
+      <legend className="mb-1 font-medium">{title}</legend>
+      {all.map((word) => (
+        <Checkbox key={word} className="gap-2 py-0.5" checked={chosen.includes(word)} onChange={set(word)}>
+          {labels[word]}
+        </Checkbox>
+      ))}
+    </fieldset>
+  );
+}
+
+interface FileButtonProps extends ComponentProps<typeof Button>, Pick<ComponentProps<'input'>, 'accept' | 'multiple'> {
+  /** The file input's accessible name. The button shows it too, unless it has children. */
+  readonly label: string;
+  readonly onFiles: (files: readonly [File, ...File[]]) => void;
+}
+
+/** A button that opens the file chooser. */
+export function FileButton({ label, accept, multiple, onFiles, children = `${label}…`, ...rest }: FileButtonProps) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button {...rest} onClick={() => input.current?.click()}>
+        {children}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        accept={accept}
+        multiple={multiple}
+        aria-label={label}
+        className="hidden"
+        onChange={({ target }) => {
+          const [first, ...others] = target.files ?? [];
+          target.value = ''; // so that choosing the same file again fires another event
+          if (first !== undefined) onFiles([first, ...others]);
+        }}
+      />
+    </>
+  );
+}
