@@ -112,6 +112,7 @@ describe('rule 23: suspicion and confirmation', () => {
         .ticks(atS)
         .receive(atS, 'n2', confirm(10));
     expect(seen.events('NodeDeclaredDown')).toMatchObject([{ of: 'n5', confirmers: ['n2'] }]);
+    expect(seen.events('SuspicionConfirmed').map(({ needed }) => needed)).toEqual([2, 1]);
   });
 
   it('ignores confirmations that predate a newer heartbeat', () => {

@@ -111,8 +111,8 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
     // Since the first confirmation, another witness may have failed, or this node's isolation may have ended.
-    if (isLong && row.confirmers.size >= needed && hasReliableView(core)) declareDown(core, row);
-    return;
+    const isEnoughNow = isLong && row.confirmers.size >= needed && hasReliableView(core);
+    if (!isEnoughNow) return;
   }
   row.confirmers.add(from);
   trace(core, { kind: 'SuspicionConfirmed', of: row.node, by: from, count: row.confirmers.size, needed });
