@@ -24,7 +24,7 @@ interface Bench {
 const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 
-async function inBrowser(checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> {
+async function withBrowser(checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> {
   const profile = mkdtempSync(join(tmpdir(), 'ringside-profile-'));
   const { port, close } = await serve(join(checkout, 'dist'), 0);
   const context = await chromium.launchPersistentContext(profile, {
@@ -74,7 +74,7 @@ async function show(page: Page, view: View): Promise<void> {
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
 export const idleScene = (checkout: string, view: View): Promise<Figures> =>
-  inBrowser(checkout, async ({ page, address, measure }) => {
+  withBrowser(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
     await show(page, view);
@@ -91,14 +91,14 @@ async function runClass(): Promise<void> {
   await lab.speed(1);
   await lab.play();
   let next = 0;
-  const seat = async () => {
+  const runStudent = async () => {
     for (let i = next++; i < 300; i = next++) {
       const [student, via] = [lab.client(`student${i}`), i % 2 ? 'n1' : 'n4'];
       const { siblings = [] } = await student.get('cart:alice', { via });
       await student.put('cart:alice', [...new Set(siblings.flat()), `item ${i}`] as string[], { via });
     }
   };
-  await Promise.all(Array.from({ length: 8 }, seat));
+  await Promise.all(Array.from({ length: 8 }, runStudent));
 }
 
 /** Clicks the client tabs in turn until `work` ends. Returns the longest time from a click to the next paint, in ms. */
@@ -116,7 +116,7 @@ async function slowestClick(page: Page, work: Promise<void>): Promise<number> {
 }
 
 export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =>
-  inBrowser(checkout, async ({ page, address, measure }) => {
+  withBrowser(checkout, async ({ page, address, measure }) => {
     const noUi = { contentType: 'text/javascript', body: 'await new Promise(() => {});' };
     if (!hasUi) await page.route(/\/mount-[\w-]{8}\.js$/, (route) => route.fulfill(noUi));
     await page.goto(address);
@@ -133,7 +133,7 @@ export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =
   });
 
 export const loadScene = (checkout: string, executor: 'workers' | 'in-process'): Promise<Figures> =>
-  inBrowser(checkout, async ({ page, address, measure }) => {
+  withBrowser(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(async (how) => void (await window.ringside?.create({}, { executor: how, seed: 1 })), executor);
     await page.waitForTimeout(SETTLE_MS);
@@ -142,12 +142,12 @@ export const loadScene = (checkout: string, executor: 'workers' | 'in-process'):
   });
 
 export const startScene = (checkout: string): Promise<Figures> =>
-  inBrowser(checkout, async ({ page, address }) => ({
+  withBrowser(checkout, async ({ page, address }) => ({
     'ms to five live nodes': (await openPage(page, address))['five live nodes drawn'],
   }));
 
 /** Runs in the page. A `factor` of 10 gives 10,000 keys, 100 siblings and an hour of lab time. */
-async function grow(factor: number): Promise<void> {
+async function buildScaledCluster(factor: number): Promise<void> {
   const lab = await window.ringside?.create({}, { executor: 'in-process', seed: 1 });
   if (lab === undefined) throw new Error('The page has no lab.');
   await lab.runFor(360_000 * factor);
@@ -161,9 +161,9 @@ async function grow(factor: number): Promise<void> {
 }
 
 export const scaleScene = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
-  inBrowser(checkout, async ({ page, address, measure }) => {
+  withBrowser(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
-    await page.evaluate(grow, factor);
+    await page.evaluate(buildScaledCluster, factor);
     await selectCart(page);
     const figures: Record<string, number> = {};
     for (const view of views) {

@@ -36,12 +36,12 @@ function watchOpening(): void {
   new PerformanceObserver((list) => {
     for (const { name, startTime } of list.getEntries()) if (name === 'first-paint') marks['first paint'] = startTime;
   }).observe({ type: 'paint', buffered: true });
-  const look = (): void => {
+  const pollPage = (): void => {
     if (document.querySelectorAll('[data-ring] [data-node][data-state=live]').length === 5)
       marks['five live nodes drawn'] = performance.now();
-    else requestAnimationFrame(look);
+    else requestAnimationFrame(pollPage);
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(pollPage);
 }
 
 /** Returns the ms taken to replace the cluster with `nodes` workers and complete a put. */

@@ -44,10 +44,10 @@ const clusterPart = (url: string): string => {
 
 const [variant] = VARIANTS;
 if (variant === undefined) throw new Error('there is nothing to measure');
-const work = (): void => {
+const runBatch = (): void => {
   for (let i = 0; i < 10; i++) runWorkload(variant.mix());
 };
-work();
-const shares = await profileByLayer(work);
+runBatch();
+const shares = await profileByLayer(runBatch);
 console.log('\nShare of the CPU time, trace dropped');
 for (const [part, share] of shares) console.log(`${part.padEnd(44)}${(100 * share).toFixed(1).padStart(6)} %`);

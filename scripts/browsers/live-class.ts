@@ -4,7 +4,7 @@ import type { Browser, Locator, Page } from 'playwright';
 
 const TIMEOUT_MS = 90_000;
 
-export const see = (where: Page | Locator, text: string | RegExp): Promise<void> =>
+export const waitForText = (where: Page | Locator, text: string | RegExp): Promise<void> =>
   where.getByText(text).filter({ visible: true }).first().waitFor();
 export const press = (where: Page | Locator, name: string | RegExp): Promise<void> =>
   where.getByRole('button', { name }).click();
@@ -25,14 +25,14 @@ export async function joinClass(browser: Browser, address: string, name: string,
   if (code !== undefined) await phone.getByLabel('Join code').fill(code.toLowerCase());
   await phone.getByLabel('Your name').fill(name);
   await press(phone, 'Join');
-  await see(phone.getByRole('banner'), name);
+  await waitForText(phone.getByRole('banner'), name);
   return phone;
 }
 
 export async function addItem(phone: Page, item: string): Promise<void> {
   await phone.getByLabel('Item', { exact: true }).fill(item);
   await press(phone, /^Add$/);
-  await see(phone.getByRole('listitem'), item);
+  await waitForText(phone.getByRole('listitem'), item);
 }
 
 type Students = readonly [Page, Page, Page];
@@ -47,20 +47,20 @@ export async function holdPoll(teacher: Page, [ann, bo, cy]: Students, onScene?:
   await press(bo, 'B. Only R = W = 1');
   await press(cy, 'C. Both');
   await press(cy, 'B. Only R = W = 1');
-  await see(bar, '3 of 3 voted');
+  await waitForText(bar, '3 of 3 voted');
   await cy.reload();
-  await see(cy, 'You voted B.');
+  await waitForText(cy, 'You voted B.');
   await onScene?.('poll-open');
   await press(bar, 'Reveal the votes');
-  await see(bar, /^B\. Only R = W = 12$/);
-  await see(ann, /^B\. Only R = W = 167%$/);
+  await waitForText(bar, /^B\. Only R = W = 12$/);
+  await waitForText(ann, /^B\. Only R = W = 167%$/);
   await onScene?.('poll-revealed');
   await press(bar, 'Run the cluster');
-  await see(ann, 'You voted A. The answer is B.');
-  await see(bo, 'You voted B. Correct.');
+  await waitForText(ann, 'You voted A. The answer is B.');
+  await waitForText(bo, 'You voted B. Correct.');
   await onScene?.('poll-answered');
   await press(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
-  await see(cy, 'Overlap costs latency');
+  await waitForText(cy, 'Overlap costs latency');
 }
 
 export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {
@@ -69,16 +69,16 @@ export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onS
   await addItem(ann, 'notebook');
   await teacher.evaluate(() => window.ringside?.whenIdle());
   await press(bar, 'Split the room');
-  await see(ann, 'You are on Side A');
-  await see(bo, 'You are on Side B');
+  await waitForText(ann, 'You are on Side A');
+  await waitForText(bo, 'You are on Side B');
   await addItem(ann, 'apples');
   await addItem(bo, 'bread');
   await addItem(cy, 'cheese');
-  await see(cy.getByRole('listitem'), 'apples');
+  await waitForText(cy.getByRole('listitem'), 'apples');
   await onScene?.('cart-split');
   await press(bar, 'Freeze and heal');
-  await see(bo, 'The teacher has frozen input.');
-  await see(bar, 'Show 2 siblings');
+  await waitForText(bo, 'The teacher has frozen input.');
+  await waitForText(bar, 'Show 2 siblings');
   await teacher.waitForFunction(() => {
     const lab = window.ringside;
     const isAllUp = [...(lab?.view('membership').values() ?? [])].every((peers) =>
@@ -88,12 +88,12 @@ export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onS
   });
   await onScene?.('cart-healed');
   await press(bar, 'Show 2 siblings');
-  for (const item of ['cheese', 'bread']) await see(teacher.getByRole('dialog'), item);
+  for (const item of ['cheese', 'bread']) await waitForText(teacher.getByRole('dialog'), item);
   await press(teacher.getByRole('dialog'), 'Close');
   await press(bar, 'Unfreeze input');
   await press(bo, 'Refresh');
-  await see(bo, 'The cart has 2 siblings');
+  await waitForText(bo, 'The cart has 2 siblings');
   await onScene?.('cart-siblings');
   await addItem(bo, 'dates');
-  await see(bo, 'Last response: 5 items');
+  await waitForText(bo, 'Last response: 5 items');
 }

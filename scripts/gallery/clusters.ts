@@ -14,7 +14,7 @@ export interface Cluster {
   readonly isPast?: boolean;
 }
 
-async function calm(lab: Lab): Promise<void> {
+async function setUpQuietCluster(lab: Lab): Promise<void> {
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   for (let i = 0; i < 12; i++) await phone.put(`user:${1200 + i}`, { name: `user ${i}`, visits: i * 7 });
   await phone.put('cart:alice', ['pen']);
@@ -46,7 +46,7 @@ async function partition(lab: Lab): Promise<void> {
 }
 
 /** Many keys, a few of them hot, with some nodes dead and others partitioned. */
-async function busy(lab: Lab): Promise<void> {
+async function setUpBusyCluster(lab: Lab): Promise<void> {
   const nodes = lab.config.nodes.map(({ id }) => id as string);
   await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`user:${1200 + i}`, { visits: i })));
   await lab.put('cart:alice', ['pen']);
@@ -57,7 +57,7 @@ async function busy(lab: Lab): Promise<void> {
 }
 
 /** A thousand keys, and thirty siblings of one. */
-async function crowded(lab: Lab): Promise<void> {
+async function setUpCrowdedCluster(lab: Lab): Promise<void> {
   for (let batch = 0; batch < 4; batch++)
     await Promise.all(Array.from({ length: 250 }, (_, i) => lab.put(`user:${batch * 250 + i}`, { visits: i })));
   await lab.partition([['n1', 'n2']]);
@@ -66,12 +66,12 @@ async function crowded(lab: Lab): Promise<void> {
 }
 
 /** A sixth node is partway through streaming its ranges. */
-async function joining(lab: Lab): Promise<void> {
+async function setUpJoiningNode(lab: Lab): Promise<void> {
   for (let i = 0; i < 40; i++) await lab.put(`user:${1200 + i}`, { name: `user ${i}`, note: 'x'.repeat(2000) });
   await lab.put('cart:alice', ['pen']);
   await lab.addNode();
-  const streamed = () => [...lab.view('transfers').values()].reduce((sum, { keys }) => sum + keys, 0);
-  for (let i = 0; i < 400 && streamed() < 20; i++) await lab.runFor(5);
+  const streamedKeyCount = () => [...lab.view('transfers').values()].reduce((sum, { keys }) => sum + keys, 0);
+  for (let i = 0; i < 400 && streamedKeyCount() < 20; i++) await lab.runFor(5);
 }
 
 /** Two concurrent writes under last-write-wins, after membership changes. */
@@ -89,16 +89,16 @@ async function lastWriteWins(lab: Lab): Promise<void> {
 }
 
 export const CLUSTERS = {
-  calm: { name: '5 nodes, calm', settings: {}, happens: calm },
+  calm: { name: '5 nodes, calm', settings: {}, happens: setUpQuietCluster },
   torn: { name: '5 nodes in a partition', settings: {}, happens: partition },
   past: { name: '5 nodes, in the past', settings: {}, happens: partition, isPast: true },
   three: { name: '3 nodes in a partition', settings: { nodes: 3 }, happens: partition },
   twelve: { name: '12 nodes in a partition', settings: { nodes: 12 }, happens: partition },
   many: { name: '32 nodes in a partition', settings: { nodes: 32 }, happens: partition },
   largest: { name: '64 nodes in a partition', settings: { nodes: 64 }, happens: partition },
-  crowded: { name: '1,000 keys and 30 siblings', settings: {}, happens: crowded },
-  heat: { name: '300 nodes in a partition', settings: { nodes: 300 }, happens: busy },
-  modulo: { name: 'joining under modulo', settings: { placement: 'modulo' }, happens: joining },
+  crowded: { name: '1,000 keys and 30 siblings', settings: {}, happens: setUpCrowdedCluster },
+  heat: { name: '300 nodes in a partition', settings: { nodes: 300 }, happens: setUpBusyCluster },
+  modulo: { name: 'joining under modulo', settings: { placement: 'modulo' }, happens: setUpJoiningNode },
   wins: { name: 'last write wins', settings: { conflicts: 'last-write-wins' }, happens: lastWriteWins },
 } as const satisfies Readonly<Record<string, Cluster>>;
 

@@ -20,7 +20,7 @@ interface Screenshot {
   readonly findings: readonly string[];
 }
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[sign] ?? sign);
 
 const STYLE = `
@@ -38,9 +38,9 @@ function indexPage(screenshots: readonly Screenshot[]): string {
   const clusters = [...new Set(screenshots.map(({ cluster }) => cluster))];
   const sections = clusters.map(
     (name) =>
-      `<h2>${escaped(name)}</h2>\n<section>\n${screenshots
+      `<h2>${escapeHtml(name)}</h2>\n<section>\n${screenshots
         .filter(({ cluster }) => cluster === name)
-        .map(figure)
+        .map(figureHtml)
         .join('\n')}\n</section>`,
   );
   return `<!doctype html>
@@ -55,11 +55,11 @@ ${sections.join('\n')}
 `;
 }
 
-function figure({ file, view, findings }: Screenshot): string {
-  const list = findings.map((finding) => `<li>${escaped(finding)}</li>`).join('');
+function figureHtml({ file, view, findings }: Screenshot): string {
+  const list = findings.map((finding) => `<li>${escapeHtml(finding)}</li>`).join('');
   const found =
     findings.length === 0 ? '' : `<details><summary>${findings.length} findings</summary><ul>${list}</ul></details>`;
-  return `<figure><a href="${escaped(file)}"><img loading="lazy" src="${escaped(file)}" alt="${escaped(view)}"></a><figcaption>${escaped(view)}${found}</figcaption></figure>`;
+  return `<figure><a href="${escapeHtml(file)}"><img loading="lazy" src="${escapeHtml(file)}" alt="${escapeHtml(view)}"></a><figcaption>${escapeHtml(view)}${found}</figcaption></figure>`;
 }
 
 const USAGE = `Usage: npm run gallery -- [--only WORD,…] [--into FOLDER]
@@ -152,16 +152,16 @@ function waitForLayout(page: Page): Promise<void> {
 }
 
 async function findingsOf(page: Page, isTouched: boolean): Promise<readonly string[]> {
-  const naming = (kind: string, found: readonly string[]) => found.map((each) => `${kind}: ${each}`);
+  const labelFindings = (kind: string, found: readonly string[]) => found.map((each) => `${kind}: ${each}`);
   const sideways = await horizontalOverflow(page);
   return [
-    ...naming('overlapping text', await overlappingTexts(page)),
-    ...naming('overlapping elements', await overlappingParts(page)),
-    ...naming('covered node', await coveredNodes(page)),
-    ...naming('cut off', await clippedTexts(page)),
-    ...naming('small type', await smallTexts(page, 12)),
-    ...naming('small target', isTouched ? await smallTargets(page) : []),
-    ...naming('tap intercepted by another element', isTouched ? await interceptedTaps(page) : []),
+    ...labelFindings('overlapping text', await overlappingTexts(page)),
+    ...labelFindings('overlapping elements', await overlappingParts(page)),
+    ...labelFindings('covered node', await coveredNodes(page)),
+    ...labelFindings('cut off', await clippedTexts(page)),
+    ...labelFindings('small type', await smallTexts(page, 12)),
+    ...labelFindings('small target', isTouched ? await smallTargets(page) : []),
+    ...labelFindings('tap intercepted by another element', isTouched ? await interceptedTaps(page) : []),
     ...(sideways > 0 ? [`wider than the window: ${sideways} px`] : []),
   ];
 }

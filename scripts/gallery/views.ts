@@ -27,43 +27,48 @@ const PHONE_PARTS = ['Client', 'Inspect', 'Timeline', 'Ring'];
 const DRAWERS = ['Client and nodes', 'Inspector'];
 const TABS = ['Gossip', 'Merkle', 'Storage', 'Events', 'Versions'];
 
-const each = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>
+const viewsForParts = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>
   parts.map((part) => ({ size, look, part }));
-const at = (look: Theme, ...sizes: readonly View['size'][]): readonly View[] => sizes.map((size) => ({ size, look }));
+const viewsAtSizes = (look: Theme, ...sizes: readonly View['size'][]): readonly View[] =>
+  sizes.map((size) => ({ size, look }));
 
-const COMMON_VIEWS = [...at('light', 'hall', 'desk', 'tablet', 'phone'), ...at('dark', 'laptop')];
+const COMMON_VIEWS = [...viewsAtSizes('light', 'hall', 'desk', 'tablet', 'phone'), ...viewsAtSizes('dark', 'laptop')];
 
 /** Every view on the stage, in both themes. */
 const STAGE_VIEWS = ['ring', 'versions', 'gossip', 'merkle', 'storage'].flatMap((stage) =>
   (['notebook', 'hall', 'phone'] as const)
-    .flatMap((size) => [...at('light', size), ...at('dark', size)])
+    .flatMap((size) => [...viewsAtSizes('light', size), ...viewsAtSizes('dark', size)])
     .map((view) => ({ ...view, stage })),
 );
 
 export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
-  calm: [...at('light', 'hall', 'desk', 'phone'), ...at('dark', 'desk')],
+  calm: [...viewsAtSizes('light', 'hall', 'desk', 'phone'), ...viewsAtSizes('dark', 'desk')],
   torn: [
-    ...at('light', 'hall', 'desk', 'laptop', 'zoomed', 'tablet'),
-    ...at('dark', 'desk', 'laptop', 'phone'),
-    ...at('projector', 'hall', 'desk', 'laptop'),
-    ...at('forced colours', 'desk', 'zoomed', 'phone'),
-    ...each('desk', 'light', TABS),
-    ...each('laptop', 'light', TABS),
-    ...each('desk', 'forced colours', TABS),
-    ...each('tablet', 'light', DRAWERS),
-    ...each('phone', 'light', PHONE_PARTS),
-    ...each('zoomed', 'light', PHONE_PARTS),
+    ...viewsAtSizes('light', 'hall', 'desk', 'laptop', 'zoomed', 'tablet'),
+    ...viewsAtSizes('dark', 'desk', 'laptop', 'phone'),
+    ...viewsAtSizes('projector', 'hall', 'desk', 'laptop'),
+    ...viewsAtSizes('forced colours', 'desk', 'zoomed', 'phone'),
+    ...viewsForParts('desk', 'light', TABS),
+    ...viewsForParts('laptop', 'light', TABS),
+    ...viewsForParts('desk', 'forced colours', TABS),
+    ...viewsForParts('tablet', 'light', DRAWERS),
+    ...viewsForParts('phone', 'light', PHONE_PARTS),
+    ...viewsForParts('zoomed', 'light', PHONE_PARTS),
     ...STAGE_VIEWS,
   ],
-  past: [...at('light', 'desk', 'zoomed', 'phone'), ...at('projector', 'laptop'), ...at('dark', 'desk')],
+  past: [
+    ...viewsAtSizes('light', 'desk', 'zoomed', 'phone'),
+    ...viewsAtSizes('projector', 'laptop'),
+    ...viewsAtSizes('dark', 'desk'),
+  ],
   three: [...COMMON_VIEWS, ...STAGE_VIEWS],
   twelve: [...COMMON_VIEWS, ...STAGE_VIEWS],
   largest: STAGE_VIEWS,
   crowded: STAGE_VIEWS,
-  many: [...COMMON_VIEWS, ...each('desk', 'light', TABS)],
-  heat: [...COMMON_VIEWS, ...at('forced colours', 'desk')],
-  modulo: [...at('light', 'desk', 'laptop', 'phone'), ...at('dark', 'desk')],
-  wins: [...at('light', 'desk', 'phone'), ...each('phone', 'light', ['Client', 'Inspect'])],
+  many: [...COMMON_VIEWS, ...viewsForParts('desk', 'light', TABS)],
+  heat: [...COMMON_VIEWS, ...viewsAtSizes('forced colours', 'desk')],
+  modulo: [...viewsAtSizes('light', 'desk', 'laptop', 'phone'), ...viewsAtSizes('dark', 'desk')],
+  wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewsForParts('phone', 'light', ['Client', 'Inspect'])],
 };
 
 export const nameOf = ({ size, look, part, stage }: View): string => {

@@ -4,7 +4,7 @@ import type { Browser } from 'playwright';
 import type { Lab } from '../../src/lab/api/lab-api';
 
 /** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
-async function diverge(lab: Lab): Promise<void> {
+async function createSiblings(lab: Lab): Promise<void> {
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   for (let i = 1; i < 120; i++) await lab.put(`user:${i}`, `visits ${i}`);
   await phone.put('cart:alice', ['pen'], { via: 'n1' });
@@ -30,7 +30,7 @@ export async function takePictures(browser: Browser, address: string, folder: st
   await page.evaluate(
     async () => void (await window.ringside?.create({ merkleBuckets: 8 }, { executor: 'in-process', seed: 1 })),
   );
-  await page.evaluate(`(${diverge.toString()})(window.ringside)`);
+  await page.evaluate(`(${createSiblings.toString()})(window.ringside)`);
   await page.getByRole('region', { name: 'Recent operations' }).getByRole('button').first().dblclick(); // selects the cart
   for (const name of ['ring', 'versions', 'gossip', 'merkle']) {
     await page.goto(`${address}#stage=${name}`);

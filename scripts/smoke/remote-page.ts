@@ -16,7 +16,7 @@ import { dist } from '../build.mjs';
 export type Launch = (profile: string, address: string) => PlainBrowser | Promise<PlainBrowser>;
 export type RemotePage = Awaited<ReturnType<typeof openRemotePage>>;
 
-const bridge = (port: number) => `<script>(async () => {
+const bridgeScript = (port: number) => `<script>(async () => {
   const uncaught = [];
   addEventListener('error', ({ message }) => uncaught.push(message));
   addEventListener('unhandledrejection', ({ reason }) => uncaught.push(String(reason)));
@@ -41,7 +41,7 @@ export async function openRemotePage(launch: Launch) {
   for (const file of ['index.html', 'join.html'])
     writeFileSync(
       join(site, file),
-      readFileSync(join(dist, file), 'utf8').replace('</title>', `</title>${bridge(commands.port)}`),
+      readFileSync(join(dist, file), 'utf8').replace('</title>', `</title>${bridgeScript(commands.port)}`),
     );
   const classroom = await openClassroom({ backend: memoryBackend(), publicUrl: () => undefined, log: console.error });
   const server = await serve(site, 0, undefined, { onUpgrade: classroom.onUpgrade });

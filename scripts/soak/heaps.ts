@@ -55,7 +55,9 @@ class Target {
     };
     if (method === 'Target.attachedToTarget') {
       const worker = new Target(targetInfo.title, (name, given) =>
-        worker.#ask(name, given, (text) => this.#send('Target.sendMessageToTarget', { sessionId, message: text })),
+        worker.#sendCommand(name, given, (text) =>
+          this.#send('Target.sendMessageToTarget', { sessionId, message: text }),
+        ),
       );
       this.#workers.set(sessionId, worker);
       void worker.follow();
@@ -73,7 +75,7 @@ class Target {
     return [...own, ...below.flat()];
   }
 
-  #ask(method: string, params: object | undefined, post: (text: string) => Promise<unknown>): Promise<unknown> {
+  #sendCommand(method: string, params: object | undefined, post: (text: string) => Promise<unknown>): Promise<unknown> {
     const id = ++this.#calls;
     return new Promise((resolve) => {
       this.#asked.set(id, resolve);

@@ -73,8 +73,8 @@ export class Soak {
     const heaps = await createHeapSampler(this.#page);
     await this.#page.goto(address);
     await this.#page.waitForFunction(() => window.ringside !== undefined);
-    await this.#ask(open, { config: { nodes, ...FAST_SETTINGS }, options: { seed } });
-    await this.#ask(load, [
+    await this.#runInPage(open, { config: { nodes, ...FAST_SETTINGS }, options: { seed } });
+    await this.#runInPage(load, [
       { clients: nodes * CLIENTS_PER_NODE, keys: KEYS, durationMs: HALF_AN_HOUR_MS, trace: 'counts' },
       { clients: nodes, keys: WATCHED_KEYS, durationMs: HALF_AN_HOUR_MS, prefix: WATCHED_PREFIX }, // fully traced
     ]);
@@ -83,25 +83,25 @@ export class Soak {
     for (let line = 1; line <= LINES; line++) {
       const at = await this.#breakThings(this.#begun + (line / LINES) * minutes * 60_000);
       if (at.events < MAX_EVENTS) this.#linesToFill = line;
-      this.#tell(at, this.#memory.take(await withTimeout(heaps())));
+      this.#printProgress(at, this.#memory.take(await withTimeout(heaps())));
     }
     await this.#carryOut(this.#faults.end());
-    return [...this.#grown(), ...(await this.#broken())];
+    return [...this.#memoryFindings(), ...(await this.#guaranteeFindings())];
   }
 
   /** Injects faults until the wall-clock time `until`. */
   async #breakThings(until: number): Promise<SoakStatus> {
     for (;;) {
-      const now = await this.#look();
+      const now = await this.#pollStatus();
       if (performance.now() >= until) return now;
       await this.#carryOut(this.#faults.due(now.labMs));
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
   }
 
-  async #look(): Promise<SoakStatus> {
-    this.#monitor.take(JSON.parse(await this.#ask(drainEvents, undefined)) as LabEvent[]);
-    const now = await this.#ask(readStatus, undefined);
+  async #pollStatus(): Promise<SoakStatus> {
+    this.#monitor.take(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
+    const now = await this.#runInPage(readStatus, undefined);
     const at = performance.now();
     if (now.operations > this.#progress.operations) this.#progress = { at, operations: now.operations };
     if (at - this.#progress.at > HANG_TIMEOUT_MS) {
@@ -111,18 +111,18 @@ export class Soak {
     return now;
   }
 
-  #grown(): readonly string[] {
+  #memoryFindings(): readonly string[] {
     if (this.#linesToFill <= LINES / 2) return this.#memory.grown(['page', 'conductor', 'a node']);
     this.#print('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
     return this.#memory.grown(['conductor', 'a node']);
   }
 
   /** Waits for repair to finish, then returns the guarantees that do not hold. */
-  async #broken(): Promise<readonly string[]> {
-    await this.#ask(settle, undefined);
+  async #guaranteeFindings(): Promise<readonly string[]> {
+    await this.#runInPage(settle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
-      await this.#ask(runFor, REPAIR_STEP_MS);
-      this.#monitor.take(JSON.parse(await this.#ask(drainEvents, undefined)) as LabEvent[]);
+      await this.#runInPage(runFor, REPAIR_STEP_MS);
+      this.#monitor.take(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
       const guarantees = this.#monitor.check();
       const open = guarantees.filter(({ state }) => state === 'not-yet');
       if (open.length > 0 && passedMs < MAX_REPAIR_MS) continue;
@@ -134,16 +134,16 @@ export class Soak {
   }
 
   #carryOut(steps: readonly Step[]): Promise<void> {
-    return steps.length === 0 ? Promise.resolve() : this.#ask(applySteps, steps);
+    return steps.length === 0 ? Promise.resolve() : this.#runInPage(applySteps, steps);
   }
 
-  #tell({ operations, labMs, events }: SoakStatus, memory: string): void {
+  #printProgress({ operations, labMs, events }: SoakStatus, memory: string): void {
     const minutes = (performance.now() - this.#begun) / 60_000;
     const counts = `${operations} operations, ${this.#faults.count} faults, ${events} events`;
     this.#print(`${minutes.toFixed(1)} min  ${(labMs / 1000).toFixed(1)} s of lab time, ${counts}; MiB: ${memory}`);
   }
 
-  #ask<Given, Answer>(work: (given: Given) => Answer | Promise<Answer>, given: Given): Promise<Answer> {
+  #runInPage<Given, Answer>(work: (given: Given) => Answer | Promise<Answer>, given: Given): Promise<Answer> {
     return withTimeout(this.#page.evaluate(work as (given: unknown) => Answer | Promise<Answer>, given));
   }
 }

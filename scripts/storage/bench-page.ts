@@ -108,13 +108,13 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
   const packed = crypto.getRandomValues(new Uint8Array(PACKED_BYTES));
   const perTransaction = Math.ceil((IN_FLIGHT * (VALUE_BYTES + 16)) / PACKED_BYTES);
   const singles = 1_000;
-  const part = (slice: number): typeof present =>
+  const presentSlice = (slice: number): typeof present =>
     present.slice((slice * count) / SLICES, ((slice + 1) * count) / SLICES);
   const batchesOf = async (
     slice: number,
     write: (keys: typeof present, first: number) => Promise<unknown>,
   ): Promise<void> => {
-    const keys = part(slice);
+    const keys = presentSlice(slice);
     for (let n = 0; n < keys.length; n += IN_FLIGHT) {
       await write(keys.slice(n, n + IN_FLIGHT), (slice * count) / SLICES + n);
     }
@@ -124,7 +124,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       name: 'raw: one put per transaction',
       count: singles,
       run: async (slice) => {
-        for (const key of part(slice).slice(0, singles / SLICES)) {
+        for (const key of presentSlice(slice).slice(0, singles / SLICES)) {
           await writeRaw(raw, 'single', (store) => store.put(value, key));
         }
       },
@@ -152,7 +152,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
     {
       name: 'engine: durable writes, 1,000 in flight',
       count,
-      run: (slice) => writeConcurrently(engine, part(slice)),
+      run: (slice) => writeConcurrently(engine, presentSlice(slice)),
     },
     {
       name: 'browser-level: batches of 1,000',
@@ -172,14 +172,14 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
 // A thousand clients, each of which waits until its own write is durable before it writes again.
 async function writeConcurrently(engine: Engine, keys: readonly Uint8Array[]): Promise<void> {
   let next = 0;
-  const client = async (): Promise<void> => {
+  const runClient = async (): Promise<void> => {
     for (let key = keys[next++]; key; key = keys[next++]) {
       const appended = engine.append([{ key, value }]);
       if (appended) await appended;
       await engine.commit();
     }
   };
-  await Promise.all(Array.from({ length: IN_FLIGHT }, client));
+  await Promise.all(Array.from({ length: IN_FLIGHT }, runClient));
 }
 
 async function measureReads(
@@ -190,16 +190,16 @@ async function measureReads(
 ): Promise<Measured[]> {
   const count = present.length;
   const few = Math.min(count, 2_000);
-  const part = <T>(keys: readonly T[], total: number, slice: number): readonly T[] =>
+  const keySlice = <T>(keys: readonly T[], total: number, slice: number): readonly T[] =>
     keys.slice((slice * total) / SLICES, ((slice + 1) * total) / SLICES);
   const cold = await open(name, { cacheBytes: 0 });
   const slow = await measureInterleaved(SLICES, [
-    { name: 'engine: get, no cache', count: few, run: (i) => getMany(cold, part(present, few, i), true) },
-    { name: 'browser-level: get', count: few, run: (i) => getMany(level, part(present, few, i), true) },
+    { name: 'engine: get, no cache', count: few, run: (i) => getMany(cold, keySlice(present, few, i), true) },
+    { name: 'browser-level: get', count: few, run: (i) => getMany(level, keySlice(present, few, i), true) },
     {
       name: 'browser-level: get of an absent key',
       count: few,
-      run: (i) => getMany(level, part(absent, few, i), false),
+      run: (i) => getMany(level, keySlice(absent, few, i), false),
     },
   ]);
   await cold.close();
@@ -207,8 +207,8 @@ async function measureReads(
   await getMany(warm, present, true);
   await getMany(warm, absent, false);
   const fast = await measureInterleaved(SLICES, [
-    { name: 'engine: get, warm cache', count, run: (i) => getMany(warm, part(present, count, i), true) },
-    { name: 'engine: get of an absent key', count, run: (i) => getMany(warm, part(absent, count, i), false) },
+    { name: 'engine: get, warm cache', count, run: (i) => getMany(warm, keySlice(present, count, i), true) },
+    { name: 'engine: get of an absent key', count, run: (i) => getMany(warm, keySlice(absent, count, i), false) },
   ]);
   const scans = await measureInterleaved(3, [
     { name: 'engine: range scan', count: 3 * count, run: () => scanAll(warm, count) },

@@ -24,7 +24,7 @@ import { everyRuleCovered } from './rule-coverage.mjs';
  * @param {'quick' | 'long'} [part] the tests without or with the tag `long`; all by default
  * @returns {Runner}
  */
-const vitest = (part) => ({
+const vitestRunner = (part) => ({
   options: (path) => ({
     args: [
       ...(part === undefined ? [] : [`--tagsFilter=${part === 'long' ? 'long' : 'not long'}`]),
@@ -49,9 +49,9 @@ const END_TO_END = { ...ON_BUILT_PAGE, alone: true, runner: playwright };
 /** @type {readonly Stage[]} */
 const QUICK = [
   { name: 'build', title: 'Page build', args: ['--if-changed'] },
-  { name: 'unit:quick', title: 'Unit and integration tests in Node', runner: vitest('quick') },
+  { name: 'unit:quick', title: 'Unit and integration tests in Node', runner: vitestRunner('quick') },
   { name: 'e2e:quick', title: 'Main flows in Chromium', args: ['--grep=@main'], ...END_TO_END },
-  { name: 'smoke:quick', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitest('quick') },
+  { name: 'smoke:quick', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner('quick') },
   { name: 'types', title: 'Types' },
   { name: 'lint', title: 'Lint and format' },
   { name: 'imports', title: 'Import rules' },
@@ -60,30 +60,30 @@ const QUICK = [
 
 /** @type {readonly Stage[]} */
 const LONG = [
-  { name: 'unit:long', title: 'Long tests in Node', runner: vitest('long') },
+  { name: 'unit:long', title: 'Long tests in Node', runner: vitestRunner('long') },
   {
     name: 'e2e:long',
     title: 'All other flows in Chromium',
     args: ['--grep-invert=@main', '--output=test-results/long'],
     ...END_TO_END,
   },
-  { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitest() },
-  { name: 'smoke:long', title: 'More flows in Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitest('long') },
+  { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },
+  { name: 'smoke:long', title: 'More flows in Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner('long') },
   { name: 'torture', title: 'Browsers killed while writing', ...ON_BUILT_PAGE },
   {
     name: 'sqlite',
     title: "Contract tests on Chromium's SQLite",
     needsBrowser: true,
     skipReason: () => whyUnavailable('sqlite'),
-    runner: vitest('quick'),
+    runner: vitestRunner('quick'),
   },
   {
     name: 'firefox',
     title: 'Contract tests in Firefox',
     skipReason: () => whyUnavailable('firefox'),
-    runner: vitest('quick'),
+    runner: vitestRunner('quick'),
   },
-  { name: 'package', title: 'The installed package', ...ON_BUILT_PAGE, runner: vitest() },
+  { name: 'package', title: 'The installed package', ...ON_BUILT_PAGE, runner: vitestRunner() },
 ];
 
 /** @type {readonly Stage[]} */

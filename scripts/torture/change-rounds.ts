@@ -42,7 +42,7 @@ export async function changeRounds(harness: Harness, spec: ChangeSpec): Promise<
   const failures: string[] = [];
   let next = 0;
   let done = 0;
-  const work = async (): Promise<void> => {
+  const runRounds = async (): Promise<void> => {
     for (let round = rounds[next++]; round !== undefined; round = rounds[next++]) {
       const found = await runRound(harness, spec.kind, round, random);
       const problem = found && `${round.change}, killed after ${round.delay} s: ${found}`;
@@ -50,7 +50,7 @@ export async function changeRounds(harness: Harness, spec: ChangeSpec): Promise<
       spec.onRound(++done, rounds.length, problem);
     }
   };
-  await Promise.all(Array.from({ length: spec.jobs }, work));
+  await Promise.all(Array.from({ length: spec.jobs }, runRounds));
   return failures;
 }
 
@@ -65,11 +65,11 @@ async function runRound(
   let last = first;
   try {
     await first.hears(delay === 0 ? 'LabChanges' : 'LabChanged');
-    await after(delay === 0 ? random.integer(0, CHANGE_MS) : delay * 1000);
+    await sleep(delay === 0 ? random.integer(0, CHANGE_MS) : delay * 1000);
     await first.kill();
     last = new BrowserSession(harness, kind, profile, { kind: 'LookAtLab' });
     const { sight } = await last.hears('LabSeen');
-    return difference(sight, change, first.has('LabChanged'));
+    return describeDifference(sight, change, first.has('LabChanged'));
   } catch (thrown) {
     return String(thrown);
   } finally {
@@ -79,11 +79,11 @@ async function runRound(
 }
 
 // An interrupted change must be atomic: applied fully or not at all. Only its sequence of writes may be partial.
-function difference(seen: ClusterSnapshot, change: ChangeName, isOver: boolean): string | undefined {
+function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: boolean): string | undefined {
   const after = CHANGES[change].after(BEFORE);
   const sides = isOver ? [after] : [BEFORE, after];
-  const bare = ({ values: _, ...rest }: ClusterSnapshot): Omit<ClusterSnapshot, 'values'> => rest;
-  const side = sides.find((one) => isDeepStrictEqual(bare(seen), bare(one)));
+  const withoutValues = ({ values: _, ...rest }: ClusterSnapshot): Omit<ClusterSnapshot, 'values'> => rest;
+  const side = sides.find((one) => isDeepStrictEqual(withoutValues(seen), withoutValues(one)));
   const allowedValues = side === after ? CHANGES[change].writes : ['first'];
   const isKnown = ([key, siblings]: [string, readonly unknown[]]): boolean =>
     isOver
@@ -149,4 +149,4 @@ const isOfKind = <Kind extends PageMessage['kind']>(
   kind: Kind,
 ): message is Extract<PageMessage, { kind: Kind }> => message.kind === kind;
 
-const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

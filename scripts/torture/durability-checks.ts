@@ -56,7 +56,7 @@ export async function terminate(harness: Harness, plan: Plan, { name, kind }: Ta
   report(name, `${sum.rounds} writers terminated`, { seed: plan.seed, ...sum });
 }
 
-export async function sigkill(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
+export async function runSigkillChecks(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
   const { sigkill: rounds, seed } = plan;
   if (rounds === 0) return;
   const profile = harness.freshProfile();

@@ -36,7 +36,7 @@ export class Harness {
     cpSync(dist, join(pages, 'lab'), { recursive: true });
     rmSync(join(pages, 'lab', 'sw.js')); // each fresh profile would cache the whole site
     const harness = new Harness(folder);
-    const { port, close } = await serve(pages, 0, (request, response) => harness.#hear(request, response));
+    const { port, close } = await serve(pages, 0, (request, response) => harness.#handleReport(request, response));
     harness.#port = port;
     harness.#close = close;
     return harness;
@@ -67,7 +67,7 @@ export class Harness {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  #hear(request: IncomingMessage, response: ServerResponse): void {
+  #handleReport(request: IncomingMessage, response: ServerResponse): void {
     let body = '';
     request.setEncoding('utf8');
     request.on('data', (part: string) => {

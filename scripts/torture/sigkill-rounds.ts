@@ -108,7 +108,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
   const little = isTorn ? { most: AFTER_TEAR.most } : {};
   const task = { kind: 'Write', spec: { database: 'killed', seed, generation, durability, ...little } } as const;
   const browser = harness.open(kind, profile, task, onMessage);
-  const until = (condition: () => boolean, limitMs: number): Promise<boolean> =>
+  const waitUntil = (condition: () => boolean, limitMs: number): Promise<boolean> =>
     new Promise((resolve) => {
       const timer = setTimeout(() => resolve(false), limitMs);
       checkCondition = () => {
@@ -120,11 +120,11 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
     });
   try {
     if (!isLast && !isTorn && random.chance(EARLY.share)) {
-      await until(() => false, random.integer(0, EARLY.maxMs));
-    } else if (!(await until(() => (isLast ? isOpen : acknowledged > 0), RESPONSE_TIMEOUT_MS))) {
+      await waitUntil(() => false, random.integer(0, EARLY.maxMs));
+    } else if (!(await waitUntil(() => (isLast ? isOpen : acknowledged > 0), RESPONSE_TIMEOUT_MS))) {
       failure = `generation ${generation} has not ${isLast ? 'opened' : 'written'} within ${RESPONSE_TIMEOUT_MS / 1000} s`;
     } else if (!isLast) {
-      await until(() => false, isTorn ? AFTER_TEAR.restMs : random.integer(0, WRITING_MS));
+      await waitUntil(() => false, isTorn ? AFTER_TEAR.restMs : random.integer(0, WRITING_MS));
     }
   } finally {
     isDying = true;

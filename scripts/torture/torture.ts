@@ -3,7 +3,7 @@
 import { parseArgs } from 'node:util';
 import { lackOfKind } from '../browsers/backend-probe.mjs';
 import { findKind, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
-import { change, type Plan, sigkill, terminate, visitAndReturn } from './durability-checks';
+import { change, type Plan, runSigkillChecks, terminate, visitAndReturn } from './durability-checks';
 import { CHANGES, type ChangeName } from './page/lab-changes';
 import { watchMemory } from './write-memory';
 
@@ -22,15 +22,15 @@ const SAMPLED_CHANGES = ['joined', 'wiped', 'replaced'];
 const plan = planFromArguments();
 let failures = 0;
 if (plan.writes > 0) {
-  await attempt('memory', async () => {
+  await runCheck('memory', async () => {
     await watchMemory(plan.writes, plan.seed, console.log);
     console.log(`Memory stayed stable over ${plan.writes} in-process writes.`);
   });
 }
-if (plan.terminate + plan.sigkill + plan.changes.rounds > 0 || plan.visit) await inBrowsers();
+if (plan.terminate + plan.sigkill + plan.changes.rounds > 0 || plan.visit) await runBrowserChecks();
 process.exitCode = failures > 0 ? 1 : 0;
 
-async function inBrowsers(): Promise<void> {
+async function runBrowserChecks(): Promise<void> {
   const { Harness } = await import('./harness'); // imported lazily because it loads Vite
   const harness = await Harness.start();
   try {
@@ -41,8 +41,8 @@ async function inBrowsers(): Promise<void> {
         console.log(`SKIPPED: ${skipReason}`);
         continue;
       }
-      for (const check of [visitAndReturn, terminate, sigkill, change]) {
-        await attempt(KINDS[name].title, () => check(harness, plan, { name, kind }));
+      for (const check of [visitAndReturn, terminate, runSigkillChecks, change]) {
+        await runCheck(KINDS[name].title, () => check(harness, plan, { name, kind }));
       }
     }
   } finally {
@@ -50,7 +50,7 @@ async function inBrowsers(): Promise<void> {
   }
 }
 
-async function attempt(what: string, check: () => Promise<void>): Promise<void> {
+async function runCheck(what: string, check: () => Promise<void>): Promise<void> {
   try {
     await check();
   } catch (thrown) {

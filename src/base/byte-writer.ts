@@ -77,11 +77,11 @@ export class ByteWriter {
   }
 
   /** The length as a varint, then the bytes. */
-  prefixed(value: Uint8Array): this {
+  lengthPrefixed(value: Uint8Array): this {
     return this.varint(value.length).raw(value);
   }
 
-  /** Text in UTF-8, like `prefixed`. */
+  /** Text in UTF-8, like `lengthPrefixed`. */
   text(text: string): this {
     return this.varint(utf8Length(text)).characters(text);
   }

@@ -14,7 +14,7 @@ export interface RandomStream {
 
 /** The stream of one seed and one purpose, for example `randomStream(7, 'link n1>n2')`. Streams of different purposes are independent. */
 export const randomStream = (seed: number, purpose: string): RandomStream =>
-  new SeededStream(xoroshiro128plus(mix(seed, purpose)));
+  new SeededStream(xoroshiro128plus(hashSeed(seed, purpose)));
 
 export function pick<const T>(random: RandomStream, items: readonly T[]): T {
   assert(items.length > 0, 'cannot pick from an empty list');
@@ -57,7 +57,7 @@ class SeededStream implements RandomStream {
 }
 
 // FNV-1a over the purpose, folded with the seed: only has to spread purposes apart; the generator does the rest.
-function mix(seed: number, purpose: string): number {
+function hashSeed(seed: number, purpose: string): number {
   let hash = 0x811c9dc5 ^ (seed | 0) ^ Math.floor(seed / 2 ** 32);
   for (let i = 0; i < purpose.length; i++) hash = Math.imul(hash ^ purpose.charCodeAt(i), 0x01000193);
   return Math.imul(hash ^ (hash >>> 16), 0x85ebca6b) | 0;

@@ -224,7 +224,8 @@ function verdictOf(definition: CheckDefinition, run: Run): Verdict {
 }
 
 function runCheck(definition: CheckDefinition, run: Run): Verdict {
-  if (run.untracedReason !== undefined && !definition.withoutRequests) return undecided(definition, run.untracedReason);
+  if (run.untracedReason !== undefined && !definition.withoutRequests)
+    return undecidedVerdict(definition, run.untracedReason);
   const because = exemptionReason(definition, run);
   const violations = definition.check(run);
   return {
@@ -236,7 +237,7 @@ function runCheck(definition: CheckDefinition, run: Run): Verdict {
   };
 }
 
-const undecided = ({ name }: CheckDefinition, because: string): Verdict => ({
+const undecidedVerdict = ({ name }: CheckDefinition, because: string): Verdict => ({
   check: name,
   kind: 'report',
   because,

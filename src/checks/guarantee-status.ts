@@ -77,8 +77,8 @@ function stateOf(
   { name, meaning, always, settled, awaits, proof }: GuaranteeDefinition,
   run: Run,
 ): GuaranteeState | undefined {
-  const verdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
-  const [now, eventual] = [verdicts(always), verdicts(settled)];
+  const verdictsFor = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
+  const [now, eventual] = [verdictsFor(always), verdictsFor(settled)];
   if (now.length + eventual.length === 0) return undefined;
   const found = eventual.flatMap(({ violations }) => violations.slice(-MAX_SHOWN_VIOLATIONS));
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
@@ -94,12 +94,12 @@ function stateOf(
       ...state,
       state: isOpen ? 'undecided' : 'broken',
       because: exemptionOf([...now, ...eventual], run),
-      moments: latest(wrong),
+      moments: latestViolations(wrong),
     };
   }
   const [first] = due;
   if (awaits && first !== undefined) {
-    return { ...state, state: 'not-yet', because: first.because, moments: latest(found) };
+    return { ...state, state: 'not-yet', because: first.because, moments: latestViolations(found) };
   }
   return { ...state, state: 'holds', because: undefined, moments: supportingEvents(run.events, proof) };
 }
@@ -127,7 +127,7 @@ function openWrite(events: readonly LabEvent[], key: string): string | undefined
 const exemptionOf = (verdicts: readonly Verdict[], run: Run): string | undefined =>
   verdicts.find(({ ok, because }) => !ok && because !== undefined && because !== run.unsettled)?.because;
 
-const latest = (violations: readonly Violation[]): readonly Violation[] =>
+const latestViolations = (violations: readonly Violation[]): readonly Violation[] =>
   violations.toSorted((a, b) => b.at - a.at).slice(0, MAX_SHOWN_VIOLATIONS);
 
 function supportingEvents(events: readonly LabEvent[], supports: GuaranteeDefinition['proof']): readonly Violation[] {

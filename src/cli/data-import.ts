@@ -76,8 +76,8 @@ function importOptions(file: DataFile, { key, header, numbers }: DataOptions): I
   const choice = { header: header === undefined ? undefined : Number(header), numbers: chosen };
   if (key === undefined) return choice;
   const { columns } = file.read(choice);
-  const same = (name: string): boolean => name.toLowerCase() === key.trim().toLowerCase();
-  const index = columns.includes(key) ? columns.indexOf(key) : columns.findIndex(same);
+  const matchesKeyColumn = (name: string): boolean => name.toLowerCase() === key.trim().toLowerCase();
+  const index = columns.includes(key) ? columns.indexOf(key) : columns.findIndex(matchesKeyColumn);
   if (index !== -1) return { ...choice, key: index };
   throw new LabError(
     'bad-data',

@@ -21,16 +21,16 @@ async function start(): Promise<PoolWorker> {
   let fail: (error: unknown) => void;
   worker.on('error', (error) => fail(error));
   worker.on('exit', () => fail(new Error('the grading thread exited.')));
-  const reply = () =>
+  const nextReply = () =>
     new Promise<Outcome>((resolve, reject) => {
       fail = reject;
       worker.once('message', resolve);
     });
-  await reply();
+  await nextReply();
   return {
     grade(job) {
       worker.postMessage(job);
-      return reply();
+      return nextReply();
     },
     terminate: () => void worker.terminate(),
   };

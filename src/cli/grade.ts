@@ -80,11 +80,11 @@ export const run: SubcommandMain = async (args, { usage }) => {
 };
 
 /** Student text must not send escape sequences to the terminal. */
-const printable = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
-const report = (line: string): void => console.error(printable(line));
+const stripControlCharacters = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
+const report = (line: string): void => console.error(stripControlCharacters(line));
 
-async function output(table: string, path: string | undefined): Promise<void> {
-  if (path === undefined) process.stdout.write(process.stdout.isTTY ? printable(table) : table);
+async function writeTable(table: string, path: string | undefined): Promise<void> {
+  if (path === undefined) process.stdout.write(process.stdout.isTTY ? stripControlCharacters(table) : table);
   else await writeText(path, `\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
 }
 
@@ -106,7 +106,7 @@ async function gradeResults({ positionals, values }: Arguments, pool: JobRunner)
     delimiter: values.separator,
     escape_formulas: true, // user text must never run as a spreadsheet formula
   });
-  await output(table, values.save);
+  await writeTable(table, values.save);
   if (verdicts.some(({ exercise }) => exercise !== '')) return;
   report(`No file could be graded. ${verdicts[0]?.file}: ${verdicts[0]?.reason}`);
   process.exitCode = 1;
@@ -123,8 +123,8 @@ async function gradeAssignment(
   const roster = buildRoster(assignment, await readUploads(positionals, values));
   const graded = await gradeClass(assignment, roster, pool, values['all-seeds']);
   const gradebook = sheet === undefined ? graded : withSheet(graded, sheet);
-  await output(gradesCsv(gradebook, values.separator), values.save);
-  if (values.files !== undefined) await output(filesCsv(gradebook, values.separator), values.files);
+  await writeTable(gradesCsv(gradebook, values.separator), values.save);
+  if (values.files !== undefined) await writeTable(filesCsv(gradebook, values.separator), values.files);
   reportClass(gradebook);
   if (sheet === undefined || column === undefined) return;
   const { text, filled, notes } = fillSheet(sheet, column, graded);

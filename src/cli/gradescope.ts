@@ -61,11 +61,11 @@ async function* gradeItemByItem(assignment: Assignment, folder: string, limits: 
   const outcomes = new Map<string, Outcome>();
   for (;;) {
     let next: GradingJob | undefined;
-    const known = async (jobs: readonly GradingJob[]) => {
+    const cachedOutcomes = async (jobs: readonly GradingJob[]) => {
       next = jobs.find(({ text }) => !outcomes.has(text));
       return jobs.map(({ text }) => outcomes.get(text) ?? OUT_OF_TIME);
     };
-    yield await gradeClass(assignment, roster, known, true);
+    yield await gradeClass(assignment, roster, cachedOutcomes, true);
     const leftSeconds = (endsAtMs - Date.now()) / 1000;
     if (next === undefined || leftSeconds <= 0) return;
     const [outcome = OUT_OF_TIME] = await threadPool(1, Math.min(limits.timeoutSeconds, leftSeconds))([next]);

@@ -172,8 +172,8 @@ async function play(
   given: InputOptions,
 ): Promise<PlayResult> {
   const data = await Promise.all(given.data.map((file) => readDataFile(file, given)));
-  const script = (text: string) => playScript(parseScript(text), givenSeed, data);
-  if (path === undefined) return script(EMPTY);
+  const playScriptText = (text: string) => playScript(parseScript(text), givenSeed, data);
+  if (path === undefined) return playScriptText(EMPTY);
   if (file?.is === 'data')
     return playScript(parseScript(EMPTY), givenSeed, [await readData(path, file.data, given), ...data]);
   if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), givenSeed, data);

@@ -70,13 +70,13 @@ export function classAddresses(
   port: number,
   interfaces = networkInterfaces,
 ): { readonly teacher: string; readonly students: readonly string[] } {
-  const at = (name: string): string => `http://${isIPv6(name) ? `[${name}]` : name}:${port}/`;
-  const teacher = url?.startsWith('https:') ? url : at('localhost');
+  const pageUrl = (name: string): string => `http://${isIPv6(name) ? `[${name}]` : name}:${port}/`;
+  const teacher = url?.startsWith('https:') ? url : pageUrl('localhost');
   if (url !== undefined) return { teacher, students: [url] };
   if (host === undefined || isLoopback(host)) return { teacher, students: [] };
-  if (host !== '0.0.0.0' && host !== '::') return { teacher, students: [at(host)] };
+  if (host !== '0.0.0.0' && host !== '::') return { teacher, students: [pageUrl(host)] };
   const external = Object.values(interfaces())
     .flatMap((addresses) => addresses ?? [])
     .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'));
-  return { teacher, students: external.map(({ address }) => at(address)) };
+  return { teacher, students: external.map(({ address }) => pageUrl(address)) };
 }

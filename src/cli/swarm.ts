@@ -22,7 +22,7 @@ export const run: SubcommandMain = async (args, called) => {
   const given = await parseSwarmArguments(args, called);
   if (given.minimise !== undefined) await minimiseAndWrite(given, given.minimise);
   else if (given.plan !== undefined) await replay(given.plan, called);
-  else await swarm(given);
+  else await runSwarm(given);
 };
 
 /** Returns the command that reproduces one seed. */
@@ -33,14 +33,15 @@ function reproductionCommand(seed: number, { called, operations, config, quorums
 }
 
 /** Distributes seeds over worker threads until the range or the time limit is exhausted. */
-async function swarm(given: SwarmArguments): Promise<void> {
+async function runSwarm(given: SwarmArguments): Promise<void> {
   const report = new SwarmReport();
   const began = Date.now();
-  const seconds = (): number => (Date.now() - began) / 1000;
+  const elapsedSeconds = (): number => (Date.now() - began) / 1000;
   let next = given.first;
-  const take = (): number | undefined => (next > given.last || seconds() >= given.minutes * 60 ? undefined : next++);
-  const timer = setInterval(() => console.log(report.progress(seconds())), PROGRESS_EVERY_MS);
-  const note = (one: SeedReport): void => {
+  const take = (): number | undefined =>
+    next > given.last || elapsedSeconds() >= given.minutes * 60 ? undefined : next++;
+  const timer = setInterval(() => console.log(report.progress(elapsedSeconds())), PROGRESS_EVERY_MS);
+  const recordOutcome = (one: SeedReport): void => {
     report.add(one);
     if (one.findings.length === 0) return;
     process.exitCode = 1;
@@ -48,9 +49,9 @@ async function swarm(given: SwarmArguments): Promise<void> {
   };
   const { operations, config, quorums = false, scenario } = given;
   const options: PlanOptions = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
-  await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, take, note)));
+  await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, take, recordOutcome)));
   clearInterval(timer);
-  for (const line of report.lines(seconds())) console.log(line);
+  for (const line of report.lines(elapsedSeconds())) console.log(line);
 }
 
 function runSeeds(

@@ -83,12 +83,12 @@ export class RingsideStore {
 
   // biome-ignore lint/suspicious/noExplicitAny: Keyv's adapter interface returns values of any type
   async get(key: string): Promise<any> {
-    return unexpiredValue(answered(await this.#client.get(this.#nameOf(key), this.#how)));
+    return unexpiredValue(requireOk(await this.#client.get(this.#nameOf(key), this.#how)));
   }
 
   // biome-ignore lint/suspicious/noExplicitAny: as for get
   getMany(keys: readonly string[]): Promise<any[]> {
-    return inTurn(keys, (key) => this.get(key));
+    return mapInBatches(keys, (key) => this.get(key));
   }
 
   async has(key: string): Promise<boolean> {
@@ -96,7 +96,7 @@ export class RingsideStore {
   }
 
   hasMany(keys: readonly string[]): Promise<boolean[]> {
-    return inTurn(keys, (key) => this.has(key));
+    return mapInBatches(keys, (key) => this.has(key));
   }
 
   /** `expiry` is in ms: since 1970, or from now under Keyv 5. */
@@ -106,26 +106,26 @@ export class RingsideStore {
     const stored = Number.isFinite(expires) ? { value, expires } : permanent;
     // A failed read is ignored: the write quorum may still be reachable.
     return this.#readThenWrite(key, async (name) => {
-      answered(await this.#client.put(name, stored, this.#how));
+      requireOk(await this.#client.put(name, stored, this.#how));
       return true;
     });
   }
 
   setMany(entries: readonly StoreEntry[]): Promise<boolean[]> {
-    return inTurn(entries, ({ key, value, expires, ttl }) => this.set(key, value, this.#isKeyv5 ? ttl : expires));
+    return mapInBatches(entries, ({ key, value, expires, ttl }) => this.set(key, value, this.#isKeyv5 ? ttl : expires));
   }
 
   /** Returns whether the key had an unexpired value. An expired one is deleted too. */
   delete(key: string): Promise<boolean> {
     return this.#readThenWrite(key, async (name, read) => {
-      if (answered(read).siblings?.length) answered(await this.#client.delete(name, this.#how));
+      if (requireOk(read).siblings?.length) requireOk(await this.#client.delete(name, this.#how));
       return unexpiredValue(read) !== undefined;
     });
   }
 
   /** Typed for Keyv 6. Keyv 5 gets the single boolean that it expects. */
   async deleteMany(keys: readonly string[]): Promise<boolean[]> {
-    const deleted = await inTurn(keys, (key) => this.delete(key));
+    const deleted = await mapInBatches(keys, (key) => this.delete(key));
     return this.#isKeyv5 ? (deleted.every(Boolean) as never) : deleted;
   }
 
@@ -179,7 +179,10 @@ export class RingsideStore {
 /** Limits concurrency, because a node rejects too many open requests. */
 const AT_ONCE = 500;
 
-async function inTurn<Item, Answer>(items: readonly Item[], ask: (item: Item) => Promise<Answer>): Promise<Answer[]> {
+async function mapInBatches<Item, Answer>(
+  items: readonly Item[],
+  ask: (item: Item) => Promise<Answer>,
+): Promise<Answer[]> {
   const answers: Answer[] = [];
   for (let from = 0; from < items.length; from += AT_ONCE)
     answers.push(...(await Promise.all(items.slice(from, from + AT_ONCE).map(ask))));
@@ -192,7 +195,7 @@ function unexpiredValue({ siblings: [stored] = [] }: OperationResult): unknown {
   return expires > realClock.epochMs() ? value : undefined;
 }
 
-function answered(result: OperationResult): OperationResult {
+function requireOk(result: OperationResult): OperationResult {
   if (result.outcome === 'ok') return result;
   throw new LabError(result.outcome, result.reason ?? `The request's outcome was ${result.outcome}.`);
 }

@@ -104,7 +104,7 @@ function signalsConflict(name: string, value: Json): boolean {
 }
 
 /** Removes the framework's fields from a result, except those that the user's own data has. */
-function without(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
+function withoutFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
   if (!isFields(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };
   if (result._deleted === true && !('_deleted' in own)) return { value: undefined };
@@ -114,22 +114,22 @@ function without(names: readonly string[], result: OptionalJson, { local, remote
 const FRAMEWORKS = {
   rxdb(inputs: Inputs): PreparedCall {
     const { base, local, remote } = inputs;
-    const state = (value: OptionalJson) => ({
+    const documentState = (value: OptionalJson) => ({
       _deleted: value === undefined,
       ...fieldsOf(value ?? base ?? local ?? remote),
     });
     const input = {
-      newDocumentState: state(local),
-      realMasterState: state(remote),
-      ...(base !== undefined && { assumedMasterState: state(base) }),
+      newDocumentState: documentState(local),
+      realMasterState: documentState(remote),
+      ...(base !== undefined && { assumedMasterState: documentState(base) }),
     };
     return {
       args: [input, 'replication-resolve-conflict'],
       read(result) {
         // Before version 16, a handler returned { isEqual, documentData }.
         const { isEqual, documentData } = fieldsOf(result);
-        const document = isEqual === true ? state(remote) : isEqual === false ? documentData : result;
-        return without(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
+        const document = isEqual === true ? documentState(remote) : isEqual === false ? documentData : result;
+        return withoutFields(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
       },
     };
   },
@@ -150,7 +150,7 @@ const FRAMEWORKS = {
     };
     return {
       args: [table, local, remote, resolved],
-      read: (result) => without(['id', '_status', '_changed'], result, inputs),
+      read: (result) => withoutFields(['id', '_status', '_changed'], result, inputs),
     };
   },
   pouchdb(inputs: Inputs): PreparedCall | Resolution {
@@ -158,7 +158,7 @@ const FRAMEWORKS = {
     // A deleted leaf is not listed in _conflicts, and loses to any other.
     if (local === undefined || remote === undefined) return { value: local ?? remote };
     // As in CouchDB, a revision id depends only on the content.
-    const leaf = (value: Json) => {
+    const leafRevision = (value: Json) => {
       const hash = [...JSON.stringify(value)].reduce(
         (sum, character) => Math.imul(sum, 31) + character.charCodeAt(0),
         7,
@@ -166,8 +166,8 @@ const FRAMEWORKS = {
       return { _id: 'document', _rev: `2-${(hash >>> 0).toString(16).padStart(32, '0')}`, ...fieldsOf(value) };
     };
     return {
-      args: [leaf(local), leaf(remote)],
-      read: (result) => without(['_id', '_rev', '_conflicts'], result, inputs),
+      args: [leafRevision(local), leafRevision(remote)],
+      read: (result) => withoutFields(['_id', '_rev', '_conflicts'], result, inputs),
     };
   },
 };

@@ -83,10 +83,10 @@ function memoise(merge: CustomMerge): CustomMerge {
 }
 
 const encodeArguments = (base: OptionalJson, siblings: readonly OptionalJson[]): string =>
-  JSON.stringify([boxed(base), siblings.map(boxed)]);
+  JSON.stringify([wrapInArray(base), siblings.map(wrapInArray)]);
 
 /** Wraps a value in an array, because JSON cannot represent undefined. */
-const boxed = (part: OptionalJson): readonly OptionalJson[] => (part === undefined ? [] : [part]);
+const wrapInArray = (part: OptionalJson): readonly OptionalJson[] => (part === undefined ? [] : [part]);
 
 const signatureOf = (text: string): string => declaredSignature(text) ?? SIGNATURES[0];
 

@@ -68,15 +68,15 @@ export function compileNamedFunction(
       const isOverLimit = ran.thrown.name === 'InternalError';
       return { error: { ...callError(ran.thrown, source, 'code'), ...(isOverLimit && { isOverLimit }) }, logs: [] };
     }
-    if (ran.text === 'missing') return failure(reasonFor('code-missing', name));
-    if (ran.text.length > MAX_JSON_LENGTH) return failure(reasonFor('code-long-result', MAX_JSON_LENGTH));
+    if (ran.text === 'missing') return failedCall(reasonFor('code-missing', name));
+    if (ran.text.length > MAX_JSON_LENGTH) return failedCall(reasonFor('code-long-result', MAX_JSON_LENGTH));
     const [output = '', ...lines] = ran.text.split('\n');
     const logs = lines.map((line) => String(JSON.parse(line)));
     return output === 'undefined' ? { logs } : { output: JSON.parse(output) as Json, logs };
   };
   return (args) => {
     const given = JSON.stringify(args);
-    if (given.length > MAX_JSON_LENGTH) return failure(reasonFor('code-long-arguments', MAX_JSON_LENGTH));
+    if (given.length > MAX_JSON_LENGTH) return failedCall(reasonFor('code-long-arguments', MAX_JSON_LENGTH));
     if (cache.size >= MAX_CACHED_CALLS) cache.clear();
     const result = cache.get(given) ?? call(given);
     cache.set(given, result);
@@ -84,4 +84,4 @@ export function compileNamedFunction(
   };
 }
 
-const failure = (reason: Reason): CallResult => ({ error: messageFields(reason), logs: [] });
+const failedCall = (reason: Reason): CallResult => ({ error: messageFields(reason), logs: [] });

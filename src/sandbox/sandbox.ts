@@ -68,9 +68,9 @@ async function load(): Promise<BatchingSandbox> {
   });
   const engine = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
   const isolate = isolationOf(engine);
-  const isolated: Sandbox = (program) =>
+  const runIsolated: Sandbox = (program) =>
     withPortableOverflow((stackBytes) => isolate(() => run(engine, program, stackBytes)));
-  return Object.assign(isolated, { batch: <T>(task: (run: Sandbox) => T) => isolate(() => runBatch(engine, task)) });
+  return Object.assign(runIsolated, { batch: <T>(task: (run: Sandbox) => T) => isolate(() => runBatch(engine, task)) });
 }
 
 class BatchAborted extends Error {}
@@ -80,7 +80,7 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
   let left = 0;
   runtime.setInterruptHandler(() => left-- <= 0);
   const programs: { readonly program: Program; readonly call: Call | SandboxError }[] = [];
-  const guard = <R>(action: () => R): R | SandboxError => {
+  const withLimits = <R>(action: () => R): R | SandboxError => {
     left = MAX_STEPS / STEPS_PER_INTERRUPT;
     try {
       return action();
@@ -94,9 +94,9 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
       ({ program: { before, own, after } }) =>
         own === program.own && after === program.after && before === program.before,
     );
-    const call = known?.call ?? guard(() => compile(runtime.newContext(), program));
+    const call = known?.call ?? withLimits(() => compile(runtime.newContext(), program));
     if (known === undefined) programs.push({ program, call });
-    const result = typeof call === 'function' ? guard(() => call(program.given)) : call;
+    const result = typeof call === 'function' ? withLimits(() => call(program.given)) : call;
     if (result === '') throw new BatchAborted();
     return typeof result === 'string' ? { ok: true, text: result } : { ok: false, thrown: result };
   };
@@ -109,7 +109,7 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
 }
 
 const STACK_OVERFLOW = 'stack overflow';
-const failure = (name: string, message: string): SandboxResult => ({
+const errorResult = (name: string, message: string): SandboxResult => ({
   ok: false,
   thrown: { name, message, line: undefined },
 });
@@ -125,7 +125,7 @@ function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | u
     const rerun = attempt(stackBytes);
     if (rerun !== undefined) return rerun;
   }
-  return failure('InternalError', STACK_OVERFLOW);
+  return errorResult('InternalError', STACK_OVERFLOW);
 }
 
 /** Returns undefined if the host's stack overflowed. */
@@ -136,12 +136,13 @@ function run(engine: QuickJSWASMModule, program: Program, stackBytes: number): S
   try {
     const text = compile(runtime.newContext(), program)(program.given);
     // getString returns '' when there is no memory for the copy.
-    return text === '' ? failure('InternalError', 'out of memory') : { ok: true, text };
+    return text === '' ? errorResult('InternalError', 'out of memory') : { ok: true, text };
   } catch (error) {
     // Firefox calls its stack overflow an InternalError.
     if (error instanceof Error && ['RangeError', 'InternalError'].includes(error.name)) return undefined;
     // Browsers word their errors differently, so that text must stay out of the trace.
-    if (!(error instanceof GuestException)) return failure('Error', 'the function crashed the JavaScript interpreter');
+    if (!(error instanceof GuestException))
+      return errorResult('Error', 'the function crashed the JavaScript interpreter');
     // If the host's stack overflows inside the interrupt handler, the binding reports an interrupt.
     const { name, message } = error.thrown;
     if (name === 'InternalError' && message === 'interrupted' && left >= 0) return undefined;
@@ -154,13 +155,13 @@ const USER_FILE_NAME = 'own';
 type Call = (given: string) => string;
 
 function compile(context: QuickJSContext, { before, own, after }: Program): Call {
-  const unwrap = (result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle => {
+  const unwrapHandle = (result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle => {
     if (result.error !== undefined) throw new GuestException(thrownOf(context.dump(result.error)));
     return result.value;
   };
-  const caller = unwrap(context.evalCode(after, 'after'));
-  unwrap(context.evalCode(before, 'before'));
-  const value = unwrap(context.evalCode(own, USER_FILE_NAME));
+  const caller = unwrapHandle(context.evalCode(after, 'after'));
+  unwrapHandle(context.evalCode(before, 'before'));
+  const value = unwrapHandle(context.evalCode(own, USER_FILE_NAME));
   // Without timers or I/O, a promise that is pending after all jobs have run never settles.
   const settle = (promise: QuickJSHandle): string => {
     const jobs = context.runtime.executePendingJobs();
@@ -177,7 +178,7 @@ function compile(context: QuickJSContext, { before, own, after }: Program): Call
   return (given) =>
     context
       .newString(given)
-      .consume((argument) => unwrap(context.callFunction(caller, context.undefined, value, argument)))
+      .consume((argument) => unwrapHandle(context.callFunction(caller, context.undefined, value, argument)))
       .consume((result) => (context.typeof(result) === 'string' ? context.getString(result) : settle(result)));
 }
 

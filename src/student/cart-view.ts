@@ -33,7 +33,7 @@ export function renderCart({ sides, view, isSending, request }: CartViewProps): 
   setChildren('suggestions', [], () =>
     SUGGESTED_ITEMS.map((item) => button(`+ ${item}`, () => request({ op: 'add', item }))),
   );
-  const row = (item: string, note: string): HTMLElement => {
+  const itemRow = (item: string, note: string): HTMLElement => {
     const text = state.hidesText && !SUGGESTED_ITEMS.includes(item) ? '(hidden)' : item;
     const remove = button('Remove', () => request({ op: 'remove', item }));
     remove.setAttribute('aria-label', `Remove ${text}`);
@@ -42,7 +42,7 @@ export function renderCart({ sides, view, isSending, request }: CartViewProps): 
     return line;
   };
   setChildren('items', [cart, state.hidesText], () => [
-    ...(cart?.disputed.map((item) => row(item, 'not in every sibling')) ?? []),
-    ...(cart?.items.map((item) => row(item, '')).reverse() ?? []),
+    ...(cart?.disputed.map((item) => itemRow(item, 'not in every sibling')) ?? []),
+    ...(cart?.items.map((item) => itemRow(item, '')).reverse() ?? []),
   ]);
 }

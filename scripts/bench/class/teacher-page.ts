@@ -2,7 +2,7 @@
 import { chromium } from 'playwright';
 import { startClassProcess } from '../../../src/classroom/testing/class-process';
 import { watchedStudent } from '../../../src/classroom/testing/failover';
-import { classBar, press, see, startTeaching } from '../../browsers/live-class';
+import { classBar, press, startTeaching, waitForText } from '../../browsers/live-class';
 import { pageLaunchOptions } from '../../find-browser.mjs';
 
 export async function measureTeacherPage(command: readonly string[], size: number) {
@@ -14,7 +14,7 @@ export async function measureTeacherPage(command: readonly string[], size: numbe
   try {
     await Promise.all(students.map(({ joined }) => joined));
     for (const button of ['Continue', 'Open the shared cart', 'Split the room']) await press(teacher, button);
-    await see(classBar(teacher), 'Side A');
+    await waitForText(classBar(teacher), 'Side A');
     // A string, because tsx adds helper calls to named functions.
     await teacher.evaluate(`{
       window.frames_ = [];
@@ -25,13 +25,13 @@ export async function measureTeacherPage(command: readonly string[], size: numbe
     await Promise.all(students.map(({ client }, i) => client.request({ op: 'add', item: `item ${i}` })));
     const clicked = performance.now();
     await classBar(teacher).getByText('Freeze input').click({ force: true });
-    await see(classBar(teacher), 'Unfreeze input');
+    await waitForText(classBar(teacher), 'Unfreeze input');
     const clickMs = performance.now() - clicked;
     await Promise.all(students.map(({ client, when }) => when(() => client.view?.response !== undefined)));
     const seconds = (performance.now() - start) / 1000;
     const frames = await teacher.evaluate<number[]>('window.frames_');
     await press(teacher, 'Freeze and heal');
-    await see(classBar(teacher), 'Split the room');
+    await waitForText(classBar(teacher), 'Split the room');
     const itemsAfterHeal = await teacher.evaluate(async () => {
       await window.ringside?.runFor(20_000);
       return new Set((await window.ringside?.get('cart:class'))?.siblings?.flat()).size;

@@ -7,7 +7,7 @@ const ROUNDS = 3;
 
 export async function measureEngine(): Promise<readonly Series[]> {
   const rounds = await measureStorage(KEYS, ROUNDS);
-  const series = (name: string, goal: number, ours: string, theirs?: string): Series => {
+  const buildSeries = (name: string, goal: number, ours: string, theirs?: string): Series => {
     const values = rounds.map(
       (round) => Number(round.get(ours)) / (theirs === undefined ? 1 : Number(round.get(theirs))),
     );
@@ -21,8 +21,8 @@ export async function measureEngine(): Promise<readonly Series[]> {
     };
   };
   return [
-    series('durable writes of the engine', 30, WRITES, 'browser-level: batches of 1,000'),
-    series('cold reads of the engine', 1, 'engine: get, no cache', 'browser-level: get'),
-    series('the engine reopened on 9 MiB of log', 500, 'engine: reopening (ms)'),
+    buildSeries('durable writes of the engine', 30, WRITES, 'browser-level: batches of 1,000'),
+    buildSeries('cold reads of the engine', 1, 'engine: get, no cache', 'browser-level: get'),
+    buildSeries('the engine reopened on 9 MiB of log', 500, 'engine: reopening (ms)'),
   ];
 }

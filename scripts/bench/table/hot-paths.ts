@@ -27,12 +27,12 @@ const KEYS = 50_000; // larger than either implementation's cache
 
 /** Interleaves the two implementations so that machine noise affects both equally. */
 function compare(calls: number, ours: (call: number) => void, theirs: (call: number) => void) {
-  const nanoseconds = (work: (call: number) => void): number => {
+  const nanosecondsPerCall = (work: (call: number) => void): number => {
     const started = cpuSeconds();
     for (let call = 0; call < calls; call++) work(call);
     return ((cpuSeconds() - started) * 1e9) / calls;
   };
-  const rounds = Array.from({ length: ROUNDS }, () => [nanoseconds(ours), nanoseconds(theirs)] as const);
+  const rounds = Array.from({ length: ROUNDS }, () => [nanosecondsPerCall(ours), nanosecondsPerCall(theirs)] as const);
   return { ours: median(rounds.map(([one]) => one)), theirs: median(rounds.map(([, other]) => other)) };
 }
 
@@ -60,17 +60,17 @@ export function ringLookup(nodes: number, tokensPerNode = 16): HotPath {
 }
 
 export function clockComparison(pairs: number): HotPath {
-  const clock = (step: number): Clock =>
+  const sampleClock = (step: number): Clock =>
     Array.from({ length: pairs }, (_, i) => ({ actor: `n${i}`, counter: 5 + ((i * step) % 3), timeMs: 0 })).sort(
       (a, b) => (a.actor < b.actor ? -1 : 1),
     );
   // In the common case one clock descends from the other, so the comparison must visit every entry.
-  const clocks = Array.from({ length: 64 }, (_, i) => clock(i)).map((one) => [
+  const clocks = Array.from({ length: 64 }, (_, i) => sampleClock(i)).map((one) => [
     one,
     one.map((pair, i) => ({ ...pair, counter: pair.counter + (i % 2) })),
   ]) as [Clock, Clock][];
-  const plain = (one: Clock) => Object.fromEntries(one.map(({ actor, counter }) => [actor, counter]));
-  const theirs = clocks.map(([a, b]) => [plain(a), plain(b)] as const);
+  const toCounterObject = (one: Clock) => Object.fromEntries(one.map(({ actor, counter }) => [actor, counter]));
+  const theirs = clocks.map(([a, b]) => [toCounterObject(a), toCounterObject(b)] as const);
   const times = compare(
     100_000,
     (call) => {

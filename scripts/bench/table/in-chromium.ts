@@ -11,7 +11,7 @@ import { startupScripts } from '../startup-scripts';
 import { measureInBrowser } from './in-browser';
 import type { Series } from './series';
 
-export async function inChromium(): Promise<readonly Series[]> {
+export async function measureInChromium(): Promise<readonly Series[]> {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-bench-'));
   const profile = mkdtempSync(join(tmpdir(), 'ringside-profile-')); // on disk, so that IndexedDB does real I/O
   try {

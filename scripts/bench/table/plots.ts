@@ -4,7 +4,7 @@ import { isReached, numberText, type Point, pointOf, ratioOf, type Series } from
 
 const [WIDTH, HEIGHT, LEFT, BOTTOM] = [360, 200, 56, 24];
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 
 export const plotsPage = (all: readonly Series[], machine: string): string => `<!doctype html>
@@ -20,7 +20,7 @@ export const plotsPage = (all: readonly Series[], machine: string): string => `<
   path { fill: none; stroke-width: 2; } small { color: var(--limit); display: block; }
 </style>
 <h1>Measurements</h1>
-<p>${escaped(machine)}</p>
+<p>${escapeXml(machine)}</p>
 <p><span style="color:var(--ours)">●</span> measured <span style="color:var(--limit)">○</span> machine limit or best package <span style="color:var(--goal)">◇</span> target</p>
 <main>${all.map(plot).join('')}</main>
 </html>
@@ -43,13 +43,13 @@ function plot(series: Series): string {
       .x(({ n }) => x(n))
       .y((point) => y(heightOf(point) ?? 1))(points) ?? '';
   const mark = (n: number, value: number, shape: string, ink: string, title: string): string =>
-    `<text x="${x(n)}" y="${y(value)}" dy=".35em" text-anchor="middle" fill="var(--${ink})" font-size="15">${shape}<title>${escaped(title)}</title></text>`;
+    `<text x="${x(n)}" y="${y(value)}" dy=".35em" text-anchor="middle" fill="var(--${ink})" font-size="15">${shape}<title>${escapeXml(title)}</title></text>`;
   const marks = points.map(({ n, value, limit }) => [
     limit === undefined ? '' : mark(n, limit, '○', 'limit', `${numberText(limit)} ${limitName}`),
     mark(n, value, '●', 'ours', `${numberText(value)} ${unit}`),
   ]);
-  return `<figure><figcaption><strong>${escaped(name)}</strong>, ${escaped(unit)}<small>${escaped(noteOf(series))}</small></figcaption>
-<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escaped(`${name}: ${noteOf(series)}`)}">
+  return `<figure><figcaption><strong>${escapeXml(name)}</strong>, ${escapeXml(unit)}<small>${escapeXml(seriesNote(series))}</small></figcaption>
+<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escapeXml(`${name}: ${seriesNote(series)}`)}">
 ${ticks.map((tick) => `<text x="${LEFT - 8}" y="${y(tick)}" dy=".35em" text-anchor="end">${numberText(tick)}</text><path d="M${LEFT} ${y(tick)}H${WIDTH}" stroke="currentColor" stroke-opacity=".12"/>`).join('')}
 ${counts.map((n) => `<text x="${x(n)}" y="${HEIGHT - 6}" text-anchor="middle">${numberText(n)}</text>`).join('')}
 <path d="${pathOf(({ limit }) => limit)}" stroke="var(--limit)" stroke-dasharray="4 3"/>
@@ -59,7 +59,7 @@ ${goal === undefined ? '' : mark(goal.n, goal.value, '◇', 'goal', `target: ${n
 </svg></figure>`;
 }
 
-function noteOf(series: Series): string {
+function seriesNote(series: Series): string {
   const point = pointOf(series);
   if (point === undefined) return '';
   const { per, unit, goal, limitName, better } = series;

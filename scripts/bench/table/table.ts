@@ -6,13 +6,13 @@ import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../install.mjs';
 import { measureEngine } from './engine';
-import { inChromium } from './in-chromium';
+import { measureInChromium } from './in-chromium';
 import { plotsPage } from './plots';
 import { type Series, tableText } from './series';
 
 const OUT = join(root, 'bench-table');
 
-function inNode(program: string): readonly Series[] {
+function measureInNode(program: string): readonly Series[] {
   const args = ['scripts/run-bundled.mjs', `scripts/bench/table/${program}`];
   const options = { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
   const { stdout, stderr, status } = spawnSync(process.execPath, args, options);
@@ -25,10 +25,10 @@ function inNode(program: string): readonly Series[] {
 
 const before = loadavg()[0] ?? 0;
 const series = [
-  ...(await inChromium()),
+  ...(await measureInChromium()),
   ...(await measureEngine()),
-  ...inNode('in-process.ts'),
-  ...inNode('load-in-node.ts'),
+  ...measureInNode('in-process.ts'),
+  ...measureInNode('load-in-node.ts'),
 ];
 const [processor] = cpus();
 const machine = `${cpus().length} cores (${processor?.model ?? 'unknown'}), Node ${process.version}; load average before the run: ${before.toFixed(1)}.`;

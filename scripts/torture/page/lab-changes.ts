@@ -21,7 +21,7 @@ interface Change {
 
 const KEYS = ['k0', 'k1', 'k2', 'k3', 'k4', 'k5'] as const;
 
-const allWith = (siblings: readonly unknown[]): ClusterSnapshot['values'] =>
+const allKeysWith = (siblings: readonly unknown[]): ClusterSnapshot['values'] =>
   Object.fromEntries(KEYS.map((key) => [key, siblings]));
 
 const nodeNames = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -34,7 +34,7 @@ export const BEFORE: ClusterSnapshot = {
   members: nodeNames(5),
   cut: [],
   settings: { r: 2, seed: 1 },
-  values: allWith(['first']),
+  values: allKeysWith(['first']),
 };
 
 export const CHANGES = {
@@ -71,7 +71,7 @@ export const CHANGES = {
       await putAll(lab, 'third', 'n1');
       await lab.wipe('n3');
     },
-    after: (before) => ({ ...before, values: allWith(['third']) }),
+    after: (before) => ({ ...before, values: allKeysWith(['third']) }),
     writes: ['first', 'second', 'third'],
   },
   replaced: {
@@ -84,7 +84,7 @@ export const CHANGES = {
       members: nodeNames(7),
       cut: [],
       settings: { r: 1, seed: 9 },
-      values: allWith(['new']),
+      values: allKeysWith(['new']),
     }),
     writes: ['', 'new'],
   },

@@ -73,8 +73,8 @@ class Visit {
     );
     if (!keyField || !valueField || !button)
       throw new Error('the client panel lacks the key field, value field or Put button');
-    type(keyField, key);
-    type(valueField, value);
+    typeInto(keyField, key);
+    typeInto(valueField, value);
     button.click();
     const first = '[aria-label="Recent operations"] li';
     await this.until(`the page shows the put of ${key}`, () => {
@@ -117,7 +117,7 @@ class Visit {
 }
 
 // Uses the prototype's setter to bypass React's value tracking, so that React sees the change.
-function type(field: HTMLInputElement, text: string): void {
+function typeInto(field: HTMLInputElement, text: string): void {
   const prototype: unknown = Object.getPrototypeOf(field);
   Object.getOwnPropertyDescriptor(prototype, 'value')?.set?.call(field, text);
   field.dispatchEvent(new (field.ownerDocument.defaultView ?? window).Event('input', { bubbles: true }));

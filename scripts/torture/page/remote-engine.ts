@@ -47,7 +47,7 @@ export class RemoteEngine {
     for (let i = 0; i < writes; i++) {
       this.#events = [];
       const n = this.#next++;
-      const [key, value] = [`key ${n % KEYS}`, `${n} ${noise(valueBytes)}`];
+      const [key, value] = [`key ${n % KEYS}`, `${n} ${randomText(valueBytes)}`];
       const code = await codeOf(async () => {
         await this.#here.append([{ key: utf8(key), value: utf8(value) }]);
         await this.#here.commit();
@@ -92,7 +92,7 @@ export class RemoteEngine {
 }
 
 // Random data, so that compression cannot remove it.
-const noise = (bytes: number): string =>
+const randomText = (bytes: number): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(Math.ceil(bytes / 2))), (byte) =>
     byte.toString(16).padStart(2, '0'),
   ).join('');

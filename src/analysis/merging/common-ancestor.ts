@@ -7,7 +7,7 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
 import { commonAncestors } from '../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../trace/views/views';
-import { type MergeOrder, mergedIn, ordersOf, threeWay } from './merge-order';
+import { type MergeOrder, mergeInOrder, ordersOf, threeWay } from './merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */
@@ -40,7 +40,7 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
   );
   const [first] = orders;
   if (base === undefined || first === undefined || !orders.every(isKnown)) return undefined;
-  const together = mergedIn(first, threeWay);
+  const together = mergeInOrder(first, threeWay);
   const latest = ids
     .flatMap((id) => key.versions.get(id) ?? [])
     .reduce<VersionNode | undefined>((a, b) => ((a?.writtenMs ?? 0) > (b.writtenMs ?? 0) ? a : b), undefined);

@@ -36,13 +36,13 @@ export interface ConflictExample extends Conflict {
   readonly mergeFunction?: string | undefined;
 }
 
-const line = (sku: string, qty: number) => ({ sku, qty });
-const pen = (tag: string) => ({ item: 'pen', tag });
+const cartLine = (sku: string, qty: number) => ({ sku, qty });
+const taggedPen = (tag: string) => ({ item: 'pen', tag });
 
 export const EXAMPLES: Readonly<Record<string, ConflictExample>> = {
   Cart: {
-    base: [line('pen', 1), line('ink', 2)],
-    siblings: [[line('ink', 3)], [line('pen', 1), line('ink', 2), line('cup', 1)]],
+    base: [cartLine('pen', 1), cartLine('ink', 2)],
+    siblings: [[cartLine('ink', 3)], [cartLine('pen', 1), cartLine('ink', 2), cartLine('cup', 1)]],
     model: {},
   },
   Set: { base: ['pen', 'ink'], siblings: [['ink'], ['pen', 'ink', 'cup']], model: {} },
@@ -65,10 +65,10 @@ export const EXAMPLES: Readonly<Record<string, ConflictExample>> = {
     mergeFunction: CRDT_TEMPLATES['PN-counter'],
   },
   'Observed-remove set': {
-    base: { adds: [pen('t1')], removed: [] },
+    base: { adds: [taggedPen('t1')], removed: [] },
     siblings: [
-      { adds: [pen('t1')], removed: ['t1'] },
-      { adds: [pen('t1'), pen('t2')], removed: [] },
+      { adds: [taggedPen('t1')], removed: ['t1'] },
+      { adds: [taggedPen('t1'), taggedPen('t2')], removed: [] },
     ],
     model: {
       fields: { adds: 'set', removed: 'set' },

@@ -24,7 +24,7 @@ export const ordersWithBase = ({ base, siblings }: Conflict): readonly MergeOrde
     return { first, rest: others.map((sibling) => ({ base, sibling })) };
   });
 
-export function mergedIn({ first, rest }: MergeOrder, merge: CustomMerge): CustomMergeResult {
+export function mergeInOrder({ first, rest }: MergeOrder, merge: CustomMerge): CustomMergeResult {
   let result: CustomMergeResult = { ok: true, value: first };
   for (const { base, sibling } of rest) {
     if (!result.ok) return result;

@@ -110,14 +110,17 @@ function orderedList(keyOf, mergeItem) {
 };
 
 const isIdentifier = (name: string): boolean => /^[a-z$][\w$]*$/i.test(name);
-const access = (path: string): string =>
+const accessorCode = (path: string): string =>
   `item${path
     .split('.')
     .map((name) => (isIdentifier(name) ? `.${name}` : `[${JSON.stringify(name)}]`))
     .join('')}`;
 
 export function templateFor(root: Field, { base, siblings }: Conflict, { deletes }: ModelSpec): string {
-  const body = removable(nullable(root, [base, ...siblings], '  '), deletes === 'update-wins' ? deletes : undefined);
+  const body = removableMergeCode(
+    nullableMergeCode(root, [base, ...siblings], '  '),
+    deletes === 'update-wins' ? deletes : undefined,
+  );
   const parts = [
     `function merge(base, [ours, theirs]) {\n  const mergeValue = ${body};\n  return mergeValue(base, ours, theirs);\n}`,
   ];
@@ -126,10 +129,10 @@ export function templateFor(root: Field, { base, siblings }: Conflict, { deletes
   return `// Generated from the data model.\n${parts.join('\n\n')}\n`;
 }
 
-const removable = (merge: string, policy?: RemovalPolicy): string =>
+const removableMergeCode = (merge: string, policy?: RemovalPolicy): string =>
   `${policy === 'update-wins' ? 'updateWins' : 'removeWins'}(${merge})`;
 
-function nullable(field: Field, values: readonly OptionalJson[], indent: string): string {
+function nullableMergeCode(field: Field, values: readonly OptionalJson[], indent: string): string {
   const merge = mergeOf(field, indent);
   return merge !== 'register' && (field.spec.nullable || values.includes(null)) ? `removeWins(${merge}, null)` : merge;
 }
@@ -150,8 +153,8 @@ function mergeOf(field: Field, indent: string): string {
   const mergeItem =
     item === undefined
       ? 'register'
-      : removable(
-          nullable(
+      : removableMergeCode(
+          nullableMergeCode(
             item,
             entries.flatMap((one) => [...one.values()]),
             indent,
@@ -179,22 +182,22 @@ function mergeOf(field: Field, indent: string): string {
     case 'timestamp':
       return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${rankOf(field, 'value')})`;
     case 'lww':
-      return `greatest((item) => ${rankOf(fieldAt(field, spec.by ?? '') ?? field, access(spec.by ?? ''))})`;
+      return `greatest((item) => ${rankOf(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
     case 'map':
       return `record({}, ${mergeItem})`;
     case 'set':
     case 'keyed-list':
     case 'ordered-list': {
-      const keys = keyFields(spec).map(access);
+      const keys = keyFields(spec).map(accessorCode);
       const key = keys.length > 1 ? `[${keys.join(', ')}]` : (keys[0] ?? 'item');
       return `${spec.type === 'ordered-list' ? 'orderedList' : 'list'}((item) => ${key}, ${mergeItem})`;
     }
     case 'record': {
       const lines = [...children].map(([name, child]) => {
         const values = entries.map((one) => one.get(name));
-        const merge = nullable(child, values, `${indent}  `);
+        const merge = nullableMergeCode(child, values, `${indent}  `);
         const isOptional = merge !== 'register' && (child.spec.optional || values.includes(undefined));
-        return `${indent}  ${isIdentifier(name) ? name : `[${JSON.stringify(name)}]`}: ${isOptional ? removable(merge) : merge},\n`;
+        return `${indent}  ${isIdentifier(name) ? name : `[${JSON.stringify(name)}]`}: ${isOptional ? removableMergeCode(merge) : merge},\n`;
       });
       if (spec.atomic) return 'register';
       const merge = `${isArray(samples[0]) ? 'tuple' : 'record'}({\n${lines.join('')}${indent}})`;
@@ -202,7 +205,7 @@ function mergeOf(field: Field, indent: string): string {
         const path = spec.by?.includes('*') ? clockPath(field, name) : undefined;
         if (path === undefined) return [];
         const clock = fieldAt(field, path) ?? fieldAt(field, spec.by?.slice(0, -2) ?? '')?.item ?? field;
-        return `${indent}  ${JSON.stringify(name)}: (item) => ${access(path)} && ${rankOf(clock, access(path))},\n`;
+        return `${indent}  ${JSON.stringify(name)}: (item) => ${accessorCode(path)} && ${rankOf(clock, accessorCode(path))},\n`;
       });
       return ranks.length === 0 ? merge : `laterFields({\n${ranks.join('')}${indent}}, ${merge})`;
     }

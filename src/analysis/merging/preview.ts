@@ -1,6 +1,6 @@
 // Merges the user's siblings in several orders, and checks that the results agree.
 import type { CustomMerge, CustomMergeResult } from '../../protocol/versions/custom-merge';
-import { type MergeOrder, mergedIn } from './merge-order';
+import { type MergeOrder, mergeInOrder } from './merge-order';
 import { isEquivalent } from './model/diff';
 import type { Field } from './model/field';
 
@@ -19,7 +19,7 @@ export interface Preview {
 }
 
 export function previewOf(merge: CustomMerge, orders: readonly MergeOrder[], root: Field): Preview {
-  const [result, ...others] = orders.map((order) => mergedIn(order, merge));
+  const [result, ...others] = orders.map((order) => mergeInOrder(order, merge));
   const [order] = orders;
   if (result === undefined || order === undefined) throw new Error('broken invariant: there are siblings to merge');
   if (!result.ok) return { result };

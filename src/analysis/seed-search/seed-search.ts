@@ -26,13 +26,13 @@ const AFTERMATH_US = 20_000;
 export function searchSeed(anomaly: Anomaly, settings: Settings, seed: number): Run | undefined {
   const scenario = generateScenario(seed, settings);
   let occurrence: Occurrence | undefined;
-  const shows = (commands: readonly LoggedCommand[]): boolean => {
+  const showsAnomaly = (commands: readonly LoggedCommand[]): boolean => {
     const seen = findAnomaly(anomaly, replaySync({ settings, seed, commands, until: scenario.until }));
     occurrence = seen ?? occurrence;
     return seen !== undefined;
   };
-  if (!shows(scenario.commands)) return undefined;
-  const commands = shrinkFailingList(scenario.commands, shows);
+  if (!showsAnomaly(scenario.commands)) return undefined;
+  const commands = shrinkFailingList(scenario.commands, showsAnomaly);
   const { at, request } = occurrence ?? { at: scenario.until, request: undefined };
   return {
     name: undefined,

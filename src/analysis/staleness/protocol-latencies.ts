@@ -14,24 +14,25 @@ export function simulateStaleness(settings: Latencies, nodes: number, trials: nu
 }
 
 function trialSampler({ n, replication, disk, link }: Latencies, nodes: number, random: RandomStream) {
-  const within = ({ minMs, maxMs }: Settings['disk']): number =>
+  const sampleLatency = ({ minMs, maxMs }: Settings['disk']): number =>
     random.integer(Math.round(minMs * 1000), Math.round(maxMs * 1000)) / 1000;
-  const hop = (): number => within(link.latency);
-  const access = (): number => within(disk);
+  const sampleLinkLatency = (): number => sampleLatency(link.latency);
+  const sampleDiskLatency = (): number => sampleLatency(disk);
   const coordinators = replication === 'primary-secondary' ? 1 : n;
   return (trial: Trial): void => {
     const { shown, acknowledged, asked, answered } = trial;
     const isForwarded = random.integer(1, nodes) > coordinators;
-    const readAt = isForwarded ? hop() + access() : access();
-    trial.replyMs = isForwarded ? hop() : 0;
-    const storedAt = readAt + access();
+    const readAt = isForwarded ? sampleLinkLatency() + sampleDiskLatency() : sampleDiskLatency();
+    trial.replyMs = isForwarded ? sampleLinkLatency() : 0;
+    const storedAt = readAt + sampleDiskLatency();
     const reader = random.integer(0, nodes - 1); // indexes below n are replicas
     for (let replica = 0; replica < n; replica++) {
       // A read that arrives during the disk write queues behind it.
-      shown[replica] = replica === 0 ? readAt : storedAt + hop() + access();
-      acknowledged[replica] = replica === 0 ? storedAt : (shown[replica] ?? 0) + access() + hop();
-      asked[replica] = replica === reader ? 0 : hop();
-      answered[replica] = (asked[replica] ?? 0) + access() + (replica === reader ? 0 : hop());
+      shown[replica] = replica === 0 ? readAt : storedAt + sampleLinkLatency() + sampleDiskLatency();
+      acknowledged[replica] =
+        replica === 0 ? storedAt : (shown[replica] ?? 0) + sampleDiskLatency() + sampleLinkLatency();
+      asked[replica] = replica === reader ? 0 : sampleLinkLatency();
+      answered[replica] = (asked[replica] ?? 0) + sampleDiskLatency() + (replica === reader ? 0 : sampleLinkLatency());
     }
   };
 }

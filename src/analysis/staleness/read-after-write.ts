@@ -36,10 +36,16 @@ export class ReadsAfterWrites {
 
   /** `draw` fills the trial with sampled latencies. */
   constructor(n: number, trials: number, draw: (trial: Trial) => void) {
-    const each = (): Float64Array[] => Array.from({ length: n }, () => new Float64Array(trials));
-    const [writeMs, readMs, freshFromMs] = [each(), each(), each()];
-    const times = (): Float64Array => new Float64Array(n);
-    const trial = { shown: times(), acknowledged: times(), asked: times(), answered: times(), replyMs: 0 };
+    const samplesPerReplica = (): Float64Array[] => Array.from({ length: n }, () => new Float64Array(trials));
+    const [writeMs, readMs, freshFromMs] = [samplesPerReplica(), samplesPerReplica(), samplesPerReplica()];
+    const newTimeArray = (): Float64Array => new Float64Array(n);
+    const trial = {
+      shown: newTimeArray(),
+      acknowledged: newTimeArray(),
+      asked: newTimeArray(),
+      answered: newTimeArray(),
+      replyMs: 0,
+    };
     const order = Array.from({ length: n }, (_, replica) => replica);
     for (let i = 0; i < trials; i++) {
       draw(trial);

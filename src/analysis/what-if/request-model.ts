@@ -52,7 +52,7 @@ export class RequestModel {
   /** Models a get through `via`. `walk` is the key's extended preference list. */
   get(via: NodeId, walk: readonly NodeId[]): PredictedOutcome {
     const plan = this.plan(via, walk);
-    return this.contact(via, walk, plan.targets, countReachable(plan), this.settings.r);
+    return this.contactReplicas(via, walk, plan.targets, countReachable(plan), this.settings.r);
   }
 
   /** Models a put or delete. */
@@ -97,18 +97,19 @@ export class RequestModel {
     if (isStrict(this.settings) && own.standsInFor !== undefined)
       return { ok: false, coordinator, needed: w, copies: [] };
     const targets = [own, ...plan.targets.filter(({ node }) => node !== coordinator)];
-    return this.contact(coordinator, walk, targets, countReachable({ ...plan, targets }), w);
+    return this.contactReplicas(coordinator, walk, targets, countReachable({ ...plan, targets }), w);
   }
 
   /** Contacts the targets and, after each timeout, the next fallbacks. */
-  private contact(
+  private contactReplicas(
     coordinator: NodeId,
     walk: readonly NodeId[],
     targets: readonly Target[],
     reached: number,
     needed: number,
   ): PredictedOutcome {
-    if (reached < needed) return { ok: false, coordinator, needed, copies: distinct(targets, walk.slice(0, this.n)) };
+    if (reached < needed)
+      return { ok: false, coordinator, needed, copies: onePerHomeReplica(targets, walk.slice(0, this.n)) };
     const { replicaTimeoutMs, requestTimeoutMs } = this.settings;
     const fallbacks = this.sloppy
       ? walk.slice(this.n).filter((node) => node !== coordinator && this.isHealthy(coordinator, node))
@@ -127,7 +128,7 @@ export class RequestModel {
         return [{ node: instead, standsInFor }];
       });
     }
-    const copies = distinct(answered, walk.slice(0, this.n));
+    const copies = onePerHomeReplica(answered, walk.slice(0, this.n));
     return { ok: copies.length >= needed, coordinator, needed, copies };
   }
 
@@ -160,6 +161,6 @@ export class RequestModel {
 }
 
 /** Keeps one target per home replica, because copies destined for the same disk count once. */
-function distinct(targets: readonly Target[], preference: readonly NodeId[]): readonly Target[] {
+function onePerHomeReplica(targets: readonly Target[], preference: readonly NodeId[]): readonly Target[] {
   return preference.flatMap((owner) => targets.find(({ node, standsInFor = node }) => standsInFor === owner) ?? []);
 }

@@ -43,13 +43,13 @@ export function parseJson(text: string): JsonText {
   let depth = 0;
   const open = (line: number, column: number): void => {
     if (++depth > MAX_DEPTH)
-      throw refusal(positionText(line, column), `brackets are nested more than ${MAX_DEPTH} deep`);
+      throw jsonError(positionText(line, column), `brackets are nested more than ${MAX_DEPTH} deep`);
   };
   visit(
     text,
     {
       onError(code, offset, _length, line, column) {
-        throw refusal(positionText(line, column), describeJsonError(text, code, offset));
+        throw jsonError(positionText(line, column), describeJsonError(text, code, offset));
       },
       onObjectBegin(_offset, _length, line, column) {
         open(line, column);
@@ -84,7 +84,7 @@ export function parseJson(text: string): JsonText {
 /** Like `parseJson`, but also throws LabError `bad-json` if data would be rounded or dropped. */
 export function parseExactJson(text: string): JsonText {
   const json = parseJson(text);
-  if (json.lost !== undefined) throw refusal(json.lost.at, `${json.lost.what}: ${json.lost.advice}`);
+  if (json.lost !== undefined) throw jsonError(json.lost.at, `${json.lost.what}: ${json.lost.advice}`);
   return json;
 }
 
@@ -128,7 +128,7 @@ const roundingLoss = ({ written, becomes, at }: ChangedNumber): DataLoss => ({
 function positionOf(text: string, path: readonly PropertyKey[]): string {
   let deepest = -1;
   let place = positionText(0, 0);
-  const note = (here: JSONPath, line: number, column: number): boolean => {
+  const visitPath = (here: JSONPath, line: number, column: number): boolean => {
     const leadsThere = here.length <= path.length && here.every((part, i) => part === path[i]);
     if (leadsThere && here.length > deepest) {
       deepest = here.length;
@@ -136,14 +136,14 @@ function positionOf(text: string, path: readonly PropertyKey[]): string {
     }
     return leadsThere;
   };
-  const begin: JSONVisitor['onObjectBegin'] = (_offset, _length, line, column, here) => note(here(), line, column);
+  const begin: JSONVisitor['onObjectBegin'] = (_offset, _length, line, column, here) => visitPath(here(), line, column);
   visit(text, {
     onObjectBegin: begin,
     onObjectEnd: noop,
     onArrayBegin: begin,
     onArrayEnd: noop,
-    onObjectProperty: (name, _offset, _length, line, column, here) => void note([...here(), name], line, column),
-    onLiteralValue: (_value, _offset, _length, line, column, here) => void note(here(), line, column),
+    onObjectProperty: (name, _offset, _length, line, column, here) => void visitPath([...here(), name], line, column),
+    onLiteralValue: (_value, _offset, _length, line, column, here) => void visitPath(here(), line, column),
   });
   return place;
 }
@@ -153,7 +153,7 @@ const noop = (): void => undefined;
 
 const positionText = (line: number, column: number): string => `line ${line + 1}, column ${column + 1}`;
 
-const refusal = (at: string, why: string): LabError => new LabError('bad-json', `${at}: ${why}`);
+const jsonError = (at: string, why: string): LabError => new LabError('bad-json', `${at}: ${why}`);
 
 /**
  * Describes the parser error `code` at `offset` in `text`, and how to fix it.

@@ -75,7 +75,7 @@ export function parseSignature(text: string): Signature | undefined {
   const [, name, list = '()', wrapper] = (text.length <= MAX_SIGNATURE_LENGTH && SIGNATURE.exec(text.trim())) || [];
   const tokens = list.match(TOKEN)?.slice(1) ?? [];
   let isValid = true;
-  const until = <T>(end: string, read: () => T): T[] => {
+  const parseListUntil = <T>(end: string, read: () => T): T[] => {
     const parts: T[] = [];
     while (isValid && tokens[0] !== end) {
       parts.push(read());
@@ -84,12 +84,15 @@ export function parseSignature(text: string): Signature | undefined {
     tokens.shift();
     return parts;
   };
-  const argument = (): Argument => {
+  const parseArgument = (): Argument => {
     const token = tokens.shift() ?? '';
-    if (token === '[') return { items: until(']', argument) };
+    if (token === '[') return { items: parseListUntil(']', parseArgument) };
     if (token === '{')
       return {
-        fields: until('}', () => [(tokens[1] === ':' ? tokens.splice(0, 2) : tokens)[0] ?? '', argument()] as const),
+        fields: parseListUntil(
+          '}',
+          () => [(tokens[1] === ':' ? tokens.splice(0, 2) : tokens)[0] ?? '', parseArgument()] as const,
+        ),
       };
     if (LITERAL.test(token)) return { literal: JSON.parse(token.replace(/\s/g, ' ')) };
     if (token === '_' || token === 'undefined') return { literal: undefined };
@@ -97,7 +100,7 @@ export function parseSignature(text: string): Signature | undefined {
     isValid &&= role !== undefined;
     return { role: role ?? 'base' };
   };
-  const args = until(')', argument);
+  const args = parseListUntil(')', parseArgument);
   const framework = name?.toLowerCase() as Signature['framework'];
   const sides = rolesIn(args).filter((role) => role !== 'base');
   const isComplete = framework !== undefined || ['siblings', 'local,remote'].includes(sides.toSorted().join());
@@ -111,8 +114,8 @@ export function declaredSignature(source: string): string | undefined {
   const [, line = ''] = DIRECTIVE.exec(source) ?? [];
   // A remark may follow the arguments.
   const text = parseSignature(line) ? line : line.slice(0, line.lastIndexOf(')') + 1);
-  const compact = (one: string) => one.replaceAll(' ', '');
-  return parseSignature(text) && (SIGNATURES.find((known) => compact(known) === compact(text)) ?? text);
+  const removeSpaces = (one: string) => one.replaceAll(' ', '');
+  return parseSignature(text) && (SIGNATURES.find((known) => removeSpaces(known) === removeSpaces(text)) ?? text);
 }
 
 export const withoutSignature = (source: string): string => source.replace(DIRECTIVE, '\n').trimEnd();

@@ -14,7 +14,7 @@ type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
 
 export function acknowledgedWritesPresent(run: Run): readonly Violation[] {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
-  return [...acknowledged(run.events).values()].flatMap((response) => {
+  return [...acknowledgedResponses(run.events).values()].flatMap((response) => {
     const history = run.histories.get(response.key);
     if (history === undefined) return [missingVersionViolation(response)];
     const known = has.get(history) ?? coverageByHomeReplica(run, history);
@@ -24,7 +24,7 @@ export function acknowledgedWritesPresent(run: Run): readonly Violation[] {
 }
 
 // An `ok` counts even if it never reached the client, because the replicas were written.
-function acknowledged(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
+function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
   const responses = new Map<RequestId, ResponseEvent>();
   for (const event of events) {
     if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') continue;

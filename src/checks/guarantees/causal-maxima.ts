@@ -26,7 +26,7 @@ export function causalMaxima({ events, histories, settings }: Run): readonly Vio
     if (mayComeBack && event.kind === 'TombstoneReaped' && event.because === 'grace-only') {
       reaped.set(event.key, [...(reaped.get(event.key) ?? []), ...event.dots]);
     }
-    const observed = observedIn(event);
+    const observed = siblingsObservedIn(event);
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');
     if (observed === undefined || history === undefined) continue;
     const isForgotten = (): ((dot: Dot) => boolean) =>
@@ -50,7 +50,7 @@ export function causalMaxima({ events, histories, settings }: Run): readonly Vio
   return violations;
 }
 
-function observedIn(event: LabEvent): ObservedSiblings | undefined {
+function siblingsObservedIn(event: LabEvent): ObservedSiblings | undefined {
   if (event.kind === 'VersionStored') {
     return { subject: `${event.node}’s copy`, clock: event.clock, siblings: event.siblings };
   }

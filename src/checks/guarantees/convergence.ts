@@ -32,7 +32,7 @@ function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<stri
 function violationsOf(history: KeyHistory, homeReplicas: readonly NodeId[], isRegister: boolean): readonly Violation[] {
   const { key } = history;
   // Replicas purge a tombstone at different times, so after a purge only live values are compared.
-  const contentOf = history.reaped.length > 0 ? valuesOf : isRegister ? versionsOf : allOf;
+  const contentOf = history.reaped.length > 0 ? valuesOf : isRegister ? versionsOf : replicaFingerprint;
   const contents = new Set(homeReplicas.map((node) => contentOf(history.held(node))));
   if (contents.size <= 1) return [];
   const at = labTime(Math.max(0, ...homeReplicas.map((node) => history.held(node)?.since ?? 0)));
@@ -52,5 +52,5 @@ const withoutTombstones = (held: TrackedReplica | undefined): TrackedReplica | u
 const versionsOf = (held: TrackedReplica | undefined): string => JSON.stringify(versionsIn(held));
 
 // Clock timestamps are ignored: they are used only for truncation.
-const allOf = (held: TrackedReplica | undefined): string =>
+const replicaFingerprint = (held: TrackedReplica | undefined): string =>
   JSON.stringify([versionsIn(held), (held?.clock ?? []).map((pair) => versionId(pair)).sort()]);

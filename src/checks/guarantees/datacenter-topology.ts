@@ -20,7 +20,7 @@ export function datacenterTopology(run: Run): readonly Violation[] {
       case 'ReplicaTimedOut':
         return fallbackProblem(run, event.replacement, event.replica);
       case 'RequestForwarded':
-        return localWrites.has(event.request) && crosses(run, event.node, event.to)
+        return localWrites.has(event.request) && crossesDatacenters(run, event.node, event.to)
           ? `the local_quorum write ${event.request} was forwarded to ${event.to} in another datacenter`
           : undefined;
       case 'MessageSent':
@@ -43,7 +43,7 @@ export function datacenterTopology(run: Run): readonly Violation[] {
 const areKnown = ({ datacenters }: Run, nodes: readonly string[]): boolean =>
   nodes.every((node) => datacenters.has(node));
 
-const crosses = (run: Run, a: string, b: string): boolean =>
+const crossesDatacenters = (run: Run, a: string, b: string): boolean =>
   areKnown(run, [a, b]) && run.datacenters.get(a) !== run.datacenters.get(b);
 
 function placementProblem(run: Run, { key, preference }: EventOf<'CoordinationStarted'>): string | undefined {
@@ -56,12 +56,12 @@ function placementProblem(run: Run, { key, preference }: EventOf<'CoordinationSt
 }
 
 const fallbackProblem = (run: Run, fallback: string | undefined, replica: string | undefined): string | undefined =>
-  fallback !== undefined && replica !== undefined && crosses(run, fallback, replica)
+  fallback !== undefined && replica !== undefined && crossesDatacenters(run, fallback, replica)
     ? `${fallback} is a fallback for ${replica}, which is in another datacenter`
     : undefined;
 
 function latencyProblem(run: Run, { at, due, id, node, to, copyOf }: EventOf<'MessageSent'>): string | undefined {
-  const link = crosses(run, node, to) ? run.settings.interDcLink : run.settings.link;
+  const link = crossesDatacenters(run, node, to) ? run.settings.interDcLink : run.settings.link;
   if (link === undefined || copyOf !== undefined || !areKnown(run, [node, to])) return undefined;
   const { minMs, maxMs } = link.latency;
   if (due - at >= usFromMs(minMs) && due - at <= usFromMs(maxMs)) return undefined;

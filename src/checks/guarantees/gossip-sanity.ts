@@ -78,7 +78,7 @@ function checkOwnHeartbeat(
 ): readonly string[] {
   const before = views.own(node);
   if (before === undefined || isNewer({ incarnation, heartbeat }, before)) return [];
-  return [`${node} regressed from ${text(before)} to ${text({ incarnation, heartbeat })}`];
+  return [`${node} regressed from ${heartbeatText(before)} to ${heartbeatText({ incarnation, heartbeat })}`];
 }
 
 function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
@@ -87,8 +87,10 @@ function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId,
   const stale = before !== undefined && !isNewer(heard, before);
   const invented = raised !== undefined && isNewer(heard, raised);
   return [
-    ...(stale ? [`${node} accepted ${text(heard)} of ${of} as newer, but already knew ${text(before)}`] : []),
-    ...(invented ? [`${node} heard ${text(heard)} of ${of}, which was at ${text(raised)}`] : []),
+    ...(stale
+      ? [`${node} accepted ${heartbeatText(heard)} of ${of} as newer, but already knew ${heartbeatText(before)}`]
+      : []),
+    ...(invented ? [`${node} heard ${heartbeatText(heard)} of ${of}, which was at ${heartbeatText(raised)}`] : []),
   ];
 }
 
@@ -138,4 +140,5 @@ function checkRefutation(
   return incarnation > own ? [] : [`${node} refuted with incarnation ${incarnation}, but has ${own} already`];
 }
 
-const text = ({ incarnation, heartbeat }: Heartbeat): string => `incarnation ${incarnation}, heartbeat ${heartbeat}`;
+const heartbeatText = ({ incarnation, heartbeat }: Heartbeat): string =>
+  `incarnation ${incarnation}, heartbeat ${heartbeat}`;

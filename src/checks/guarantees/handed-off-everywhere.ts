@@ -85,10 +85,10 @@ class Owners {
     }
     this.#replicas.apply(event);
     this.#coverage.apply(event);
-    if (event.kind === 'DiskWiped' || event.kind === 'DiskImported') this.#lose(event.subject);
+    if (event.kind === 'DiskWiped' || event.kind === 'DiskImported') this.#recordDataLoss(event.subject);
     if (event.node === 'lab') return;
-    if (event.kind === 'RecordUnreadable' && event.what === 'copy') this.#lose(event.node, event.key);
-    if (event.kind === 'EngineRecovered' && event.lostBytes > 0) this.#lose(event.node);
+    if (event.kind === 'RecordUnreadable' && event.what === 'copy') this.#recordDataLoss(event.node, event.key);
+    if (event.kind === 'EngineRecovered' && event.lostBytes > 0) this.#recordDataLoss(event.node);
     if (event.kind === 'MessageSent' && event.type === 'AcknowledgeHandOff' && event.key !== undefined) {
       const { node: owner, to: sender, key } = event;
       const had = this.#replicas.own(owner, key);
@@ -96,7 +96,7 @@ class Owners {
     }
   }
 
-  #lose(owner: NodeId, key?: string): void {
+  #recordDataLoss(owner: NodeId, key?: string): void {
     for (const one of this.#acknowledged.values()) {
       if (one.owner === owner && (key === undefined || one.key === key)) one.lost = true;
     }

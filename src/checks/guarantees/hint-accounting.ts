@@ -60,16 +60,16 @@ function checkEvent(ledger: Ledger, event: LabEvent): readonly Violation[] {
     case 'HintSent':
       return send(ledger, event, node);
     case 'HintDeleted':
-      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [notKept(event, node, 'deleted')];
+      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'deleted')];
     case 'KeyHandedOff':
       if (event.hintFor !== undefined) kept.delete(idOf(node, event.hintFor, event.key));
       return [];
     case 'HintExpired':
-      return expire(ledger, event, node);
+      return checkExpiry(ledger, event, node);
     case 'HintRefused':
       return checkRejection(event, node);
     case 'HintLost':
-      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [notKept(event, node, 'lost')];
+      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'lost')];
     case 'CopiesLeftBehind':
       for (const [id, hint] of kept) if (hint.holder === node) kept.delete(id);
       return [];
@@ -87,7 +87,7 @@ function send(
 ): readonly Violation[] {
   const id = idOf(node, event.owner, event.key);
   const hint = kept.get(id);
-  if (hint === undefined) return [notKept(event, node, 'sent')];
+  if (hint === undefined) return [missingHintViolation(event, node, 'sent')];
   kept.set(id, { ...hint, delivery: 'sent' });
   return [];
 }
@@ -100,7 +100,7 @@ function acknowledge(kept: Ledger['kept'], holder: NodeId, owner: NodeId): void 
   }
 }
 
-function expire(
+function checkExpiry(
   { kept, maxAgeMs }: Ledger,
   event: Extract<LabEvent, { readonly kind: 'HintExpired' }>,
   node: NodeId,
@@ -108,7 +108,7 @@ function expire(
   const { owner, key, ageMs } = event;
   const early = ageMs < Math.floor(maxAgeMs);
   return [
-    ...(kept.delete(idOf(node, owner, key)) ? [] : [notKept(event, node, 'let expire')]),
+    ...(kept.delete(idOf(node, owner, key)) ? [] : [missingHintViolation(event, node, 'let expire')]),
     ...(early
       ? [violation(event, node, `${node} let a hint of ${key} for ${owner} expire after ${ageMs} of ${maxAgeMs} ms`)]
       : []),
@@ -126,7 +126,7 @@ function checkRejection(
 
 const idOf = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
 
-const notKept = (
+const missingHintViolation = (
   event: LabEvent & { readonly owner: NodeId; readonly key: string },
   node: NodeId,
   did: string,

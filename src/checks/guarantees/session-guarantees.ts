@@ -47,7 +47,7 @@ function checkSessions(
       const isForgotten = deletedByPurged(settings, histories.get(event.key));
       violations.push(...olderThan(called.known, event, settings.consistency === 'cp', isForgotten));
     }
-    learn(clients, called.client, event, learns(event));
+    recordKnownDots(clients, called.client, event, learns(event));
   }
   return violations;
 }
@@ -57,7 +57,12 @@ function call({ known, atCall }: Clients, event: Extract<LabEvent, { readonly ki
   if (!atCall.has(event.request)) atCall.set(event.request, { client, known: known.get(client) ?? new Map() });
 }
 
-function learn({ known }: Clients, client: string, { op, request }: ResponseEvent, dots: readonly Dot[]): void {
+function recordKnownDots(
+  { known }: Clients,
+  client: string,
+  { op, request }: ResponseEvent,
+  dots: readonly Dot[],
+): void {
   const before = known.get(client);
   const newerDots = dots.filter(({ actor, counter }) => counter > (before?.get(actor)?.counter ?? 0));
   if (newerDots.length === 0) return;

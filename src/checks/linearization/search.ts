@@ -49,7 +49,7 @@ export class LinearizationSearch {
     this.#open = new OpenWrites(operations);
     this.#timeline = new Timeline(this.#closed);
     this.#placed = new OperationSet(this.#closed.length);
-    this.#enter(undefined, undefined);
+    this.#pushSearchStep(undefined, undefined);
   }
 
   /** The furthest operation reached so far. The history is linearizable until just before it returns. */
@@ -68,7 +68,7 @@ export class LinearizationSearch {
       }
       const { done, value: choice } = frame.next.next();
       if (done) this.#leave();
-      else this.#enter(choice, 'effect' in choice ? choice.effect.value : this.#writtenBy(choice.closed));
+      else this.#pushSearchStep(choice, 'effect' in choice ? choice.effect.value : this.#writtenBy(choice.closed));
     }
     return { outcome: 'linearizable' };
   }
@@ -77,7 +77,7 @@ export class LinearizationSearch {
    * Places a write and the read-only operations that it makes valid. A state that was already visited gets no further
    * choices.
    */
-  #enter(chosen: Choice | undefined, value: RegisterValue): void {
+  #pushSearchStep(chosen: Choice | undefined, value: RegisterValue): void {
     const lifted: number[] = [];
     const open = chosen !== undefined && 'effect' in chosen;
     if (open) chosen.effect.used++;
@@ -85,7 +85,7 @@ export class LinearizationSearch {
     this.#placeReads(value, lifted);
     const unseen = open && lifted.length === 0;
     const reached = JSON.stringify([this.#placed.key(), this.#open.key(), unseen, value]);
-    const choices = this.#reached.has(reached) ? [] : this.#choices(value, unseen);
+    const choices = this.#reached.has(reached) ? [] : this.#nextChoices(value, unseen);
     this.#reached.add(reached);
     this.#frames.push({ chosen, lifted, next: choices.values() });
   }
@@ -112,14 +112,14 @@ export class LinearizationSearch {
     while (this.#timeline.size > 0 && !isReturn(entry)) {
       this.#stepsLeft--;
       const operation = operationAt(entry);
-      if (isValidRead(this.#operation(operation), value)) this.#place(operation, lifted);
+      if (isValidRead(this.#operationAt(operation), value)) this.#place(operation, lifted);
       // Placing an operation removes its return, which may expose more calls later in the list.
       entry = this.#timeline.after(entry);
     }
   }
 
   /** Returns the writes that can be placed next: those called before the first pending return, completed ones first. */
-  #choices(value: RegisterValue, unseen: boolean): readonly Choice[] {
+  #nextChoices(value: RegisterValue, unseen: boolean): readonly Choice[] {
     if (this.#timeline.size === 0) return [];
     const choices: Choice[] = [];
     const wanted = new Set<RegisterValue>();
@@ -128,7 +128,7 @@ export class LinearizationSearch {
     for (; !isReturn(entry); entry = this.#timeline.after(entry)) {
       this.#stepsLeft--;
       const closed = operationAt(entry);
-      const { input, output } = this.#operation(closed);
+      const { input, output } = this.#operationAt(closed);
       if (input.kind === 'put') {
         // A put cannot observe the preceding open write.
         if (!unseen) choices.push({ closed });
@@ -140,7 +140,7 @@ export class LinearizationSearch {
         else wanted.add(input.expected);
       }
     }
-    const first = this.#operation(operationAt(entry));
+    const first = this.#operationAt(operationAt(entry));
     this.#noteBlocked(first);
     const effects = this.#open.candidates(value, wanted, anything, first.returnedAt ?? 0);
     this.#stepsLeft -= effects.length;
@@ -155,11 +155,11 @@ export class LinearizationSearch {
   }
 
   #writtenBy(operation: number): RegisterValue {
-    const { input } = this.#operation(operation);
+    const { input } = this.#operationAt(operation);
     return input.kind === 'get' ? undefined : input.value;
   }
 
-  #operation(index: number): Operation {
+  #operationAt(index: number): Operation {
     return this.#closed[index] as Operation;
   }
 }
@@ -250,15 +250,16 @@ class OpenWrites {
    * compare-and-set expects. With `anything`, any change qualifies, as a failed compare-and-set requires.
    */
   candidates(from: RegisterValue, wanted: ReadonlySet<RegisterValue>, anything: boolean, until: number): Effect[] {
-    const available = ({ calledAt, used }: Effect): boolean => (calledAt[used] ?? Number.POSITIVE_INFINITY) <= until;
-    const expected = this.#comparing.filter(available).map(({ compares }) => compares?.expected);
+    const hasUnusedWrite = ({ calledAt, used }: Effect): boolean =>
+      (calledAt[used] ?? Number.POSITIVE_INFINITY) <= until;
+    const expected = this.#comparing.filter(hasUnusedWrite).map(({ compares }) => compares?.expected);
     const values = new Set([...wanted, ...expected]);
     values.delete(from);
     const useful = anything ? this.#effects : [...values].flatMap((value) => this.#byValue.get(value) ?? []);
     return useful.filter(
       (effect) =>
         effect.value !== from &&
-        available(effect) &&
+        hasUnusedWrite(effect) &&
         (effect.compares === undefined || effect.compares.expected === from),
     );
   }

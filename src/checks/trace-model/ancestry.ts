@@ -54,7 +54,7 @@ export class Ancestry {
     for (const { actor, counter } of clock) {
       const line = this.#byActor.get(actor);
       if (line === undefined) continue;
-      raise(seen, line.joined[countUpTo(line.counters, counter) - 1]);
+      raiseCounters(seen, line.joined[countUpTo(line.counters, counter) - 1]);
     }
     return seen;
   }
@@ -62,10 +62,10 @@ export class Ancestry {
   /** Returns everything that writes with these contexts supersede, directly or transitively. */
   replacedBy(contexts: readonly Clock[]): SeenCounters {
     let seen = new Map<string, number>();
-    for (const context of contexts) for (const { actor, counter } of context) raise(seen, [[actor, counter]]);
+    for (const context of contexts) for (const { actor, counter } of context) raiseCounters(seen, [[actor, counter]]);
     for (;;) {
       const further = new Map(seen);
-      raise(further, this.seenBy(clockOf(seen)));
+      raiseCounters(further, this.seenBy(clockOf(seen)));
       if ([...further].every(([actor, counter]) => counter === seen.get(actor))) return seen;
       seen = further;
     }
@@ -78,17 +78,17 @@ export class Ancestry {
   }
 }
 
-export const sees = (seen: SeenCounters, { actor, counter }: Dot): boolean => (seen.get(actor) ?? 0) >= counter;
+export const coversDot = (seen: SeenCounters, { actor, counter }: Dot): boolean => (seen.get(actor) ?? 0) >= counter;
 
 const clockOf = (seen: SeenCounters): Clock => [...seen].map(([actor, counter]) => ({ actor, counter, timeMs: 0 }));
 
 function join(seen: SeenCounters | undefined, context: Clock): SeenCounters {
   if (seen !== undefined && context.every(({ actor, counter }) => counter <= (seen.get(actor) ?? 0))) return seen;
   const joined = new Map(seen);
-  for (const { actor, counter } of context) raise(joined, [[actor, counter]]);
+  for (const { actor, counter } of context) raiseCounters(joined, [[actor, counter]]);
   return joined;
 }
 
-function raise(seen: Map<string, number>, by: Iterable<readonly [string, number]> | undefined): void {
+function raiseCounters(seen: Map<string, number>, by: Iterable<readonly [string, number]> | undefined): void {
   for (const [actor, counter] of by ?? []) if (counter > (seen.get(actor) ?? 0)) seen.set(actor, counter);
 }

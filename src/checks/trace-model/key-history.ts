@@ -3,7 +3,7 @@
 import { type NodeId, type RequestId, requestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
-import { Ancestry, type CreatedVersion, type SeenCounters, sees } from './ancestry';
+import { Ancestry, type CreatedVersion, coversDot, type SeenCounters } from './ancestry';
 import { isLater } from './register-order';
 import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
 
@@ -127,7 +127,7 @@ export function accountedFor(
   const dots = [...siblings.map(({ dot }) => dot), ...reaped];
   const present = new Set(dots.map(versionId));
   const replaced: SeenCounters = ancestry.replacedBy(dots.map((dot) => ancestry.contextOf(dot)));
-  return (dot) => present.has(versionId(dot)) || sees(replaced, dot);
+  return (dot) => present.has(versionId(dot)) || coversDot(replaced, dot);
 }
 
 /**

@@ -62,13 +62,13 @@ export class MembershipViews {
     if (event.kind === 'LabOpened') this.#initialMembers = event.settings.nodes.map(({ id }) => id);
     if (event.kind === 'NodeStarted') {
       this.#views.delete(event.subject);
-      this.#raise(event.subject, { incarnation: event.incarnation, heartbeat: 0 });
+      this.#raiseHeartbeat(event.subject, { incarnation: event.incarnation, heartbeat: 0 });
     }
     if (event.node === 'lab') return;
     const { node } = event;
     switch (event.kind) {
       case 'HeartbeatRaised':
-        this.#raise(node, event);
+        this.#raiseHeartbeat(node, event);
         break;
       case 'MembershipMerged':
         for (const [of, incarnation, heartbeat] of event.rose)
@@ -118,7 +118,7 @@ export class MembershipViews {
     }
   }
 
-  #raise(node: NodeId, { incarnation, heartbeat }: Heartbeat): void {
+  #raiseHeartbeat(node: NodeId, { incarnation, heartbeat }: Heartbeat): void {
     const own = this.#own.get(node);
     if (own === undefined || isNewer({ incarnation, heartbeat }, own)) this.#own.set(node, { incarnation, heartbeat });
   }

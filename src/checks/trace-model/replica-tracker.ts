@@ -54,10 +54,10 @@ export class ReplicaTracker {
     const { node } = event;
     switch (event.kind) {
       case 'VersionStored':
-        this.#disk(node).own.set(event.key, { clock: event.clock, siblings: event.siblings, since: event.at });
+        this.#diskOf(node).own.set(event.key, { clock: event.clock, siblings: event.siblings, since: event.at });
         break;
       case 'RecordUnreadable':
-        if (event.what === 'copy') this.#disk(node).own.delete(event.key); // treated as absent until a peer repairs it (rule 37)
+        if (event.what === 'copy') this.#diskOf(node).own.delete(event.key); // treated as absent until a peer repairs it (rule 37)
         break;
       case 'TombstoneReaped':
         this.#purge(node, event.key, event.dots);
@@ -67,13 +67,13 @@ export class ReplicaTracker {
         break;
       case 'HintsRecovered':
         this.#dropUnrecovered(node, event.at);
-        this.#disk(node).hints.clear();
+        this.#diskOf(node).hints.clear();
         for (const { owner, key, siblings } of event.hints) {
           if (siblings !== undefined) this.#hintsFor(node, owner).set(key, siblings);
         }
         break;
       case 'KeyHandedOff':
-        if (event.hintFor === undefined) this.#disk(node).own.delete(event.key);
+        if (event.hintFor === undefined) this.#diskOf(node).own.delete(event.key);
         else this.#hintsFor(node, event.hintFor).delete(event.key);
         break;
       case 'HintDeleted':
@@ -87,14 +87,14 @@ export class ReplicaTracker {
 
   /** Drops keys that the node did not report at start-up, unless its report hit the limit of traced keys. */
   #dropUnrecovered(node: NodeId, startedAt: LabTime): void {
-    const { own } = this.#disk(node);
+    const { own } = this.#diskOf(node);
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);
     if (own.size - unrecovered.length >= MAX_TRACED_KEYS_AT_START) return;
     for (const [key] of unrecovered) own.delete(key);
   }
 
   #purge(node: NodeId, key: string, dots: readonly Dot[]): void {
-    const { own } = this.#disk(node);
+    const { own } = this.#diskOf(node);
     const held = own.get(key);
     if (held === undefined) return;
     const gone = new Set(dots.map(versionId));
@@ -103,14 +103,14 @@ export class ReplicaTracker {
     else own.set(key, { ...held, siblings });
   }
 
-  #disk(node: NodeId): Disk {
+  #diskOf(node: NodeId): Disk {
     const disk = this.#disks.get(node) ?? { own: new Map(), hints: new Map() };
     this.#disks.set(node, disk);
     return disk;
   }
 
   #hintsFor(holder: NodeId, owner: NodeId): Map<string, readonly SiblingSummary[]> {
-    const { hints } = this.#disk(holder);
+    const { hints } = this.#diskOf(holder);
     const ofOwner = hints.get(owner) ?? new Map<string, readonly SiblingSummary[]>();
     hints.set(owner, ofOwner);
     return ofOwner;

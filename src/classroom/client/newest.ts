@@ -1,6 +1,6 @@
 // Merges records that may arrive twice or out of order.
 
-export const newest = <Value extends { readonly seq: number }>(
+export const newerBySequence = <Value extends { readonly seq: number }>(
   known: Value | undefined,
   received: Value | undefined,
 ): Value | undefined => ((received?.seq ?? 0) > (known?.seq ?? 0) ? received : known);

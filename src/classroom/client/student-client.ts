@@ -3,7 +3,7 @@ import type { StudentCalls, StudentSnapshot } from '../wire/events';
 import { randomSecret } from '../wire/random-secret';
 import type { Auth, CartRequest, ClassState } from '../wire/schemas';
 import { Connection, type ConnectionStatus } from './connection';
-import { newest } from './newest';
+import { newerBySequence } from './newest';
 
 export type Credentials = { readonly token: string } | { readonly code: string; readonly name: string };
 export type CartOperation = { readonly op: 'read' } | { readonly op: 'add' | 'remove'; readonly item: string };
@@ -79,12 +79,12 @@ export class StudentClient {
     const { view } = this;
     if ((update.state?.version ?? 0) > (this.#state?.version ?? 0)) this.#state = update.state;
     if (view === undefined) return;
-    const request = newest(view.request, update.request);
-    const response = newest(view.response, update.response);
+    const request = newerBySequence(view.request, update.request);
+    const response = newerBySequence(view.response, update.response);
     this.view = {
       ...view,
       state: this.#state ?? view.state,
-      vote: newest(view.vote, update.vote),
+      vote: newerBySequence(view.vote, update.vote),
       request: (request?.seq ?? 0) > (response?.seq ?? 0) ? request : undefined,
       response,
     };

@@ -2,7 +2,7 @@
 import type { Participant, RoomInfo, TeacherCalls, TeacherSnapshot } from '../wire/events';
 import type { CartResponse, ClassState, Poll } from '../wire/schemas';
 import { Connection, type ConnectionStatus } from './connection';
-import { newest } from './newest';
+import { newerBySequence } from './newest';
 
 export interface TeacherCredentials {
   /** Identifies the room and its teacher. */
@@ -125,8 +125,8 @@ export class TeacherClient {
     const merged = {
       ...update,
       isRemoved: known?.isRemoved || update.isRemoved,
-      vote: newest(known?.vote, update.vote),
-      request: newest(known?.request, update.request),
+      vote: newerBySequence(known?.vote, update.vote),
+      request: newerBySequence(known?.request, update.request),
     };
     this.#participants.set(update.number, merged);
     this.#listeners.onParticipant?.(merged);

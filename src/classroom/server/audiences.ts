@@ -13,7 +13,7 @@ export const studentsOf = ({ id }: Room): string => `${id}/students`;
 export const studentOf = ({ id }: Room, number: number): string => `${id}/${number}`;
 
 /** Disconnects the audience on every server. */
-export function dismiss(audience: ReturnType<ClassServer['to']>, reason: Rejection): void {
+export function disconnectAudience(audience: ReturnType<ClassServer['to']>, reason: Rejection): void {
   audience.emit('closed', reason);
   audience.disconnectSockets(true);
 }

@@ -59,7 +59,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     },
     sendCommand: (words) => redis.sendCommand(words),
   });
-  const beat = async (): Promise<void> => {
+  const checkHeartbeat = async (): Promise<void> => {
     if (++missed > MAX_MISSED_HEARTBEATS) goDown('it does not respond');
     if (missed > 1) return;
     const hasResponded = await store.heartbeat().then(
@@ -71,7 +71,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     status = 'up';
     log('Reconnected to Redis.');
   };
-  const timer = setInterval(beat, HEARTBEAT_MS).unref();
+  const timer = setInterval(checkHeartbeat, HEARTBEAT_MS).unref();
   redis.on('error', (thrown) => goDown(thrownMessage(thrown)));
   return {
     store,

@@ -5,7 +5,7 @@ import type { Reply } from '../wire/events';
 import { STUDENT_RATE, TEACHER_RATE } from '../wire/limits';
 import { RejectedError, type Rejection } from '../wire/rejections';
 import { checkStudent, type Identity } from './admission';
-import { type ClassServer, type ClassSocket, dismiss, studentOf, studentsOf, teacherOf } from './audiences';
+import { type ClassServer, type ClassSocket, disconnectAudience, studentOf, studentsOf, teacherOf } from './audiences';
 import type { Handler } from './handler';
 import { studentHandlers } from './student-handlers';
 import { teacherHandlers } from './teacher-handlers';
@@ -42,9 +42,9 @@ export class Sessions {
     const { room } = identity;
     const sender = identity.role === 'teacher' ? teacherOf(room) : studentOf(room, identity.number);
     // Two teacher pages would both execute every request.
-    if (identity.role === 'teacher') dismiss(this.io.to(sender).except(socket.id), 'replaced');
+    if (identity.role === 'teacher') disconnectAudience(this.io.to(sender).except(socket.id), 'replaced');
     void socket.join(identity.role === 'teacher' ? sender : [sender, studentsOf(room)]);
-    const expiry = setTimeout(() => dismiss(this.io.local.to(socket.id), 'ended'), expiresAt - Date.now());
+    const expiry = setTimeout(() => disconnectAudience(this.io.local.to(socket.id), 'ended'), expiresAt - Date.now());
     socket.on('disconnect', () => clearTimeout(expiry));
 
     const handlers: Readonly<Record<string, Handler>> =

@@ -6,13 +6,13 @@ import { RejectedError } from '../wire/rejections';
 import { type ClassState, emptySchema, requestSchema, type Vote, voteSchema } from '../wire/schemas';
 import { checkStudent, type StudentIdentity } from './admission';
 import { type ClassServer, teacherOf } from './audiences';
-import { type Handlers, handler } from './handler';
+import { type Handlers, validatedHandler } from './handler';
 
 export function studentHandlers(io: ClassServer, identity: StudentIdentity): Handlers<StudentCalls> {
   const { room, number, token } = identity;
   const teacher = io.to(teacherOf(room));
   return {
-    sync: handler(emptySchema, async () => {
+    sync: validatedHandler(emptySchema, async () => {
       const [{ state, name }, participant, [response]] = await Promise.all([
         checkStudent(identity),
         room.participant(number),
@@ -23,7 +23,7 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
       return { ...own, token, state, response };
     }),
 
-    vote: handler(voteSchema, async (vote) => {
+    vote: validatedHandler(voteSchema, async (vote) => {
       const [{ state, name }, [previous]] = await Promise.all([checkStudent(identity), room.read(`vote:${number}`)]);
       if (!isDeepStrictEqual(previous, vote)) checkVote(vote, state);
       const stored = await room.write(`vote:${number}`, vote.seq, vote);
@@ -32,7 +32,7 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
       return null;
     }),
 
-    request: handler(requestSchema, async (request) => {
+    request: validatedHandler(requestSchema, async (request) => {
       const [{ state, name }, [previous, response]] = await Promise.all([
         checkStudent(identity),
         room.read(`request:${number}`, `response:${number}`),

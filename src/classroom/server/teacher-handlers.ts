@@ -2,12 +2,12 @@
 import type { TeacherCalls } from '../wire/events';
 import { RejectedError } from '../wire/rejections';
 import { emptySchema, removalSchema, responseSchema, stateSchema } from '../wire/schemas';
-import { type ClassServer, dismiss, studentOf, studentsOf, teacherOf } from './audiences';
-import { type Handlers, handler } from './handler';
+import { type ClassServer, disconnectAudience, studentOf, studentsOf, teacherOf } from './audiences';
+import { type Handlers, validatedHandler } from './handler';
 import type { Room } from './room';
 
 export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string): Handlers<TeacherCalls> => ({
-  sync: handler(emptySchema, async () => {
+  sync: validatedHandler(emptySchema, async () => {
     const [{ code }, state, participants] = await Promise.all([
       room.require('header'),
       room.require('state'),
@@ -16,13 +16,13 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
     return { room: { code, invitation: room.id, publicUrl }, state, participants };
   }),
 
-  publish: handler(stateSchema, async (state) => {
+  publish: validatedHandler(stateSchema, async (state) => {
     const stored = await room.write('state', state.version, state);
     io.to(studentsOf(room)).emit('state', stored);
     return null;
   }),
 
-  respond: handler(responseSchema, async (response) => {
+  respond: validatedHandler(responseSchema, async (response) => {
     const { student, seq } = response;
     const stored = await room.write(`response:${student}`, seq, response);
     await room.write(`answered:${student}`, seq, seq);
@@ -30,18 +30,18 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
     return null;
   }),
 
-  remove: handler(removalSchema, async ({ student: number }) => {
+  remove: validatedHandler(removalSchema, async ({ student: number }) => {
     const [student] = await room.read(`student:${number}`);
     if (student === undefined) throw new RejectedError('malformed');
     const removed = await room.write(`student:${number}`, 2, { ...student, isRemoved: true });
-    dismiss(io.to(studentOf(room, number)), 'removed');
+    disconnectAudience(io.to(studentOf(room, number)), 'removed');
     io.to(teacherOf(room)).emit('participant', { number, ...removed });
     return null;
   }),
 
-  end: handler(emptySchema, async () => {
+  end: validatedHandler(emptySchema, async () => {
     await room.delete();
-    dismiss(io.to([studentsOf(room), teacherOf(room)]), 'ended');
+    disconnectAudience(io.to([studentsOf(room), teacherOf(room)]), 'ended');
     return null;
   }),
 });

@@ -75,14 +75,14 @@ export class Conductor {
   async runToMoment({ answered, at }: WakeConditions): Promise<void> {
     const { run } = this.#driver;
     const isAnswered = (request: RequestId): boolean => run.isAnswered(request);
-    const stuck = (): RequestId | undefined =>
+    const stuckRequest = (): RequestId | undefined =>
       at === undefined && answered.every((request) => run.pausedFor(request) !== undefined) ? answered[0] : undefined;
     await this.#driver.reach({
       limit: at ?? addTime(run.now, STUCK_AFTER_US),
       drives: () => true,
-      isMet: () => answered.some(isAnswered) || stuck() !== undefined,
+      isMet: () => answered.some(isAnswered) || stuckRequest() !== undefined,
     });
-    const waiting = answered.some(isAnswered) ? undefined : stuck();
+    const waiting = answered.some(isAnswered) ? undefined : stuckRequest();
     if (waiting !== undefined) throw pausedError(waiting, run.pausedFor(waiting));
     if (at === undefined && !answered.some(isAnswered)) throw stuckError(answered);
   }
@@ -172,7 +172,7 @@ export class Conductor {
     // An unreadable disk must reject only this call, not fail the lab.
     const outcome = await this.#driver.call(
       () => run.checkNode(node),
-      () => runSteps(attempt(() => this.#driver.executor.exportDisk(node))),
+      () => runSteps(catchFailure(() => this.#driver.executor.exportDisk(node))),
     );
     if ('fault' in outcome) throw outcome.fault;
     const { packDisk } = await loadDiskImageModule();
@@ -187,7 +187,7 @@ export class Conductor {
       () => {
         at = run.now;
       },
-      () => runSteps(attempt(() => run.inspect(query))),
+      () => runSteps(catchFailure(() => run.inspect(query))),
     );
     if ('fault' in outcome) throw outcome.fault;
     return { at, result: outcome.value };
@@ -260,7 +260,7 @@ function checkSpeed(speed: Speed): void {
   }
 }
 
-function* attempt<T>(work: () => MaybePromise<T>): Steps<{ value: T } | { fault: unknown }> {
+function* catchFailure<T>(work: () => MaybePromise<T>): Steps<{ value: T } | { fault: unknown }> {
   try {
     return { value: yield* wait(work()) };
   } catch (fault) {

@@ -44,7 +44,7 @@ export async function openSession(options: OpenOptions, ports: ConductorPorts): 
   // An in-process cluster does not survive a reload, so it needs no journal.
   const isNeeded = resume !== undefined || cluster.executor === 'workers';
   const session = isNeeded ? await disk?.open() : await openIfPossible(disk);
-  if (disk === undefined || session === undefined) return inMemory(first, await executorFor(first));
+  if (disk === undefined || session === undefined) return inMemorySession(first, await executorFor(first));
   const storage = { disk, session, executorFor, freeBytes: ports.freeBytes };
   return resume === undefined
     ? createCluster(storage, first)
@@ -77,7 +77,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
   }
 }
 
-const inMemory = ({ created, ...cluster }: ClusterPage, executor: Executor): SessionSetup => ({
+const inMemorySession = ({ created, ...cluster }: ClusterPage, executor: Executor): SessionSetup => ({
   opened: { cluster, created, session: 1, unreadable: undefined },
   run: newCluster(cluster.settings, cluster.seed, true),
   executor,
@@ -92,11 +92,11 @@ async function createCluster(
   await disks.wipeAll();
   if (first.executor === 'in-process') {
     await session.close();
-    return inMemory(first, await executorFor(first));
+    return inMemorySession(first, await executorFor(first));
   }
   const journal = new Journal(first, INITIAL_HEAD, new RetryingWriter(disk, session));
   journal.begin({ session: 1, standing: undefined, disks: [] });
-  const { opened, run } = inMemory(first, disks);
+  const { opened, run } = inMemorySession(first, disks);
   return { opened, run: { ...run, journal }, executor: disks };
 }
 

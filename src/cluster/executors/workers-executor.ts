@@ -156,7 +156,7 @@ export class WorkersExecutor implements Executor {
     const names = channelsOf(this.#options.lab, node, initialNodes);
     const worker = this.#options.spares?.take(node) ?? new NodeWorker(node);
     this.#workers.set(node, worker);
-    const hello = this.#hello(names.channel);
+    const hello = this.#awaitHello(names.channel);
     try {
       await Promise.all([worker.request({ kind: 'Listen', ...names }, 'Listening'), hello.heard]);
       return undefined;
@@ -180,7 +180,7 @@ export class WorkersExecutor implements Executor {
   }
 
   // An open channel may not be connected inside the browser yet. Only a received message proves that it is.
-  #hello(channelName: string): { heard: Promise<void>; end: () => void } {
+  #awaitHello(channelName: string): { heard: Promise<void>; end: () => void } {
     const channel = new BroadcastChannel(channelName);
     let cancel = (): void => {};
     const heard = new Promise<void>((resolve, reject) => {

@@ -43,7 +43,7 @@ export interface InspectedNode {
 
 /** Fails with a LabError if the data is corrupt or exceeds a limit. */
 export const inspectNode = <Q extends NodeQuery>(node: InspectedNode, query: Q): Steps<NodeResultOf<Q>> =>
-  answer(node, query) as Steps<NodeResultOf<Q>>;
+  runNodeQuery(node, query) as Steps<NodeResultOf<Q>>;
 
 /** Recovers the disk in memory and commits nothing. REQUIRES: the node is stopped. */
 export function* inspectStoppedNode<Q extends NodeQuery>(
@@ -62,7 +62,7 @@ export function* inspectStoppedNode<Q extends NodeQuery>(
   }
 }
 
-function* answer(node: InspectedNode, query: NodeQuery): Steps<NodeResultOf<NodeQuery>> {
+function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultOf<NodeQuery>> {
   const { engine } = node;
   switch (query.kind) {
     case 'Records':

@@ -78,7 +78,7 @@ export class NetworkModel {
     const id = untraced ? UNTRACED_ID : messageId(link.prefix + number);
     const lost = link.random.chance(settings.loss);
     const duplicated = link.random.chance(settings.duplicate);
-    const due = addTime(now, this.#latency(link));
+    const due = addTime(now, this.#drawLatency(link));
     if (!untraced) this.#traceSent(id, to, message, due, undefined);
     if (cut || lost) {
       const because = cut ? 'cut' : 'loss';
@@ -89,12 +89,12 @@ export class NetworkModel {
     outbox.push(envelopeOf(id, 2 * number, due, message, untraced));
     if (!duplicated) return;
     const copy = messageId(`${id}'`);
-    const copyDue = addTime(now, this.#latency(link));
+    const copyDue = addTime(now, this.#drawLatency(link));
     if (!untraced) this.#traceSent(copy, to, message, copyDue, id);
     outbox.push(envelopeOf(copy, 2 * number + 1, copyDue, message, untraced));
   }
 
-  #latency({ state, random }: OutgoingLink): number {
+  #drawLatency({ state, random }: OutgoingLink): number {
     return random.integer(minLatencyUs(state.settings), maxLatencyUs(state.settings));
   }
 

@@ -160,7 +160,7 @@ export class NodeHost {
 
   *#start(): Steps<StartReport> {
     const { node: self, settings, seed, session, start, incarnation, at, window, disk } = this.#spec;
-    const stream = (purpose: string): RandomStream =>
+    const randomStreamFor = (purpose: string): RandomStream =>
       randomStream(seed, `session ${session} start ${start} ${purpose} ${self}`);
     try {
       let logWasCut = false;
@@ -169,7 +169,7 @@ export class NodeHost {
         this.#trace(event);
       };
       const engine = yield* wait(this.#ports.openEngine(onEvent, () => !this.#traceFilter.inUntracedRequest));
-      const storage = new NodeStorage(engine, disk, stream('disk'), at, () => this.#watermark());
+      const storage = new NodeStorage(engine, disk, randomStreamFor('disk'), at, () => this.#watermark());
       this.#engine = engine;
       this.#storage = storage;
       const recovered = yield* storage.records();
@@ -180,13 +180,13 @@ export class NodeHost {
         self,
         recovered,
         logWasCut,
-        random: stream('node'),
+        random: randomStreamFor('node'),
         ownMerge: ownMerge || undefined,
         overridesOf: settings.customFunction && (yield* wait(loadOverrides())),
       });
       const written = yield* storage.tryFirstCommit(writes, this.#spec.neededBytes);
       this.#node = node;
-      this.#perform(node.start(at, written.kind === 'Failed' ? written.reason : undefined));
+      this.#performOutputs(node.start(at, written.kind === 'Failed' ? written.reason : undefined));
       for (const load of this.#spec.loads) this.#loads.begin(load, at);
       return { ...this.#report(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
     } catch (thrown) {
@@ -213,7 +213,7 @@ export class NodeHost {
         this.#traceFilter.inUntracedRequest = isFromUntracedRequest(next);
         if (next.kind === 'Storage') {
           const result = this.#openStorage.execute(next.command);
-          this.#complete(next.command, isPromise(result) ? yield* wait(result) : result);
+          this.#completeStorageCommand(next.command, isPromise(result) ? yield* wait(result) : result);
         } else this.#handle(next);
         this.#queue.checkLoad();
       }
@@ -251,7 +251,7 @@ export class NodeHost {
           this.#network.change(command.change);
           break;
         case 'Message':
-          this.#redirect(command);
+          this.#redirectMessage(command);
           break;
         case 'Disk':
           this.#storage?.setLatency(command.latency);
@@ -286,7 +286,7 @@ export class NodeHost {
 
   // A fractional order places a duplicate after its original and earlier duplicates, but before the link's next
   // message.
-  #redirect({ id, into, copies }: Extract<HostCommand, { kind: 'Message' }>): void {
+  #redirectMessage({ id, into, copies }: Extract<HostCommand, { kind: 'Message' }>): void {
     const taken = this.#queue.takeMessage(id);
     if (taken === undefined) return;
     for (const [i, { id: name, due }] of into.entries())
@@ -335,19 +335,19 @@ export class NodeHost {
     this.#step({ kind: 'Message', from, message });
   }
 
-  #complete(command: StorageCommand, result: StorageResult): void {
-    if (command.kind === 'Write' && result.kind !== 'Failed') this.#perform(command.release);
+  #completeStorageCommand(command: StorageCommand, result: StorageResult): void {
+    if (command.kind === 'Write' && result.kind !== 'Failed') this.#performOutputs(command.release);
     this.#step({ kind: 'StorageDone', op: command.op, result });
   }
 
   #step(input: Input): void {
     assert(this.#node !== undefined, 'a node must be started before it handles events');
-    this.#perform(
+    this.#performOutputs(
       this.#node.step(input, this.#now, clockUsAt(this.#clock, this.#now), this.#traceFilter.inUntracedRequest),
     );
   }
 
-  #perform(outputs: readonly Output[]): void {
+  #performOutputs(outputs: readonly Output[]): void {
     for (const output of outputs) {
       switch (output.kind) {
         case 'Send':
@@ -362,7 +362,7 @@ export class NodeHost {
         case 'Read':
         case 'Scan':
         case 'Write':
-          this.#issue(output);
+          this.#issueStorageCommand(output);
           break;
         case 'SetTimer':
           this.#setTimer(output.afterUs, output.timer);
@@ -382,7 +382,7 @@ export class NodeHost {
     }
   }
 
-  #issue(command: StorageCommand): void {
+  #issueStorageCommand(command: StorageCommand): void {
     const at = this.#openStorage.completionTime(this.#now);
     const untraced = this.#traceFilter.inUntracedRequest;
     this.#queue.push(
@@ -427,7 +427,7 @@ export class NodeHost {
     const replies = this.#replies;
     this.#events = [];
     this.#replies = [];
-    const nextAt = latest(this.#queue.nextAt, this.#now);
+    const nextAt = notBefore(this.#queue.nextAt, this.#now);
     const busy = this.#node?.busy() ?? false;
     return { events, replies, loads: this.#loads.takeTallies(), sent, nextAt, busy, foreign, failure };
   }
@@ -446,7 +446,7 @@ function isFromUntracedRequest(event: QueuedEvent): boolean {
   }
 }
 
-const latest = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
+const notBefore = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
   at === undefined || at >= now ? at : now;
 
 const failureOf = (thrown: unknown, at: LabTime): HostFailure => ({

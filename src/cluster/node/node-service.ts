@@ -58,9 +58,9 @@ export class NodeService {
         case 'Run':
           return await this.#run(request.grant);
         case 'Export':
-          return { kind: 'Exported', files: await this.#host().exportFiles() };
+          return { kind: 'Exported', files: await this.#requireHost().exportFiles() };
         case 'Inspect':
-          return { kind: 'Inspected', result: await this.#host().inspect(request.query) };
+          return { kind: 'Inspected', result: await this.#requireHost().inspect(request.query) };
         default:
           return assertUnreachable(request);
       }
@@ -90,7 +90,7 @@ export class NodeService {
     return { kind: 'Started', report: await host.start() };
   }
 
-  #host(): NodeHost {
+  #requireHost(): NodeHost {
     if (this.#running === undefined)
       throw new LabError('lab-failed', 'A node received a request before it was started.');
     return this.#running.host;

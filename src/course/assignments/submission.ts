@@ -35,9 +35,9 @@ export type Answer = Readonly<Record<string, unknown>>;
 
 /** Returns the work on an item, even if the submission and the assignment use different names for one lesson. */
 export function workOnItem(work: Work, item: Item): Work[string] {
-  const renamed = (key: string): string =>
+  const currentKey = (key: string): string =>
     key.replace(/^lesson\/(.*)/, (_, name) => `lesson/${currentLessonName(name)}`);
-  return Object.entries(work).find(([key]) => renamed(key) === catalogueKey(item))?.[1] ?? {};
+  return Object.entries(work).find(([key]) => currentKey(key) === catalogueKey(item))?.[1] ?? {};
 }
 
 export function submissionText(assignment: Assignment, student: Student, work: Work, savedAtMs: number): string {

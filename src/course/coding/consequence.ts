@@ -38,7 +38,7 @@ export function consequenceOf(actual: Trace, reference: Trace): Consequence {
   };
 }
 
-const ofKind = <Kind extends LabEvent['kind']>(trace: Trace, kind: Kind) =>
+const eventsOfKind = <Kind extends LabEvent['kind']>(trace: Trace, kind: Kind) =>
   trace.filter((event): event is Extract<LabEvent, { kind: Kind }> => event.kind === kind);
 
 const valuesOf = (siblings: readonly Pick<SiblingSummary, 'value'>[] = []): string[] =>
@@ -61,8 +61,8 @@ function finalRecords(trace: Trace) {
 }
 
 const lostWrite: Detector = (actual, reference) => {
-  const requests = ofKind(actual, 'RequestReceived');
-  const responses = ofKind(actual, 'RequestAnswered');
+  const requests = eventsOfKind(actual, 'RequestReceived');
+  const responses = eventsOfKind(actual, 'RequestAnswered');
   const [kept, expected] = [[...finalRecords(actual).values()], [...finalRecords(reference).values()]];
   for (const { request, key, value, client } of requests) {
     const hasValue = (record: { key: string; siblings: readonly SiblingSummary[] | undefined }) =>
@@ -82,8 +82,8 @@ const lostWrite: Detector = (actual, reference) => {
 };
 
 const misplacedReplica: Detector = (actual, reference) => {
-  const homes = new Map(ofKind(reference, 'CoordinationStarted').map(({ key, preference }) => [key, preference]));
-  const stored = ofKind(actual, 'VersionStored').find(({ key, node }) =>
+  const homes = new Map(eventsOfKind(reference, 'CoordinationStarted').map(({ key, preference }) => [key, preference]));
+  const stored = eventsOfKind(actual, 'VersionStored').find(({ key, node }) =>
     homes.get(key)?.every((home) => home !== node),
   );
   if (stored === undefined) return undefined;
@@ -93,8 +93,8 @@ const misplacedReplica: Detector = (actual, reference) => {
 };
 
 const wrongResponse: Detector = (actual, reference) => {
-  const expected = new Map(ofKind(reference, 'RequestAnswered').map((response) => [response.request, response]));
-  for (const response of ofKind(actual, 'RequestAnswered')) {
+  const expected = new Map(eventsOfKind(reference, 'RequestAnswered').map((response) => [response.request, response]));
+  for (const response of eventsOfKind(actual, 'RequestAnswered')) {
     const { request, op, key, at, outcome } = response;
     const correct = expected.get(request);
     if (correct?.outcome !== 'ok') continue;
@@ -126,8 +126,8 @@ const staleReplica: Detector = (actual, reference) => {
 };
 
 const wrongHint: Detector = (actual, reference) => {
-  const expected = ofKind(reference, 'HintStored');
-  const hint = ofKind(actual, 'HintStored').find(
+  const expected = eventsOfKind(reference, 'HintStored');
+  const hint = eventsOfKind(actual, 'HintStored').find(
     ({ node, key, owner }) => !expected.some((one) => one.node === node && one.key === key && one.owner === owner),
   );
   if (hint === undefined) return undefined;
@@ -142,7 +142,7 @@ const wrongHint: Detector = (actual, reference) => {
 
 const extraMessages: Detector = (actual, reference) => {
   const count = (trace: Trace) =>
-    ofKind(trace, 'MessageSent').filter(({ type }) => !/Gossip|Suspicion/.test(type)).length;
+    eventsOfKind(trace, 'MessageSent').filter(({ type }) => !/Gossip|Suspicion/.test(type)).length;
   if (count(actual) <= count(reference)) return undefined;
   const text = `The nodes sent ${count(actual)} request and repair messages. With a correct function they send ${count(reference)}.`;
   return { kind: 'Unnecessary messages', text };

@@ -30,11 +30,11 @@ export const kill = (node: string): Step => ({ kind: 'Kill', node: nodeId(node) 
 export const start = (node: string): Step => ({ kind: 'Start', node: nodeId(node) });
 export const wipe = (node: string): Step => ({ kind: 'Wipe', node: nodeId(node) });
 /** Cuts all links in both directions between two space-separated lists of nodes. */
-export const cut = (some: string, others: string): Step => ({ kind: 'Cut', links: between(some, others) });
-export const heal = (some: string, others: string): Step => ({ kind: 'Heal', links: between(some, others) });
+export const cut = (some: string, others: string): Step => ({ kind: 'Cut', links: linksBetween(some, others) });
+export const heal = (some: string, others: string): Step => ({ kind: 'Heal', links: linksBetween(some, others) });
 export const setLatency = (some: string, others: string, ms: number): Step => ({
   kind: 'SetLink',
-  links: between(some, others),
+  links: linksBetween(some, others),
   settings: { latency: { minMs: ms, maxMs: ms }, loss: 0, duplicate: 0 },
 });
 export const setClock = (node: string, offsetMs: number): Step => ({
@@ -44,7 +44,7 @@ export const setClock = (node: string, offsetMs: number): Step => ({
   driftPpm: undefined,
 });
 
-function between(some: string, others: string): Link[] {
+function linksBetween(some: string, others: string): Link[] {
   const [left, right] = [some, others].map((names) => names.split(' ').map(nodeId)) as [NodeId[], NodeId[]];
   return left.flatMap((a) =>
     right.flatMap((b) => [

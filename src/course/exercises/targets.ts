@@ -42,13 +42,13 @@ export const hintFor = (node: string): Target => ({
   restrict: (attempt, own) => keepEvents(attempt, (event) => event.kind !== 'HintDeleted' || event.owner === own),
 });
 
-export const restarted = (node: string): Target => ({
+export const restartedNodeTarget = (node: string): Target => ({
   node,
   text: `The restarted node must be ${node}.`,
   restrict: (attempt, own) => keepEvents(attempt, (event) => event.kind !== 'EngineRecovered' || event.node === own),
 });
 
-export const wiped = (node: string): Target => ({
+export const wipedNodeTarget = (node: string): Target => ({
   node,
   text: `The wiped node must be ${node}.`,
   restrict: (attempt, own) => keepEvents(attempt, (event) => event.kind !== 'DiskWiped' || event.subject === own),

@@ -13,25 +13,27 @@ import { formatForError, isLess, isSame, numberOf } from './values';
 
 /** Throws LabError `bad-claim` if the formula refers to something that does not exist. */
 export function evaluate(expression: Expression, scope: FormulaScope, event?: LabEvent): unknown {
-  const of = (inner: Expression): unknown => evaluate(inner, scope, event);
+  const evaluateOperand = (inner: Expression): unknown => evaluate(inner, scope, event);
   switch (expression.type) {
     case 'Literal':
       return expression.value;
     case 'Identifier':
       return resolveIdentifier(expression.name, scope, event);
     case 'ArrayExpression':
-      return expression.elements.map(of);
+      return expression.elements.map(evaluateOperand);
     case 'UnaryExpression':
-      return expression.operator === 'not' ? !holds(of(expression.argument)) : -numberOf(of(expression.argument));
+      return expression.operator === 'not'
+        ? !toBoolean(evaluateOperand(expression.argument))
+        : -numberOf(evaluateOperand(expression.argument));
     case 'BinaryExpression':
       return evaluateBinary(
         expression.operator,
-        () => of(expression.left),
-        () => of(expression.right),
+        () => evaluateOperand(expression.left),
+        () => evaluateOperand(expression.right),
       );
     case 'MemberExpression': {
       const { object, property, computed } = expression;
-      return getMember(of(object), computed ? of(property) : nameOf(property));
+      return getMember(evaluateOperand(object), computed ? evaluateOperand(property) : nameOf(property));
     }
     case 'CallExpression':
       return evaluateCall(nameOf(expression.callee), expression.arguments, scope, event);
@@ -42,7 +44,7 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
  * Converts a value to a boolean; a list such as `HintStored(owner = 'n4')` is true if non-empty. Throws LabError
  * `bad-claim`.
  */
-export function holds(value: unknown): boolean {
+export function toBoolean(value: unknown): boolean {
   if (typeof value === 'boolean') return value;
   if (Array.isArray(value)) return value.length > 0;
   throw new LabError('bad-claim', `${formatForError(value)} is neither true nor false`);
@@ -77,9 +79,9 @@ const eventsOf = (kind: string, { trace, from, to }: FormulaScope): readonly Lab
 function evaluateBinary(operator: string, left: () => unknown, right: () => unknown): unknown {
   switch (operator) {
     case 'and':
-      return holds(left()) && holds(right());
+      return toBoolean(left()) && toBoolean(right());
     case 'or':
-      return holds(left()) || holds(right());
+      return toBoolean(left()) || toBoolean(right());
     case '=':
       return isSame(left(), right());
     case '!=':
@@ -120,7 +122,7 @@ function evaluateCall(
   event: LabEvent | undefined,
 ): unknown {
   if (isEventKind(name))
-    return eventsOf(name, scope).filter((one) => args.every((condition) => holds(evaluate(condition, scope, one))));
+    return eventsOf(name, scope).filter((one) => args.every((condition) => toBoolean(evaluate(condition, scope, one))));
   const [first, second] = args;
   if (first === undefined) throw new LabError('bad-claim', `${name} needs an argument`);
   switch (name) {

@@ -99,12 +99,12 @@ export const isReservedName = (name: string): boolean =>
 
 /** `names` are the results and variables defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {
-  const expression = parsed(text);
+  const expression = parseSyntax(text);
   check(expression, text, names, false);
   return expression;
 }
 
-function parsed(text: string): Expression {
+function parseSyntax(text: string): Expression {
   try {
     return jsep(text) as unknown as Expression;
   } catch (thrown) {
@@ -116,7 +116,7 @@ function parsed(text: string): Expression {
  * With `inEventFilter`, unknown names are allowed because they may be event fields, which are resolved at evaluation.
  */
 function check(expression: Expression, text: string, names: ReadonlySet<string>, inEventFilter: boolean): void {
-  const go = (inner: Expression): void => check(inner, text, names, inEventFilter);
+  const checkOperand = (inner: Expression): void => check(inner, text, names, inEventFilter);
   switch (expression.type) {
     case 'Literal':
       return;
@@ -130,18 +130,18 @@ function check(expression: Expression, text: string, names: ReadonlySet<string>,
       );
     }
     case 'ArrayExpression':
-      expression.elements.forEach(go);
+      expression.elements.forEach(checkOperand);
       return;
     case 'UnaryExpression':
-      go(expression.argument);
+      checkOperand(expression.argument);
       return;
     case 'BinaryExpression':
-      go(expression.left);
-      go(expression.right);
+      checkOperand(expression.left);
+      checkOperand(expression.right);
       return;
     case 'MemberExpression':
-      go(expression.object);
-      if (expression.computed) go(expression.property);
+      checkOperand(expression.object);
+      if (expression.computed) checkOperand(expression.property);
       return;
     case 'CallExpression':
       checkCall(expression, text, names, inEventFilter);

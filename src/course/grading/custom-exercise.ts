@@ -9,7 +9,7 @@ import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-lin
 import { getExercise } from '../content/exercises/index';
 import { ACTIONS, type Exercise, type Goal } from '../exercises/exercise';
 import { goalMissed, goalReached } from '../exercises/goals/helpers';
-import { evaluate, holds } from '../formulas/evaluate';
+import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
 import { NOW } from '../formulas/scope';
 
@@ -29,7 +29,7 @@ export const REUSABLE_GOALS = [
   'crash-recovery',
 ] as const;
 
-const text = (max: number) => z.string().trim().min(1, 'must not be empty').max(max);
+const boundedText = (max: number) => z.string().trim().min(1, 'must not be empty').max(max);
 
 /** Validates commands but leaves them in their JSON form. */
 export const storedCommands = z
@@ -39,13 +39,13 @@ export const storedCommands = z
   .max(500);
 
 export const customExerciseSchema = exactObject('field', {
-  title: text(80),
-  goal: text(600),
+  title: boundedText(80),
+  goal: boundedText(600),
   check: z.union(
-    [exactObject('field', { formula: text(600) }), exactObject('field', { builtIn: z.enum(REUSABLE_GOALS) })],
+    [exactObject('field', { formula: boundedText(600) }), exactObject('field', { builtIn: z.enum(REUSABLE_GOALS) })],
     `must have either "formula" or "builtIn" (one of ${REUSABLE_GOALS.join(', ')})`,
   ),
-  hints: z.array(text(400)).max(3).default([]),
+  hints: z.array(boundedText(400)).max(3).default([]),
   actions: z.array(z.enum(ACTIONS)).default([]),
   settings: z.record(z.string(), z.unknown()).default({}),
   setup: storedCommands.default([]),
@@ -96,7 +96,7 @@ function formulaGoal(formula: string): Goal {
         names: new Map(),
         beside: new Map(),
       });
-      return holds(value)
+      return toBoolean(value)
         ? goalReached(`The condition ${formula} holds.`)
         : goalMissed(`The condition ${formula} does not hold.`);
     } catch (thrown) {

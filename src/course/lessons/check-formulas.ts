@@ -28,16 +28,16 @@ class FormulaValidator {
   step({ ask, do: actions, say, more, show, confirm }: LessonStep, path: Path): void {
     if (ask !== undefined) this.template(ask.question, [...path, 'ask', 'question']);
     this.#show(ask?.show, [...path, 'ask', 'show']);
-    this.#actions(actions, [...path, 'do']);
+    this.#checkActions(actions, [...path, 'do']);
     ask?.answers.forEach(({ answer, if: condition }, i) => {
       this.template(answer, [...path, 'ask', 'answers', i, 'answer']);
-      this.#formula(condition, [...path, 'ask', 'answers', i, 'if']);
+      this.#checkFormula(condition, [...path, 'ask', 'answers', i, 'if']);
     });
     if (ask !== undefined) this.template(ask.because, [...path, 'ask', 'because']);
     this.template(say, [...path, 'say']);
     if (more !== undefined) this.template(more, [...path, 'more']);
     confirm.forEach((claim, i) => {
-      this.#formula(claim, [...path, 'confirm', i]);
+      this.#checkFormula(claim, [...path, 'confirm', i]);
     });
     this.#show(show, [...path, 'show']);
   }
@@ -49,63 +49,63 @@ class FormulaValidator {
       this.template(part, [...path, 'highlight', i]);
     });
     if (show?.request !== undefined && !this.#names.has(show.request))
-      this.#reject([...path, 'request'], noResult(show.request, this.#names));
+      this.#reject([...path, 'request'], unknownResultMessage(show.request, this.#names));
     if (show?.stage === 'waterfall' && show.request === undefined)
       this.#reject([...path, 'stage'], 'a waterfall shows one request; name it with request');
   }
 
   template(text: string, path: Path): void {
-    this.#try(() => parseTemplate(text, this.#names), path);
+    this.#rejectOnError(() => parseTemplate(text, this.#names), path);
   }
 
-  #formula(text: string, path: Path): void {
-    this.#try(() => parseExpression(text, this.#names), path);
+  #checkFormula(text: string, path: Path): void {
+    this.#rejectOnError(() => parseExpression(text, this.#names), path);
   }
 
-  #actions(actions: readonly Action[], path: Path): void {
+  #checkActions(actions: readonly Action[], path: Path): void {
     actions.forEach((action, i) => {
-      this.#action(action, [...path, i]);
+      this.#checkAction(action, [...path, i]);
     });
   }
 
-  #action(action: Action, path: Path): void {
+  #checkAction(action: Action, path: Path): void {
     switch (action.kind) {
       case 'until':
-        this.#formula(action.formula, [...path, 'until']);
+        this.#checkFormula(action.formula, [...path, 'until']);
         return;
       case 'at':
         return;
       case 'let':
-        this.#formula(action.formula, [...path, 'let', action.name]);
-        this.#name(action.name, [...path, 'let', action.name]);
+        this.#checkFormula(action.formula, [...path, 'let', action.name]);
+        this.#declareName(action.name, [...path, 'let', action.name]);
         return;
       case 'repeat':
         this.#names.add('i');
-        this.#actions(action.actions, [...path, 'do']);
+        this.#checkActions(action.actions, [...path, 'do']);
         this.#names.delete('i');
         return;
       case 'step':
-        this.#texts(action.step, path);
+        this.#checkTemplates(action.step, path);
         if ('context' in action.step && action.step.context !== undefined && !this.#names.has(action.step.context))
-          this.#reject([...path, 'context'], noResult(action.step.context, this.#names));
-        if ('as' in action.step && action.step.as !== undefined) this.#name(action.step.as, [...path, 'as']);
+          this.#reject([...path, 'context'], unknownResultMessage(action.step.context, this.#names));
+        if ('as' in action.step && action.step.as !== undefined) this.#declareName(action.step.as, [...path, 'as']);
     }
   }
 
-  #texts(given: unknown, path: Path): void {
+  #checkTemplates(given: unknown, path: Path): void {
     if (typeof given === 'string') this.template(given, path);
     if (typeof given !== 'object' || given === null) return;
     for (const [field, one] of Object.entries(given))
-      this.#texts(one, [...path, Array.isArray(given) ? Number(field) : field]);
+      this.#checkTemplates(one, [...path, Array.isArray(given) ? Number(field) : field]);
   }
 
-  #name(name: string, path: Path): void {
+  #declareName(name: string, path: Path): void {
     if (!/^[A-Za-z_]\w*$/.test(name)) this.#reject(path, `a name is letters, digits and _, and '${name}' is not`);
     if (name === 'i' || isReservedName(name)) this.#reject(path, `'${name}' is a reserved name: choose another name`);
     this.#names.add(name);
   }
 
-  #try(read: () => unknown, path: Path): void {
+  #rejectOnError(read: () => unknown, path: Path): void {
     try {
       read();
     } catch (thrown) {
@@ -114,5 +114,5 @@ class FormulaValidator {
   }
 }
 
-const noResult = (name: string, names: ReadonlySet<string>): string =>
+const unknownResultMessage = (name: string, names: ReadonlySet<string>): string =>
   `no earlier step has the name '${name}'${didYouMean(name, [...names]) || `: give it "as": ${JSON.stringify(name)}`}`;

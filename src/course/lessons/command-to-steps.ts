@@ -36,11 +36,11 @@ export function stepsOf(command: Command): readonly object[] {
       return [{ setDisk: [command.node, { latency: command.latency }] }];
     case 'SetClock': {
       const { node, offsetMs, driftPpm } = command;
-      return [{ setClock: [node, defined({ offsetMs, driftPpm })] }];
+      return [{ setClock: [node, omitUndefined({ offsetMs, driftPpm })] }];
     }
     case 'AddNode': {
       const { member, seed, replaces } = command;
-      const added = defined({ ...member, seed });
+      const added = omitUndefined({ ...member, seed });
       return [replaces === undefined ? { addNode: added } : { replaceNode: [replaces, added] }];
     }
     case 'Message':
@@ -53,7 +53,7 @@ export function stepsOf(command: Command): readonly object[] {
       return command.links.map(({ from, to }) => ({ setLink: [from, to, command.settings], oneWay: true }));
     case 'Load': {
       const { load: _name, quorum, ...options } = command.plan;
-      return [{ startLoad: defined({ ...options, ...quorum }) }];
+      return [{ startLoad: omitUndefined({ ...options, ...quorum }) }];
     }
     case 'StopLoad':
       return [{ stopLoad: command.load }];
@@ -63,7 +63,7 @@ export function stepsOf(command: Command): readonly object[] {
 }
 
 function requestStep({ request, via }: RequestCommand): object {
-  const options = defined({ via, client: request.client, ...request.quorum, as: request.request });
+  const options = omitUndefined({ via, client: request.client, ...request.quorum, as: request.request });
   if (request.op === 'get') return { get: escapeBraces(request.key), ...options };
   const replaced = contextStep(request.request, request.client, request.context);
   if (request.op === 'delete') return { delete: escapeBraces(request.key), ...options, ...replaced };
@@ -130,5 +130,5 @@ function pairsOf(links: readonly Link[]): readonly (Link & { readonly isBoth: bo
 const isSame = (a: readonly Link[], b: readonly Link[]): boolean =>
   a.length === b.length && a.every(({ from, to }, i) => b[i]?.from === from && b[i]?.to === to);
 
-const defined = (given: object): object =>
+const omitUndefined = (given: object): object =>
   Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

@@ -8,7 +8,7 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
-import { evaluate, holds } from '../formulas/evaluate';
+import { evaluate, toBoolean } from '../formulas/evaluate';
 import { type Expression, parseExpression } from '../formulas/expression';
 import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
@@ -67,7 +67,7 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
         await replay({ ...run, settings: settingsFrom(mergedConfig(lesson.config, config)), trace: undefined }),
       );
     const beside = new Map(lesson.beside.map(({ title }, i) => [title, (others[i] ?? lab).trace]));
-    const scope = (i: number): FormulaScope => ({
+    const scopeOfStep = (i: number): FormulaScope => ({
       trace: lab.trace,
       from: ends[i] ?? labTime(0),
       to: ends[i + 1] ?? labTime(0),
@@ -79,8 +79,8 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
       beside: await Promise.all(
         lesson.beside.map(async ({ title }, i) => ({ title, run: await captureRun(others[i] ?? lab, title) })),
       ),
-      steps: lesson.steps.map((step, i) => narrateStep(step, scope(i), hasTermLinks(lesson))),
-      try: interpolate(lesson.try, scope(lesson.steps.length - 1)),
+      steps: lesson.steps.map((step, i) => narrateStep(step, scopeOfStep(i), hasTermLinks(lesson))),
+      try: interpolate(lesson.try, scopeOfStep(lesson.steps.length - 1)),
     };
   } finally {
     for (const each of [lab, ...others]) await each.close();
@@ -184,7 +184,7 @@ function resolveShow(
 function checkClaim(claim: string, scope: FormulaScope): readonly string[] {
   try {
     const expression = parseExpression(claim, new Set(scope.names.keys()));
-    return holds(evaluate(expression, scope)) ? [] : [`${claim}${actualValueText(expression, scope)}`];
+    return toBoolean(evaluate(expression, scope)) ? [] : [`${claim}${actualValueText(expression, scope)}`];
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     return [`${claim}: ${thrownMessage(thrown)}`];

@@ -5,7 +5,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { runStep, sendRequestStep } from '../../lab/scripts/script';
 import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
-import { evaluate, holds } from '../formulas/evaluate';
+import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
 import { BEGINNING, type Binding, type FormulaScope, NOW } from '../formulas/scope';
 import { interpolateDeep } from '../formulas/template';
@@ -38,7 +38,7 @@ export class Player {
   /** Plays one lesson step and returns its end time. */
   async play(actions: readonly Action[], from: LabTime): Promise<LabTime> {
     this.#from = from;
-    for (const action of actions) await this.#act(action);
+    for (const action of actions) await this.#playAction(action);
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
     for (const { as, answer } of this.#pending.splice(0)) await this.#keep(as, answer);
     return actions.length === 0 ? from : this.settled();
@@ -49,13 +49,13 @@ export class Player {
     if (as !== undefined) this.#results.set(as, result);
   }
 
-  async #act(action: Action): Promise<void> {
+  async #playAction(action: Action): Promise<void> {
     switch (action.kind) {
       case 'step': {
         const step = readStep(interpolateDeep(action.step, this.#now()), (_path, message) => {
           throw new LabError('bad-lesson', `${message}.`);
         });
-        this.#name(step);
+        this.#nameResult(step);
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
         if (shown?.as !== undefined) await this.#keep(shown.as, shown.answer);
         if (action.begin) this.#begin(step);
@@ -66,7 +66,7 @@ export class Player {
         await this.#lab.runFor(Math.max(0, action.ms - this.#lab.now() / 1000));
         return;
       case 'until':
-        return this.#until(action.formula, action.withinMs);
+        return this.#runUntil(action.formula, action.withinMs);
       case 'let': {
         const expression = parseExpression(action.formula, new Set(this.names.keys()));
         this.names.set(action.name, { kind: 'let', expression, from: this.#from, to: await this.settled() });
@@ -75,13 +75,13 @@ export class Player {
       case 'repeat':
         for (let i = 1; i <= action.rounds; i++) {
           this.names.set('i', { kind: 'number', value: i });
-          for (const inner of action.actions) await this.#act(inner);
+          for (const inner of action.actions) await this.#playAction(inner);
         }
         this.names.delete('i');
     }
   }
 
-  #name(step: ScriptStep): void {
+  #nameResult(step: ScriptStep): void {
     if (!('put' in step || 'get' in step || 'delete' in step)) return;
     this.#requestCount += 1;
     if (step.as !== undefined)
@@ -96,9 +96,9 @@ export class Player {
     this.#pending.push({ as: 'as' in step ? step.as : undefined, answer });
   }
 
-  async #until(formula: string, withinMs: number): Promise<void> {
+  async #runUntil(formula: string, withinMs: number): Promise<void> {
     const expression = parseExpression(formula, new Set(this.names.keys()));
-    for (let waited = 0; !holds(evaluate(expression, this.#now())); ) {
+    for (let waited = 0; !toBoolean(evaluate(expression, this.#now())); ) {
       if (waited >= withinMs)
         throw new LabError(
           'lesson-stops',

@@ -29,17 +29,17 @@ const METADATA = [
 const isRevision = (value: unknown): value is Revision =>
   isObject(value) && typeof value._id === 'string' && typeof value._rev === 'string' && /^\d+-./.test(value._rev);
 
-function unwrap(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value.flatMap(unwrap);
+function unwrapDocuments(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value.flatMap(unwrapDocuments);
   if (!isObject(value) || isRevision(value)) return [value];
   const inner = ENVELOPES.map((name) => value[name]).find((field) => typeof field === 'object' && field !== null);
-  return inner === undefined ? [value] : unwrap(inner);
+  return inner === undefined ? [value] : unwrapDocuments(inner);
 }
 
 /** Returns undefined unless the JSON contains documents with `_id` and `_rev`. Throws LabError `bad-data`. */
 export function couchDbData({ documents, notes }: Omit<JsonDocuments, 'isLines'>): DataFile | undefined {
   const items = documents
-    .flatMap(({ value }) => unwrap(value))
+    .flatMap(({ value }) => unwrapDocuments(value))
     .map((value, i) => ({ location: `item ${i + 1}`, value }));
   const revisions = items.filter((item): item is Located<Revision> => isRevision(item.value));
   if (revisions.length === 0) return undefined;
@@ -95,7 +95,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
   const histories = leaves.map(ancestorsOf).filter((history) => history.length > 0);
   const shared = histories[0]?.filter((rev) => histories.every((history) => history.includes(rev))) ?? [];
   const base = isAssumed ? oldest : shared.flatMap((rev) => all.filter(({ _rev }) => _rev === rev))[0];
-  const content = (one: Revision | undefined) =>
+  const documentBody = (one: Revision | undefined) =>
     one === undefined || one._deleted === true ? undefined : omitFields(one, METADATA);
   const notes = [
     ...(base === undefined
@@ -107,7 +107,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
       ? ['The document lists conflicts that are not in this file. Fetch them with ?open_revs=all.']
       : []),
   ];
-  return leaves.length > 1 ? [{ key, siblings: leaves.map(content), base: content(base), notes }] : [];
+  return leaves.length > 1 ? [{ key, siblings: leaves.map(documentBody), base: documentBody(base), notes }] : [];
 }
 
 function readLeaves(revisions: readonly Located<Revision>[]) {

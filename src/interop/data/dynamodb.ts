@@ -15,7 +15,7 @@ const KEY_NAMES = [/^(pk|(partition|hash)_?key)$/i, /^(sk|(sort|range)_?key)$/i]
 export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined {
   const longNumbers: string[] = [];
   const items = documents
-    .flatMap(({ value }) => unwrap(value))
+    .flatMap(({ value }) => unwrapItems(value))
     .map((item, i) => ({ location: `item ${i + 1}`, value: decodeMap(item, longNumbers) }));
   const records = items.filter((item): item is Located<Fields> => item.value !== undefined);
   const names = fieldNames(records);
@@ -58,14 +58,14 @@ function primaryKey(
   return [partition ?? names[keyField(records, names)] ?? ''];
 }
 
-function unwrap(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value.flatMap(unwrap);
+function unwrapItems(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value.flatMap(unwrapItems);
   if (!isObject(value) || decodeMap(value, []) !== undefined) return [value];
   const envelope = ENVELOPES.find((name) => name in value);
-  if (envelope !== undefined) return unwrap(value[envelope]);
+  if (envelope !== undefined) return unwrapItems(value[envelope]);
   // Batch requests and responses map each table name to a list.
   const tables = Object.values(value.Responses ?? value.RequestItems ?? value);
-  return tables.every(Array.isArray) ? unwrap(tables) : [value];
+  return tables.every(Array.isArray) ? unwrapItems(tables) : [value];
 }
 
 /** Returns undefined if any attribute is malformed. Numbers that stay text are appended to `longNumbers`. */

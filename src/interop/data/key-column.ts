@@ -29,10 +29,14 @@ export function keyColumn(columns: readonly NamedColumn[]): number {
   if (explicit !== -1) return explicit;
   const ranks = columns.map(({ name }) => rankOf(name));
   const distinct = columns.map(({ cells }) => isDistinct(cells));
-  const best = (allowed: readonly boolean[]): number =>
+  const bestColumn = (allowed: readonly boolean[]): number =>
     ranks.reduce((found, rank, i) => (allowed[i] === true && rank < (ranks[found] ?? NAMES.length) ? i : found), -1);
   const filled = columns.map(({ cells }) => cells.some((cell) => cell !== ''));
-  return [best(distinct), distinct.indexOf(true), best(filled), filled.indexOf(true)].find((index) => index >= 0) ?? 0;
+  return (
+    [bestColumn(distinct), distinct.indexOf(true), bestColumn(filled), filled.indexOf(true)].find(
+      (index) => index >= 0,
+    ) ?? 0
+  );
 }
 
 /** True for a typical name of a key column. */

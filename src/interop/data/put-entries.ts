@@ -28,7 +28,7 @@ export async function putEntries(
   const rejected: (SkippedEntry & { readonly key: string })[] = [];
   let next = 0;
   let stored = 0;
-  const lane = async (): Promise<void> => {
+  const putRemaining = async (): Promise<void> => {
     for (let entry = entries[next++]; entry !== undefined && signal?.aborted !== true; entry = entries[next++]) {
       const reason = await putOne(lab, writer, entry);
       if (reason === undefined) stored++;
@@ -36,7 +36,9 @@ export async function putEntries(
       onProgress?.(stored + rejected.length);
     }
   };
-  await atFullSpeed(lab, () => Promise.all(Array.from({ length: Math.min(CONCURRENCY, entries.length) }, lane)));
+  await atFullSpeed(lab, () =>
+    Promise.all(Array.from({ length: Math.min(CONCURRENCY, entries.length) }, putRemaining)),
+  );
   return { stored, rejected };
 }
 

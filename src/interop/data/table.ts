@@ -135,7 +135,7 @@ function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow
   const isLabelled = TOTAL_LABEL.test(cellAt(row, label));
   const amounts = row.cells.slice(isLabelled ? label + 1 : label).filter(isFilled);
   if (!amounts.every((cell) => isNumeric(cell.trim()) || cell.startsWith('='))) return false;
-  const lacks = (at: number): boolean => cellAt(row, at) === '' && above.every((other) => cellAt(other, at) !== '');
+  const lacksCell = (at: number): boolean => cellAt(row, at) === '' && above.every((other) => cellAt(other, at) !== '');
   const hasSum = (): boolean =>
     above.length > 1 &&
     row.cells.some((_, at) =>
@@ -144,7 +144,7 @@ function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow
         above.map((other) => cellAt(other, at)),
       ),
     );
-  return isLabelled ? above[0]?.cells.some((_, at) => lacks(at)) === true || hasSum() : lacks(0) && hasSum();
+  return isLabelled ? above[0]?.cells.some((_, at) => lacksCell(at)) === true || hasSum() : lacksCell(0) && hasSum();
 }
 
 const isSum = (total: string, cells: readonly string[]): boolean =>

@@ -94,18 +94,18 @@ function linesOf(traced: TracedRequest, encode: Encoder, processes: Processes): 
   const { received, answered } = traced;
   const { at, client } = received;
   const [f, invoked, completed] = encode(traced);
-  const process = processes.of(
+  const process = processes.allocateProcess(
     client ?? received.request,
     at,
     answered?.outcome === 'unknown' ? undefined : answered?.at,
   );
-  const line = (type: string, time: number, value: EDNVal): Line => ({
+  const historyLine = (type: string, time: number, value: EDNVal): Line => ({
     at: time,
     fields: { type: toKeyword(type), process, f: toKeyword(f), value, time: time * 1000 },
   });
-  const called = line('invoke', at, invoked);
+  const called = historyLine('invoke', at, invoked);
   if (answered === undefined) return [called];
-  return [called, line(TYPES[answered.outcome], answered.at, completed)];
+  return [called, historyLine(TYPES[answered.outcome], answered.at, completed)];
 }
 
 /** `info` means that the operation may or may not have taken effect. */
@@ -125,7 +125,7 @@ function readResult(traced: TracedRequest): EDNVal {
 class Processes {
   readonly #freeFrom: { readonly client: string; at: number }[] = [];
 
-  of(client: string, from: number, to = Number.POSITIVE_INFINITY): number {
+  allocateProcess(client: string, from: number, to = Number.POSITIVE_INFINITY): number {
     const free = this.#freeFrom.findIndex((slot) => slot.client === client && slot.at <= from);
     if (free === -1) return this.#freeFrom.push({ client, at: to }) - 1;
     Object.assign(this.#freeFrom[free] ?? {}, { at: to });

@@ -48,7 +48,7 @@ export function detectFile(name: string, bytes: FileContent, options: DetectOpti
   if (beginsWith(bytes, OLD_OFFICE)) return rejectData('it is a spreadsheet or office document: export it as CSV');
   if (beginsWith(bytes, GZIP)) return rejectData('it is compressed with gzip: decompress it first');
   const text = stripCodeFence(decodeFile(bytes, options));
-  const own = options.format === undefined || options.expectsScript ? ownFormat(text) : undefined;
+  const own = options.format === undefined || options.expectsScript ? ringsideFormat(text) : undefined;
   if (own !== undefined) return { is: own, text };
   checkSize(bytes.length);
   if (text.trim() === '') return rejectData('it is empty');
@@ -90,7 +90,7 @@ const READERS: Readonly<
 
 const startsLikeJsonObject = (text: string): boolean => /^\s*\{\s*[^:\s]/.test(text);
 
-function ownFormat(text: string): RingsideFile['is'] | undefined {
+function ringsideFormat(text: string): RingsideFile['is'] | undefined {
   const format = detectFormat(text);
   if (format === 'run' || format === 'result' || format === 'progress' || format === 'lesson') return format;
   if (format === 'assignment' || format === 'submission')

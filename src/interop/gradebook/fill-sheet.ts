@@ -60,7 +60,9 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
     else {
       const { student, points, cell } = found;
       const maximum = maximumOf(sheet, row.cells, column);
-      const grade = scaled(points, sumPoints(assignment.items), maximum, notes).toString().replace('.', decimalMark);
+      const grade = scalePoints(points, sumPoints(assignment.items), maximum, notes)
+        .toString()
+        .replace('.', decimalMark);
       if (/[^-]/.test(cell.value) && numberOf(cell.value) !== numberOf(grade))
         notes.add(`${row.label}: the grade ${cell.value} was replaced by ${grade}.`);
       values.set(cell, grade);
@@ -106,7 +108,7 @@ function maximumOf({ lms, rows, headings }: Sheet, row: Row, column: number): st
 
 const numberOf = (text: string): number => Number(text.replace(',', '.'));
 
-function scaled(points: number, total: number, maximum: string, notes: Set<string>): number {
+function scalePoints(points: number, total: number, maximum: string, notes: Set<string>): number {
   if (!/^(\d+([.,]\d+)?)?$/.test(maximum))
     throw sheetError(`the maximum grade is “${maximum}”, not a number of points`);
   const max = numberOf(maximum);

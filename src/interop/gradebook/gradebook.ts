@@ -15,7 +15,7 @@ import type { JobRunner, Outcome } from '../../course/grading/grading-job';
 import { groupBy, shortList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
 import { isOtherName, type Participant, participantKey } from './participant';
-import { type Roster, superseded, type Upload } from './roster';
+import { type Roster, supersededFile, type Upload } from './roster';
 
 export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 'timingHash'> {
   readonly key: string;
@@ -92,7 +92,7 @@ export async function gradeClass(
   });
   const files = roster.files.map((file) => {
     const by = replaced.get(file.path);
-    return by === undefined ? file : superseded(file.path, by);
+    return by === undefined ? file : supersededFile(file.path, by);
   });
   return { assignment, students: withFlags(assignment, students), files };
 }
@@ -137,21 +137,21 @@ export const uploaderFlag = ({ name, participant }: StudentGrade): string | unde
     : undefined;
 
 function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
-  const matcher = (keyOf: (student: StudentGrade) => string | undefined) => {
+  const findMatchesBy = (keyOf: (student: StudentGrade) => string | undefined) => {
     const groups = groupBy(students, keyOf);
     return (student: StudentGrade) => (groups.get(keyOf(student)) ?? []).filter((other) => other !== student);
   };
-  const sameId = matcher(({ id }) => normalizeId(id) || undefined);
-  const sameTiming = assignment.items.map((_, i) => matcher(({ items }) => items[i]?.timingHash));
-  const flag = (text: string, others: readonly StudentGrade[]) =>
+  const sameId = findMatchesBy(({ id }) => normalizeId(id) || undefined);
+  const sameTiming = assignment.items.map((_, i) => findMatchesBy(({ items }) => items[i]?.timingHash));
+  const flagWithNames = (text: string, others: readonly StudentGrade[]) =>
     others.length === 0 ? [] : [`${text} ${shortList(others.map(studentLabel))}.`];
   return students.map((student) => {
     const { items } = student;
     const flags = [
       ...student.flags,
-      ...flag('Same student id as', sameId(student)),
+      ...flagWithNames('Same student id as', sameId(student)),
       ...sameTiming.flatMap((others, i) =>
-        flag(`“${items[i]?.title}” has the same command timing as`, others(student)),
+        flagWithNames(`“${items[i]?.title}” has the same command timing as`, others(student)),
       ),
       ...[uploaderFlag(student) ?? []].flat(),
     ];

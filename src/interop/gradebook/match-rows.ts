@@ -26,22 +26,22 @@ interface Typed {
   readonly withName: Rows;
 }
 
-const labels = (rows: Rows): string => shortList(rows.map(({ label }) => label));
-const overlap = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
+const rowLabels = (rows: Rows): string => shortList(rows.map(({ label }) => label));
+const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
 /** Excel removes the leading zeros of numbers. */
 const withoutZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
 
 export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrade) => Match {
-  const index = (keysOf: (row: SheetStudent) => readonly string[]) => {
+  const indexRowsBy = (keysOf: (row: SheetStudent) => readonly string[]) => {
     const pairs = all.flatMap((row) => [...new Set(keysOf(row))].map((key) => ({ key, row })));
     const groups = groupBy(pairs, ({ key }) => key || undefined);
     return (key: string): Rows => groups.get(key)?.map(({ row }) => row) ?? [];
   };
-  const byAccount = index(({ account }) => [account]);
-  const byGroup = index(({ group }) => [joinedName(group)]);
-  const byId = index(({ ids }) => ids.map(withoutZeros));
-  const byName = index(({ name }) => joinedForms(name));
-  const byWord = index(({ name }) => wordsOf(name));
+  const byAccount = indexRowsBy(({ account }) => [account]);
+  const byGroup = indexRowsBy(({ group }) => [joinedName(group)]);
+  const byId = indexRowsBy(({ ids }) => ids.map(withoutZeros));
+  const byName = indexRowsBy(({ name }) => joinedForms(name));
+  const byWord = indexRowsBy(({ name }) => wordsOf(name));
   const bestNamed = (name: string): Rows => {
     const exact = byName(joinedName(name));
     if (exact.length > 0) return exact;
@@ -75,8 +75,8 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
 function otherAuthor(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
   const [what, others] =
     withId.length > 0 ? ['id', withId] : ['name', withName.filter((row) => isSameName(row.name, name))];
-  if (others.length === 0 || overlap(rows, withId.length > 0 ? withId : withName).length > 0) return undefined;
-  return { rows, problem: `the ${what} in the file belongs to ${labels(others)}`, isSuspect: true };
+  if (others.length === 0 || commonRows(rows, withId.length > 0 ? withId : withName).length > 0) return undefined;
+  return { rows, problem: `the ${what} in the file belongs to ${rowLabels(others)}`, isSuspect: true };
 }
 
 function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
@@ -102,7 +102,7 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
     const isPerson =
       row.group === '' && wordsOf(account.name).some((word) => word.length > 1 && typedWords.includes(word));
     if (withName.length === 0) return withId.length === 0 ? isPerson : withId.includes(row);
-    const authors = withId.length === 0 ? withName : overlap(withId, withName);
+    const authors = withId.length === 0 ? withName : commonRows(withId, withName);
     return authors.length === 1 && authors[0] === row;
   });
   const [only, ...others] = named.length > 0 ? named : confirmed;
@@ -110,7 +110,10 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
   if (rows.length === 0) return { rows, problem: 'no row has this id' };
   if (others.some(({ row }) => row !== only?.row)) return { rows, problem: 'several rows have this id' };
   if (only === undefined)
-    return { rows, problem: `the number in the file’s path points to ${labels(rows)}, but no name or id confirms it` };
+    return {
+      rows,
+      problem: `the number in the file’s path points to ${rowLabels(rows)}, but no name or id confirms it`,
+    };
   return { rows: [only.row], account: only.account, ...otherAuthor([only.row], typed) };
 }
 
@@ -123,7 +126,7 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const certain = withName.filter((row) => withName.length === 1 || isSameName(row.name, typed.name));
   const named = withId.filter((row) => row.name === '' || certain.includes(row));
   if (named.length === 0)
-    return { rows: [], problem: `the id belongs to ${labels(withId)}, but the name does not confirm it` };
+    return { rows: [], problem: `the id belongs to ${rowLabels(withId)}, but the name does not confirm it` };
   const rows = named.length > 1 ? named.filter(({ ids }) => ids.includes(id)) : named;
   return rows.length === 1 ? { rows } : { rows: named, problem: 'several rows have this id' };
 }

@@ -7,7 +7,7 @@ import type { Gradebook, ItemGrade, StudentGrade } from './gradebook';
 const FORMULA = /^[\t\r]|^\s*[=+\-@＝＋－＠]/;
 
 /** Text is always quoted, so that a spreadsheet that expects another separator does not split it into new cells. */
-const csv = (rows: readonly (readonly unknown[])[], delimiter: string): string =>
+const toCsv = (rows: readonly (readonly unknown[])[], delimiter: string): string =>
   `${Papa.unparse([...rows], { delimiter, newline: '\n', escapeFormulae: FORMULA, quotes: (cell: unknown) => typeof cell === 'string' })}\n`;
 
 export const scoreText = ({ title, status, points, maxPoints }: ItemGrade): string =>
@@ -46,11 +46,11 @@ export function gradesCsv({ assignment, students }: Gradebook, delimiter = ','):
       file,
     ];
   });
-  return csv([header, ...rows], delimiter);
+  return toCsv([header, ...rows], delimiter);
 }
 
 export const filesCsv = ({ files }: Gradebook, delimiter = ','): string =>
-  csv([['file', 'status', 'note'], ...files.map(({ path, status, note }) => [path, status, note])], delimiter);
+  toCsv([['file', 'status', 'note'], ...files.map(({ path, status, note }) => [path, status, note])], delimiter);
 
 /** Counts the outcomes of each item, with the most often missed first. An unreadable upload is not graded. */
 export const classSummary = ({ assignment, students }: Gradebook) =>

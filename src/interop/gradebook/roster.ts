@@ -33,7 +33,7 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
     const problems = uploads.slice(0, MAX_LISTED_PROBLEMS).map(({ path, note }) => `\n${path}: ${note}`);
     throw new LabError('bad-result', `No readable submission for “${assignment.title}” was found.${problems.join('')}`);
   }
-  const rank = ({ submission, status }: Upload): number =>
+  const uploadRank = ({ submission, status }: Upload): number =>
     submission === undefined ? (status === 'unreadable' ? -1 : -2) : Math.max(0, submission.savedAtMs);
   const readable = new Set(
     uploads.flatMap(({ submission, participant }) => (submission && participant ? accountKey(participant) : [])),
@@ -45,23 +45,23 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
     return JSON.stringify([account ?? normalizeId(submission.student.name), normalizeId(submission.student.id)]);
   };
   const newest = [...groupBy(uploads, keyOf).values()].map((own) =>
-    own.reduce((best, next) => (rank(next) >= rank(best) ? next : best)),
+    own.reduce((best, next) => (uploadRank(next) >= uploadRank(best) ? next : best)),
   );
   const chosen = new Map(newest.map((upload) => [keyOf(upload), upload]));
   const files = uploads.map((upload): Roster['files'][number] => {
     const { path, status, note } = upload;
     const graded = chosen.get(keyOf(upload)) ?? upload;
-    return status === 'graded' && graded !== upload ? superseded(path, graded.path) : { path, status, note };
+    return status === 'graded' && graded !== upload ? supersededFile(path, graded.path) : { path, status, note };
   });
   const students = [...groupBy(newest, (upload) => ownerOf(upload) ?? keyOf(upload)).values()];
-  return { students: students.map((own) => own.toSorted((a, b) => rank(b) - rank(a))), files };
+  return { students: students.map((own) => own.toSorted((a, b) => uploadRank(b) - uploadRank(a))), files };
 }
 
 /** Further readings mostly come from digits in a file's own name, which differ between one group's files. */
 const accountKey = (participant: Participant): string =>
   (participant.readings?.slice(0, 2) ?? [participant]).map(participantKey).join();
 
-export const superseded = (path: string, by: string): Roster['files'][number] => ({
+export const supersededFile = (path: string, by: string): Roster['files'][number] => ({
   path,
   status: 'superseded',
   note: `${by} is from the same student and counts instead.`,
@@ -93,17 +93,17 @@ function resolveReadings(uploads: readonly Upload[]): readonly Upload[] {
 function readUpload(assignment: Assignment, { text, ...file }: CollectedFile): Upload {
   if (typeof text !== 'string')
     return { ...file, status: text.isUnrelated ? 'ignored' : 'unreadable', note: text.problem };
-  const unreadable = (note: string): Upload => ({ ...file, status: 'unreadable', note });
+  const unreadableUpload = (note: string): Upload => ({ ...file, status: 'unreadable', note });
   const format = formatOf(text);
   if (format !== 'submission')
-    return unreadable(
+    return unreadableUpload(
       `It is a Ringside ${format} file. Hand in the file from “Save submission” on the assignment page.`,
     );
   try {
     const submission = parseSubmission(text);
-    if (submission.assignment !== assignment.id) return unreadable('It is a submission for another assignment.');
+    if (submission.assignment !== assignment.id) return unreadableUpload('It is a submission for another assignment.');
     return { ...file, submission, status: 'graded', note: '' };
   } catch (thrown) {
-    return unreadable(thrownMessage(thrown));
+    return unreadableUpload(thrownMessage(thrown));
   }
 }

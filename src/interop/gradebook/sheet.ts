@@ -65,18 +65,18 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
     const headings = header.map(({ value }) => value);
     const find = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
     const sheet = { text, isEncodingAssumed, separator, headings, rows: rows.slice(i + 1) };
-    const students = (idColumn: number, nameColumn = -1) =>
+    const studentRows = (idColumn: number, nameColumn = -1) =>
       sheet.rows.flatMap((row) => studentOf(row, headings, idColumn, nameColumn) ?? []);
     if (find(/^(Student|LastName)$/i) >= 0 && find(/^ID$/i) >= 0)
-      return { ...sheet, lms: 'Canvas', students: students(find(/^ID$/i)) };
+      return { ...sheet, lms: 'Canvas', students: studentRows(find(/^ID$/i)) };
     const isTranslated =
       i === 0 &&
       find(STUDENT_ID_HEADING) < 0 &&
       sheet.rows.length > 0 &&
       sheet.rows.every(([first]) => MOODLE_IDENTIFIER.test(first?.value ?? ''));
-    if (find(/^Identifier$/i) >= 0) return { ...sheet, lms: 'Moodle', students: students(find(/^Identifier$/i)) };
-    if (isTranslated) return { ...sheet, lms: 'Moodle', students: students(0, 1) };
-    if (find(STUDENT_ID_HEADING) >= 0) return { ...sheet, lms: undefined, students: students(-1) };
+    if (find(/^Identifier$/i) >= 0) return { ...sheet, lms: 'Moodle', students: studentRows(find(/^Identifier$/i)) };
+    if (isTranslated) return { ...sheet, lms: 'Moodle', students: studentRows(0, 1) };
+    if (find(STUDENT_ID_HEADING) >= 0) return { ...sheet, lms: undefined, students: studentRows(-1) };
   }
   throw sheetError(
     'it has neither the Student and ID columns of Canvas nor the Identifier or ID number column of Moodle',
@@ -84,7 +84,7 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
 }
 
 /** Data tools save a numeric column with empty cells as `101.0`. */
-const wholeNumber = (id: string): string => id.replace(/^(\d+)[.,]0+$/, '$1');
+const stripZeroDecimals = (id: string): string => id.replace(/^(\d+)[.,]0+$/, '$1');
 
 /** Undefined for a row without an account, such as Canvas's `Points Possible`. */
 function studentOf(
@@ -93,18 +93,18 @@ function studentOf(
   idColumn: number,
   nameColumn: number,
 ): SheetStudent | undefined {
-  const under = (heading: RegExp) =>
+  const cellsUnder = (heading: RegExp) =>
     cells.flatMap(({ value }, i) => (value !== '' && heading.test(headings[i] ?? '') ? value : []));
   const identifier = cells[idColumn]?.value ?? '';
   if (idColumn >= 0 && identifier === '') return undefined;
-  const ids = under(STUDENT_ID_HEADING);
-  const name = cells[nameColumn]?.value ?? under(NAME_HEADING).join(' ');
+  const ids = cellsUnder(STUDENT_ID_HEADING);
+  const name = cells[nameColumn]?.value ?? cellsUnder(NAME_HEADING).join(' ');
   return {
     cells,
-    account: wholeNumber(identifier).replace(MOODLE_IDENTIFIER, '$1'),
+    account: stripZeroDecimals(identifier).replace(MOODLE_IDENTIFIER, '$1'),
     name,
-    group: under(GROUP_HEADING)[0] ?? '',
-    ids: ids.flatMap((id) => [wholeNumber(id), id.replace(/@.*/, '')].map(normalizeId)),
+    group: cellsUnder(GROUP_HEADING)[0] ?? '',
+    ids: ids.flatMap((id) => [stripZeroDecimals(id), id.replace(/@.*/, '')].map(normalizeId)),
     label: `${name} (${identifier || (ids[0] ?? 'no id')})`.trim(),
   };
 }
@@ -118,14 +118,14 @@ export function checkSheetSize(sizeBytes: number): void {
 function decodeSheet(bytes: Uint8Array, encoding: string | undefined): Pick<Sheet, 'text' | 'isEncodingAssumed'> {
   if (isZip(bytes)) throw sheetError('it is a workbook or a zip. Export it as CSV');
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb;
-  const asWindows = (part: Uint8Array): string => decodeText(part, { encoding: 'windows-1252' });
+  const decodeWindows1252 = (part: Uint8Array): string => decodeText(part, { encoding: 'windows-1252' });
   try {
     const text = decodeText(bytes, { encoding, option: '--encoding' });
     return { text: hasMark ? `\ufeff${text}` : text, isEncodingAssumed: false };
   } catch (thrown) {
-    if (encoding !== undefined || hasMark || bytes.includes(0) || locateInvalidUtf8(bytes, asWindows).isMixed)
+    if (encoding !== undefined || hasMark || bytes.includes(0) || locateInvalidUtf8(bytes, decodeWindows1252).isMixed)
       throw sheetError(thrownMessage(thrown));
-    return { text: `\ufeff${asWindows(bytes)}`, isEncodingAssumed: true };
+    return { text: `\ufeff${decodeWindows1252(bytes)}`, isEncodingAssumed: true };
   }
 }
 

@@ -26,7 +26,7 @@ const CHUNK_BYTES = 4096;
 export const isZip = ([first, second, third]: Uint8Array): boolean =>
   first === 0x50 && second === 0x4b && (third === 3 || third === 5);
 
-const damaged = (): LabError => new LabError('bad-archive', 'The zip is damaged or incomplete.');
+const damagedZipError = (): LabError => new LabError('bad-archive', 'The zip is damaged or incomplete.');
 const uint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
 
 /** Omits folders. Throws LabError `bad-archive`. */
@@ -47,12 +47,12 @@ export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEn
     }
     return entries.filter(({ path }) => !path.endsWith('/'));
   } catch (thrown) {
-    throw thrown instanceof RangeError ? damaged() : thrown;
+    throw thrown instanceof RangeError ? damagedZipError() : thrown;
   }
 }
 
 function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
-  if (view.getUint32(at, true) !== CENTRAL_HEADER) throw damaged();
+  if (view.getUint32(at, true) !== CENTRAL_HEADER) throw damagedZipError();
   const nameEnd = at + 46 + view.getUint16(at + 28, true);
   const extraEnd = nameEnd + view.getUint16(at + 30, true);
   let zip64 = nameEnd;
@@ -68,7 +68,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
       throw new LabError('bad-archive', 'The file is protected by a password.');
     if (method !== STORED && method !== DEFLATE)
       throw new LabError('bad-archive', 'The compression method is not supported: zip the file with Deflate.');
-    if (header + 30 > zip.length || packedBytes > 2 * sizeBytes + 64) throw damaged();
+    if (header + 30 > zip.length || packedBytes > 2 * sizeBytes + 64) throw damagedZipError();
     const start = header + 30 + view.getUint16(header + 26, true) + view.getUint16(header + 28, true);
     const packed = zip.subarray(start, start + packedBytes);
     return method === STORED ? packed : inflate(packed, sizeBytes);
@@ -96,8 +96,8 @@ function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
     for (let at = 0; at < packed.length && size <= sizeBytes; at += CHUNK_BYTES)
       stream.push(packed.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= packed.length);
   } catch {
-    throw damaged();
+    throw damagedZipError();
   }
-  if (size !== sizeBytes) throw damaged();
+  if (size !== sizeBytes) throw damagedZipError();
   return concatBytes(parts);
 }

@@ -123,14 +123,14 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
     };
   };
   const [acknowledged, attempted] = [sumsBefore(endOf), sumsBefore(({ from }) => from)];
-  const bound = (sign: number) => {
+  const counterBound = (sign: number) => {
     const possible = attempted(-sign, reads.map(endOf));
     return acknowledged(
       sign,
       reads.map(({ from }) => from),
     ).map((certain, i) => certain + (possible[i] ?? 0));
   };
-  const [lower, upper] = [bound(1), bound(-1)];
+  const [lower, upper] = [counterBound(1), counterBound(-1)];
   const wrong = reads
     .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))
     .filter(({ read, low, high }) => Number(read.result) < low || Number(read.result) > high);

@@ -65,7 +65,7 @@ export function checkHistory(
   const assumptions = [
     `Model: compare-and-set register. Key: ${keySource}. Initial value: ${initial}${initialEdn === undefined ? ' (assumed)' : ''}.`,
   ];
-  const result = (linearizable: boolean | undefined, message: string): HistoryCheck => ({
+  const checkResult = (linearizable: boolean | undefined, message: string): HistoryCheck => ({
     verdict: { valid: linearizable, linearizable, message, assumptions },
     counterexamples: minimise(violations.slice(0, MAX_MINIMISED_REGISTERS)),
   });
@@ -76,14 +76,14 @@ export function checkHistory(
       violations.length === 1
         ? ''
         : ` ${undecided > 0 ? 'At least ' : ''}${violations.length} of ${total} have violations.`;
-    return result(false, describeViolation(first, initial) + extent);
+    return checkResult(false, describeViolation(first, initial) + extent);
   }
   return undecided > 0
-    ? result(
+    ? checkResult(
         undefined,
         `Inconclusive: the search reached its step limit on ${undecided} of ${total}. Check a history with fewer concurrent or indeterminate operations.`,
       )
-    : result(true, `Linearizable: checked ${countOf(registers.flat().length, 'operation')} on ${total}.`);
+    : checkResult(true, `Linearizable: checked ${countOf(registers.flat().length, 'operation')} on ${total}.`);
 }
 
 function workloadCheck({ valid, message, model, evidence }: WorkloadResult): HistoryCheck {
@@ -98,7 +98,7 @@ function workloadCheck({ valid, message, model, evidence }: WorkloadResult): His
 /** Makes a quick pass first, so that a hard register cannot delay an obvious violation in another one. */
 function searchRegisters(registers: readonly (readonly Operation[])[]) {
   const violations: Violation[] = [];
-  const decide = (operations: readonly Operation[], steps: number): boolean => {
+  const checkRegister = (operations: readonly Operation[], steps: number): boolean => {
     const siblings = operations.find(hasSiblings);
     const result =
       siblings === undefined
@@ -108,8 +108,8 @@ function searchRegisters(registers: readonly (readonly Operation[])[]) {
     return result.outcome !== 'undecided';
   };
   let undecided = 0;
-  for (const hard of registers.filter((operations) => !decide(operations, QUICK_STEPS)))
-    if (violations.length > 0 || undecided >= MAX_UNDECIDED_REGISTERS || !decide(hard, FULL_STEPS)) undecided++;
+  for (const hard of registers.filter((operations) => !checkRegister(operations, QUICK_STEPS)))
+    if (violations.length > 0 || undecided >= MAX_UNDECIDED_REGISTERS || !checkRegister(hard, FULL_STEPS)) undecided++;
   return { violations, undecided };
 }
 
@@ -135,19 +135,19 @@ function* minimise(violations: readonly Violation[]): Generator<Counterexample> 
   const best = violations.map(({ blocked }): readonly Operation[] | undefined =>
     hasSiblings(blocked) ? [blocked] : undefined,
   );
-  const snapshot = (): Counterexample => {
+  const currentCounterexample = (): Counterexample => {
     const marked = violations.flatMap(({ blocked }, i) => best[i] ?? blocked);
     const rows = marked.flatMap(({ calledAt, returnedAt }) =>
       returnedAt === undefined ? calledAt : [calledAt, returnedAt],
     );
     return { rows: rows.sort((a, b) => a - b), operations: marked.length, isConflict: best.some(Boolean) };
   };
-  yield snapshot();
+  yield currentCounterexample();
   for (const [i, { operations, blocked }] of violations.entries()) {
     if (hasSiblings(blocked)) continue;
     for (const smaller of shrinkCounterexample(operations, blocked)) {
       best[i] = smaller;
-      yield snapshot();
+      yield currentCounterexample();
     }
   }
 }

@@ -78,7 +78,7 @@ function toOperation(call: Call, initial: string, writesSets: boolean): Operatio
   const { process, f, key, argument, result, from, to } = call;
   // The search represents the initial value as undefined.
   const encode = (value: unknown): RegisterValue => (ednText(value) === initial ? undefined : ednText(value));
-  const common = (action: string) => ({
+  const operationFields = (action: string) => ({
     key: ednText(key),
     calledAt: from,
     returnedAt: to,
@@ -87,18 +87,18 @@ function toOperation(call: Call, initial: string, writesSets: boolean): Operatio
   if (f === 'read') {
     const found = result instanceof Set && !writesSets ? [...result] : [result];
     const values = found.length > 1 ? found.map(ednText) : [encode(found[0]) ?? []].flat();
-    return { ...common(`read ${ednText(result)}`), input: { kind: 'get' }, output: { kind: 'found', values } };
+    return { ...operationFields(`read ${ednText(result)}`), input: { kind: 'get' }, output: { kind: 'found', values } };
   }
   const value = writtenValue(call);
   if (f === 'write')
     return {
-      ...common(`wrote ${ednText(value)}`),
+      ...operationFields(`wrote ${ednText(value)}`),
       input: { kind: 'put', value: encode(value) },
       output: to === undefined ? undefined : { kind: 'stored' },
     };
   const [expected] = argument as readonly unknown[];
   return {
-    ...common(`changed ${ednText(expected)} to ${ednText(value)}`),
+    ...operationFields(`changed ${ednText(expected)} to ${ednText(value)}`),
     input: { kind: 'compare-and-set', expected: encode(expected), value: encode(value) },
     output: to === undefined ? undefined : { kind: 'compared', swapped: true },
   };

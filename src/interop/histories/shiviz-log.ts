@@ -137,9 +137,9 @@ function parseClock(text: string): ReadonlyMap<string, number> {
 function hasClock(line: string): boolean {
   const clock = CLOCK.exec(line)?.[0];
   if (clock === undefined) return false;
-  const words = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
-  const rest = words(line.replace(clock, ' '));
-  return [...parseClock(clock).keys()].some((host) => rest.includes(words(host)));
+  const normaliseWords = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
+  const rest = normaliseWords(line.replace(clock, ' '));
+  return [...parseClock(clock).keys()].some((host) => rest.includes(normaliseWords(host)));
 }
 
 /** Parses `alice {"alice":2,"bob":1}`, optionally after GoVector's timestamp. */

@@ -19,7 +19,7 @@ export const buildGet =
     checkKey(key);
     const { all } = options;
     return {
-      ...target(request, client, key),
+      ...requestHeader(request, client, key),
       op: 'get',
       ...(all === true ? { all } : {}),
       ...quorumField('get', options),
@@ -32,7 +32,7 @@ export const buildPut =
     checkKey(key);
     const context = contextFrom(key, options, client);
     return {
-      ...target(request, client, key),
+      ...requestHeader(request, client, key),
       op: 'put',
       value: valueFrom(value),
       context,
@@ -45,10 +45,10 @@ export const buildDelete =
   (request) => {
     checkKey(key);
     const context = contextFrom(key, options, client);
-    return { ...target(request, client, key), op: 'delete', context, ...quorumField('delete', options) };
+    return { ...requestHeader(request, client, key), op: 'delete', context, ...quorumField('delete', options) };
   };
 
-const target = (request: RequestId, client: string | undefined, key: string) =>
+const requestHeader = (request: RequestId, client: string | undefined, key: string) =>
   client === undefined ? { request, key } : { request, client, key };
 
 function contextFrom(key: string, { context, blind }: ClientPutOptions, client: string | undefined): GivenContext {

@@ -72,7 +72,7 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
   });
   const { clients: wanted, perSecond: rate, via, ...others } = options;
   if (wanted !== undefined && rate !== undefined) throw loadError('set either clients or perSecond, not both');
-  const plan = { ...DEFAULT_LOAD, ...definedOf(others) };
+  const plan = { ...DEFAULT_LOAD, ...omitUndefined(others) };
   checkKey(`${plan.prefix}${plan.keys}`);
   return {
     load,
@@ -97,5 +97,7 @@ const loadError = (why: string): LabError =>
     `Invalid load options: ${why}. The options are ${Object.keys(loadOptionsSchema.shape).join(', ')}; all are optional.`,
   );
 
-const definedOf = <Given extends object>(given: Given): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
+const omitUndefined = <Given extends object>(
+  given: Given,
+): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
   Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;

@@ -73,9 +73,10 @@ function joiningHost({ member, seed, replaces }: AddedHost): HostSnapshot {
 
 function hostOf(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnapshot {
   const { node } = host;
-  const of = <T>(list: readonly (readonly [string, T])[]): T | undefined => list.find(([name]) => name === node)?.[1];
-  const starts = of(record.starts) ?? 0;
-  const clock = of(record.clocks);
+  const entryForNode = <T>(list: readonly (readonly [string, T])[]): T | undefined =>
+    list.find(([name]) => name === node)?.[1];
+  const starts = entryForNode(record.starts) ?? 0;
+  const clock = entryForNode(record.clocks);
   const state = record.left.includes(node)
     ? 'left'
     : record.down.includes(node)
@@ -88,7 +89,7 @@ function hostOf(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnap
     state,
     incarnation: starts,
     hasStored: starts > 0,
-    disk: of(record.disks),
+    disk: entryForNode(record.disks),
     clock: clock && { ...clock, setAt: at },
   };
 }

@@ -37,7 +37,7 @@ const CLEANUP_DELAY_MS = 1000;
 const INSECURE_NOTICE =
   'Over plain http, browsers have no Web Locks, so the cluster runs as a Simulation and is lost on reload. Open the page over https or from localhost to keep it.';
 
-const after = (ms: number): Promise<void> => new Promise((resolve) => realClock.after(ms, resolve));
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => realClock.after(ms, resolve));
 
 interface OwnedLab {
   readonly lab: RingLab;
@@ -80,14 +80,14 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
   try {
     if (!isSecureContext) {
       onOpening?.();
-      return { state: 'open', lab: await simulate(name), notice: INSECURE_NOTICE };
+      return { state: 'open', lab: await openSimulation(name), notice: INSECURE_NOTICE };
     }
     if (!(await takeLock(name, false))) {
       let watched: ObservableLab | undefined;
       return {
         state: 'taken',
         watch: async () => {
-          watched = await watchLab(name, after(WATCH_TIMEOUT_MS));
+          watched = await watchLab(name, sleep(WATCH_TIMEOUT_MS));
           return watched;
         },
         takeOver: async () => {
@@ -174,7 +174,7 @@ async function takeLock(name: string, steal: boolean): Promise<boolean> {
 async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean> {
   for (;;) {
     if ((await whenLockReleased(name, signal)) === 'aborted') return false;
-    await after(RELOAD_GRACE_MS);
+    await sleep(RELOAD_GRACE_MS);
     await whenVisible();
     if (signal.aborted) return false;
     if (await isFree(name)) return true;
@@ -195,7 +195,7 @@ async function handleLockLost(name: string): Promise<void> {
 }
 
 /** An in-process cluster has no disks, so it needs no lock. */
-async function simulate(name: string): Promise<ObservableLab> {
+async function openSimulation(name: string): Promise<ObservableLab> {
   const settings = settingsFrom({}, 'in-process');
   const lab = await openOwnedLab({ name, cluster: { settings, seed: 1, executor: 'in-process' } });
   await lab.speed('auto');

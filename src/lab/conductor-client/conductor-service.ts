@@ -50,9 +50,9 @@ export class ConductorService implements ConductorPort {
     }
     const service = new ConductorService(feed, ports);
     service.opened = await service.conductor.open(options, {
-      events: (events) => service.buffer(() => append(service.events, events)),
-      replies: (replies) => service.buffer(() => append(service.replies, replies)),
-      status: () => service.buffer(() => undefined),
+      events: (events) => service.bufferUpdate(() => append(service.events, events)),
+      replies: (replies) => service.bufferUpdate(() => append(service.replies, replies)),
+      status: () => service.bufferUpdate(() => undefined),
     });
     service.flush();
     return service;
@@ -74,7 +74,7 @@ export class ConductorService implements ConductorPort {
     return this.conductor.close();
   }
 
-  private buffer(add: () => void): void | Promise<void> {
+  private bufferUpdate(add: () => void): void | Promise<void> {
     add();
     if (!this.scheduled) {
       this.scheduled = true;

@@ -24,13 +24,14 @@ const conductorWorker = {
       spares.end();
     }
   },
-  call: (name: CallName, args: CallArguments<CallName>): Promise<CallResult<CallName>> => opened().call(name, ...args),
-  close: (): Promise<void> => opened().close(),
+  call: (name: CallName, args: CallArguments<CallName>): Promise<CallResult<CallName>> =>
+    requireService().call(name, ...args),
+  close: (): Promise<void> => requireService().close(),
 };
 
 export type ConductorWorker = typeof conductorWorker;
 
-function opened(): ConductorService {
+function requireService(): ConductorService {
   if (service === undefined) throw new LabError('closed', 'This lab is not open: create a new one.');
   return service;
 }

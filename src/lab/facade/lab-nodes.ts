@@ -65,7 +65,7 @@ export class LabNodes {
     const { id = this.#nextName(), seed, ...rest } = objectFrom(given);
     const inherited = old === undefined ? undefined : this.#present.get(old);
     const parsed = nodeSchema.safeParse({
-      ...definedOf({ capacity: inherited?.capacity, rack: inherited?.rack, dc: inherited?.dc }),
+      ...omitUndefined({ capacity: inherited?.capacity, rack: inherited?.rack, dc: inherited?.dc }),
       ...rest,
       id,
     });
@@ -128,8 +128,8 @@ const badNode = (why: string): LabError =>
 function objectFrom(given: unknown): Record<string, unknown> {
   if (given === undefined) return {};
   if (typeof given !== 'object' || given === null || Array.isArray(given)) throw badNode('expected an object');
-  return definedOf(given as Record<string, unknown>);
+  return omitUndefined(given as Record<string, unknown>);
 }
 
-const definedOf = (given: Record<string, unknown>): Record<string, unknown> =>
+const omitUndefined = (given: Record<string, unknown>): Record<string, unknown> =>
   Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

@@ -28,7 +28,7 @@ export class PastInspector {
     if (this.lab instanceof WatchedLab) return this.lab.inspect();
     const call = ++this.#calls;
     const commands = this.lab.commandLog().length;
-    const run = this.#covers(at) ? undefined : await this.#sessionAt(at);
+    const run = this.#isLoadedAt(at) ? undefined : await this.#sessionAt(at);
     if (call !== this.#calls) return undefined;
     if (run !== undefined) this.#loaded = { from: run.from, to: run.to, commands };
     this.#worker ??= connectWorker<InspectionWorker>(
@@ -69,7 +69,7 @@ export class PastInspector {
     this.#loaded = undefined;
   }
 
-  #covers(at: LabTime): boolean {
+  #isLoadedAt(at: LabTime): boolean {
     if (this.#loaded === undefined) return false;
     const { from, to, commands } = this.#loaded;
     return from <= at && at < Math.min(to, this.lab.commandLog()[commands]?.at ?? to);

@@ -15,8 +15,8 @@ export function replayPace(speed: Speed, view: ClusterView): number {
   if (typeof speed === 'number') return speed;
   if (speed === 'max') return Number.POSITIVE_INFINITY;
   const { messages, nodes, links, requests, cluster } = view;
-  const awake = ({ to }: MessageView): boolean => nodes.get(to)?.paused !== true;
-  const flying = [...messages.inFlight.values()].filter(awake);
+  const hasActiveReceiver = ({ to }: MessageView): boolean => nodes.get(to)?.paused !== true;
+  const flying = [...messages.inFlight.values()].filter(hasActiveReceiver);
   const latencies = flying
     .filter(({ type }) => isFollowed(type))
     .map(

@@ -71,7 +71,8 @@ const link = exactObject('field', { from: node, to: node });
 const links = z.array(link).max(1_000_000);
 const member = nodeSchema.transform(nodeSettingsOf);
 
-const only = <Kind extends Command['kind']>(kind: Kind) => exactObject('field', { kind: z.literal(kind), node });
+const bareCommandSchema = <Kind extends Command['kind']>(kind: Kind) =>
+  exactObject('field', { kind: z.literal(kind), node });
 
 const command = z.discriminatedUnion('kind', [
   exactObject('field', {
@@ -80,17 +81,17 @@ const command = z.discriminatedUnion('kind', [
     via: maybeNode,
     meanwhile: z.literal(true).optional(),
   }),
-  only('Kill'),
-  only('Start'),
-  only('Wipe'),
+  bareCommandSchema('Kill'),
+  bareCommandSchema('Start'),
+  bareCommandSchema('Wipe'),
   exactObject('field', {
     kind: z.literal('Message'),
     id: z.string().min(1).max(200).transform(messageId),
     fate: fateSchema,
   }),
-  only('PauseNode'),
-  only('ResumeNode'),
-  only('RemoveNode'),
+  bareCommandSchema('PauseNode'),
+  bareCommandSchema('ResumeNode'),
+  bareCommandSchema('RemoveNode'),
   exactObject('field', { kind: z.literal('FlipBit'), node, store: z.enum(['wal', 'manifest', 'sst']) }),
   exactObject('field', { kind: z.literal('ImportDisk'), node, zip: z.base64() }),
   exactObject('field', { kind: z.literal('SetDisk'), node, latency: latencySchema }),

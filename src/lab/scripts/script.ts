@@ -124,9 +124,9 @@ export function sendRequestStep(
   step: ScriptStep,
   named: ReadonlyMap<string, OperationResult>,
 ): Promise<OperationResult> | undefined {
-  if ('put' in step) return clientFor(lab, step).put(step.put[0], step.put[1], options(step, named));
-  if ('get' in step) return clientFor(lab, step).get(step.get, options(step, named));
-  if ('delete' in step) return clientFor(lab, step).delete(step.delete, options(step, named));
+  if ('put' in step) return clientFor(lab, step).put(step.put[0], step.put[1], requestOptions(step, named));
+  if ('get' in step) return clientFor(lab, step).get(step.get, requestOptions(step, named));
+  if ('delete' in step) return clientFor(lab, step).delete(step.delete, requestOptions(step, named));
   return undefined;
 }
 
@@ -143,9 +143,9 @@ async function executeStep(
   else if ('kill' in step) await lab.kill(step.kill);
   else if ('start' in step) await lab.start(step.start);
   else if ('wipe' in step) await lab.wipe(step.wipe);
-  else if ('addNode' in step) await lab.addNode(definedOf(step.addNode));
+  else if ('addNode' in step) await lab.addNode(omitUndefined(step.addNode));
   else if ('removeNode' in step) await lab.removeNode(step.removeNode);
-  else if ('replaceNode' in step) await lab.replaceNode(step.replaceNode[0], definedOf(step.replaceNode[1]));
+  else if ('replaceNode' in step) await lab.replaceNode(step.replaceNode[0], omitUndefined(step.replaceNode[1]));
   else if ('flipBit' in step) await lab.flipBit(...step.flipBit);
   else if ('importDisk' in step) await lab.importDisk(step.importDisk[0], fromBase64(step.importDisk[1]));
   else if ('pauseNode' in step) await lab.pauseNode(step.pauseNode);
@@ -178,7 +178,7 @@ interface StepOptions extends QuorumOptions {
   readonly blind?: true | undefined;
 }
 
-function options(step: StepOptions, named: ReadonlyMap<string, OperationResult>): ClientPutOptions & GetOptions {
+function requestOptions(step: StepOptions, named: ReadonlyMap<string, OperationResult>): ClientPutOptions & GetOptions {
   const from = step.context === undefined ? undefined : named.get(step.context);
   if (step.context !== undefined && from === undefined) {
     throw new LabError('bad-script', `${noSuchResult(step.context, [...named.keys()])}.`);
@@ -193,6 +193,6 @@ function options(step: StepOptions, named: ReadonlyMap<string, OperationResult>)
 }
 
 /** Removes undefined fields. */
-const definedOf = (
+const omitUndefined = (
   given: { readonly [Field in keyof AddNodeOptions]: AddNodeOptions[Field] | undefined },
 ): AddNodeOptions => Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

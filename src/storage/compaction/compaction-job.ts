@@ -68,7 +68,7 @@ export class CompactionJob {
    */
   *advance(bytes: number): Steps<number> {
     const { tables } = this.context;
-    this.merge ??= yield* MergingIterator.of(sourcesOf(this.plan.inputs, tables), 'up');
+    this.merge ??= yield* MergingIterator.create(sourcesOf(this.plan.inputs, tables), 'up');
     let handled = 0;
     while (handled < bytes) {
       const entry = this.merge.current;

@@ -74,9 +74,9 @@ function planLevelled(levels: Levels, limits: PlanLimits): CompactionPlan | unde
 function planDown(levels: Levels, level: number, first: TableMeta, tableBytes: number): CompactionPlan {
   const upper = expandToOverlaps(levels[level] ?? [], [first]);
   const below = levels[level + 1] ?? [];
-  const lower = expandToOverlaps(below, overlapping(below, upper));
+  const lower = expandToOverlaps(below, overlappingTables(below, upper));
   const inputs = [...upper, ...lower];
-  const grandparents = sizeOf(overlapping(levels[level + 2] ?? [], inputs));
+  const grandparents = sizeOf(overlappingTables(levels[level + 2] ?? [], inputs));
   return {
     because: level === 0 ? 'level-0-full' : 'level-too-large',
     level,
@@ -132,11 +132,11 @@ function roundRobin(tables: readonly TableMeta[], pointer: Uint8Array | undefine
 
 // Expands `chosen` to all tables of the level that overlap it transitively, so that a key's versions stay together.
 function expandToOverlaps(tables: readonly TableMeta[], chosen: readonly TableMeta[]): readonly TableMeta[] {
-  const wider = overlapping(tables, chosen);
+  const wider = overlappingTables(tables, chosen);
   return wider.length === chosen.length ? wider : expandToOverlaps(tables, wider);
 }
 
-function overlapping(tables: readonly TableMeta[], chosen: readonly TableMeta[]): readonly TableMeta[] {
+function overlappingTables(tables: readonly TableMeta[], chosen: readonly TableMeta[]): readonly TableMeta[] {
   if (chosen.length === 0) return [];
   let [smallest, largest] = [chosen[0]?.smallest, chosen[0]?.largest];
   for (const table of chosen) {

@@ -89,7 +89,7 @@ export class Compactor {
       if (!job) return;
       try {
         const handled = yield* job.advance(left);
-        if (handled < left) this.publish(job);
+        if (handled < left) this.installResult(job);
         left -= Math.max(1, handled);
       } catch (thrown) {
         if (thrown instanceof CorruptionError) this.abandonOnCorruption(job, thrown);
@@ -128,7 +128,7 @@ export class Compactor {
   }
 
   // One MANIFEST record adds the outputs and removes the inputs atomically.
-  private publish({ plan, outputs, dropped }: CompactionJob): void {
+  private installResult({ plan, outputs, dropped }: CompactionJob): void {
     const { tables } = this.parts;
     this.job = undefined;
     this.logChange(plan, outputs);

@@ -77,5 +77,5 @@ const SMALL_BYTES = 64;
  * Returns bytes that are safe to store. A view into a larger buffer is copied, because it would retain the whole
  * buffer.
  */
-export const ownBytes = (value: Uint8Array): Uint8Array =>
+export const standaloneBytes = (value: Uint8Array): Uint8Array =>
   value.length > SMALL_BYTES && value.length === value.buffer.byteLength ? value : value.slice();

@@ -140,7 +140,7 @@ class FaultState {
         this.failCommit = undefined;
         return;
       case 'Damage':
-        this.#damage(fault);
+        this.#damageChunk(fault);
         return;
       case 'DamageMeta':
         this.#damagedMeta.set(fault.name, fault.offset);
@@ -150,7 +150,7 @@ class FaultState {
     }
   }
 
-  #damage({ store, how, chunk, offset }: Extract<DiskFault, { kind: 'Damage' }>): void {
+  #damageChunk({ store, how, chunk, offset }: Extract<DiskFault, { kind: 'Damage' }>): void {
     const stored = [...this.#chunks.values()].filter((name) => name.store === store);
     const index = Math.min(stored.length - 1, Math.floor(chunk * stored.length));
     const name = stored[index];
@@ -253,7 +253,7 @@ class FaultySession implements DiskSession {
     }
     if (failCommit === undefined) return runSteps(this.#write(writes));
     this.#state.failCommit = undefined;
-    return runSteps(this.#fail(torn(writes, failCommit.share)));
+    return runSteps(this.#fail(tearWrites(writes, failCommit.share)));
   }
 
   close(): MaybePromise<void> {
@@ -277,7 +277,7 @@ class FaultySession implements DiskSession {
 
   *#readDamagedMeta(name: string, offset: number): Steps<Uint8Array | undefined> {
     const stored = yield* wait(this.#session.readMeta(name));
-    return stored === undefined ? undefined : flipped(stored, offset);
+    return stored === undefined ? undefined : withFlippedBit(stored, offset);
   }
 
   *#readDamaged(store: FileStore, file: number, first: number, last: number): Steps<Uint8Array[]> {
@@ -286,20 +286,20 @@ class FaultySession implements DiskSession {
     const found: Uint8Array[] = [];
     for (const [i, bytes] of chunks.entries()) {
       const damage = this.#state.damageOf({ store, file, chunk: numbers[i] ?? first + i });
-      const read = damage === undefined ? bytes : yield* this.#damaged(bytes, damage);
+      const read = damage === undefined ? bytes : yield* this.#applyDamage(bytes, damage);
       if (read !== undefined) found.push(read);
     }
     return found;
   }
 
-  *#damaged(bytes: Uint8Array, damage: Damage): Steps<Uint8Array | undefined> {
+  *#applyDamage(bytes: Uint8Array, damage: Damage): Steps<Uint8Array | undefined> {
     switch (damage.how) {
       case 'missing':
         return undefined;
       case 'truncated':
         return bytes.slice(0, Math.floor(damage.offset * bytes.length));
       case 'flipped':
-        return flipped(bytes, damage.offset);
+        return withFlippedBit(bytes, damage.offset);
       case 'swapped': {
         const { store, file, chunk } = damage.other;
         return (yield* wait(this.#session.readChunks(store, file, chunk, chunk)))[0];
@@ -321,7 +321,7 @@ class FaultySession implements DiskSession {
   }
 }
 
-function flipped(bytes: Uint8Array, offset: number): Uint8Array {
+function withFlippedBit(bytes: Uint8Array, offset: number): Uint8Array {
   const copy = bytes.slice();
   const bit = Math.min(8 * copy.length - 1, Math.floor(offset * 8 * copy.length));
   const byte = bit >>> 3;
@@ -330,7 +330,7 @@ function flipped(bytes: Uint8Array, offset: number): Uint8Array {
 }
 
 // Returns the writes that survive a torn commit: its leading chunks, the last one truncated.
-function torn(writes: readonly DiskWrite[], share: number): DiskWrite[] {
+function tearWrites(writes: readonly DiskWrite[], share: number): DiskWrite[] {
   const end = writes.findIndex((write) => write.kind !== 'PutChunk' || write.store === 'manifest');
   const chunks = writes.slice(0, end === -1 ? undefined : end).filter((write) => write.kind === 'PutChunk');
   let left = Math.floor(share * chunks.reduce((sum, { value }) => sum + value.length, 0));

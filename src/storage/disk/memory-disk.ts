@@ -9,8 +9,8 @@ import {
   type DiskWrite,
   type FileStore,
   MAX_CHUNK_BYTES,
-  ownBytes,
   type StoredFile,
+  standaloneBytes,
 } from './disk';
 
 type Chunks = Map<number, Uint8Array>;
@@ -27,9 +27,12 @@ const emptyContents = (): Contents => ({
 
 // Chunks are immutable, so the copy can share them.
 const copyOf = ({ meta, files }: Contents): Contents => {
-  const copied = (store: FileStore): Map<number, Chunks> =>
+  const copyStore = (store: FileStore): Map<number, Chunks> =>
     new Map(Array.from(files[store], ([file, chunks]) => [file, new Map(chunks)]));
-  return { meta: new Map(meta), files: { manifest: copied('manifest'), wal: copied('wal'), sst: copied('sst') } };
+  return {
+    meta: new Map(meta),
+    files: { manifest: copyStore('manifest'), wal: copyStore('wal'), sst: copyStore('sst') },
+  };
 };
 
 export interface CopyableDisk extends Disk {
@@ -116,11 +119,11 @@ class MemorySession implements DiskSession {
 function apply({ meta, files }: Contents, write: DiskWrite): void {
   switch (write.kind) {
     case 'PutMeta':
-      meta.set(write.name, ownBytes(write.value));
+      meta.set(write.name, standaloneBytes(write.value));
       return;
     case 'PutChunk': {
       const chunks: Chunks = files[write.store].get(write.file) ?? new Map();
-      files[write.store].set(write.file, chunks.set(write.chunk, ownBytes(write.value)));
+      files[write.store].set(write.file, chunks.set(write.chunk, standaloneBytes(write.value)));
       return;
     }
     case 'DeleteFile':

@@ -74,7 +74,7 @@ class Inspection<Value> {
     const covering = tablesWith(parts.manifest.levels, this.query.key);
     const searches = new Map<TableMeta, TableSearch | Unlisted>();
     for (const meta of covering) searches.set(meta, yield* orUnlisted(this.search(meta)));
-    const logs = yield* orUnlisted(this.logs());
+    const logs = yield* orUnlisted(this.inspectLogs());
     const listings = new Map<TableMeta, Listing<Value> | Unlisted>();
     for (const meta of [...new Set([...covering, ...all])].slice(0, MAX_LISTED_TABLES)) {
       listings.set(meta, yield* orUnlisted(this.listTable(meta)));
@@ -104,13 +104,16 @@ class Inspection<Value> {
       for (const { key, newest } of keys) if (taken.push({ key, ...newest }) > MAX_LISTED_ENTRIES) break;
       return taken;
     };
-    const { entries, ...ends } = nearest(take(view.backward(this.query.key)), take(view.forward(this.query.key)));
-    const listed = entries.map((entry) => this.listed(entry, this.isShadowedInMemory(entry)));
+    const { entries, ...ends } = nearestEntries(
+      take(view.backward(this.query.key)),
+      take(view.forward(this.query.key)),
+    );
+    const listed = entries.map((entry) => this.toListedEntry(entry, this.isShadowedInMemory(entry)));
     return { ...ends, entries: listed, total: memtable.entries };
   }
 
   // Lists what is durable: appends that await their commit are not in the files yet.
-  private *logs(): Steps<LogContents<Value>[]> {
+  private *inspectLogs(): Steps<LogContents<Value>[]> {
     const { parts, immutable } = this.path;
     if (parts.log.writer.bytes + (immutable?.log.writer.bytes ?? 0) > MAX_INSPECTED_BYTES / 2) throw new OverLimit();
     const logs: LogContents<Value>[] = [];
@@ -136,26 +139,26 @@ class Inspection<Value> {
     }
     const entries = all
       .slice(-MAX_LISTED_ENTRIES)
-      .map((entry) => this.listed(entry, newest.get(printableKey(entry.key)) !== entry.sequence));
+      .map((entry) => this.toListedEntry(entry, newest.get(printableKey(entry.key)) !== entry.sequence));
     return { entries, total: all.length, hasEarlier: all.length > entries.length, hasLater: false };
   }
 
   private *listTable(meta: TableMeta): Steps<Listing<Value>> {
-    const reader = yield* this.reader(meta);
+    const reader = yield* this.openReader(meta);
     const { key } = this.query;
     const before = yield* takeEntries(reader.source({ start: undefined, end: key }, 'down', {}));
     const after = yield* takeEntries(reader.source({ start: key, end: undefined }, 'up', {}));
-    const { entries, hasEarlier, hasLater } = nearest(before, after);
+    const { entries, hasEarlier, hasLater } = nearestEntries(before, after);
     const listed: ListedEntry<Value>[] = [];
     for (const entry of entries) {
       const isRepeat = listed.at(-1)?.key === printableKey(entry.key);
-      listed.push(this.listed(entry, isRepeat || (yield* this.isShadowed(entry, meta))));
+      listed.push(this.toListedEntry(entry, isRepeat || (yield* this.isShadowed(entry, meta))));
     }
     return { entries: listed, total: hasEarlier || hasLater ? undefined : listed.length, hasEarlier, hasLater };
   }
 
   private *search(meta: TableMeta): Steps<TableSearch> {
-    const reader = yield* this.reader(meta);
+    const reader = yield* this.openReader(meta);
     const { key } = this.query;
     const { block, blocks, filter } = reader.filterFor(key);
     const bloom = filter && { bits: bitsOf(filter), probes: bloomProbes(filter, key) };
@@ -175,23 +178,23 @@ class Inspection<Value> {
     let isKnown = true;
     for (const meta of tablesWith(this.path.parts.manifest.levels, entry.key)) {
       if (meta === own) break;
-      const found = yield* orUnlisted(this.holds(meta, entry.key));
+      const found = yield* orUnlisted(this.tableHoldsKey(meta, entry.key));
       if (found === true) return true;
       if (found !== false) isKnown = false;
     }
     return isKnown ? false : undefined;
   }
 
-  private *holds(meta: TableMeta, key: Uint8Array): Steps<boolean> {
-    const reader = yield* this.reader(meta);
+  private *tableHoldsKey(meta: TableMeta, key: Uint8Array): Steps<boolean> {
+    const reader = yield* this.openReader(meta);
     return (yield* wait(reader.get(key))).probe.found;
   }
 
-  private listed({ key, sequence, value }: RawEntry, isShadowed: boolean | undefined) {
+  private toListedEntry({ key, sequence, value }: RawEntry, isShadowed: boolean | undefined) {
     return { key: printableKey(key), sequence, value: value && this.query.describe(key, value), isShadowed };
   }
 
-  private *reader(meta: TableMeta): Steps<TableReader> {
+  private *openReader(meta: TableMeta): Steps<TableReader> {
     const known = this.readers.get(meta.table);
     if (known) return known;
     const read = this.path.parts.tables.bytesOf(meta, (first, last) => this.read('sst', meta.table, first, last));
@@ -237,7 +240,7 @@ function* takeEntries(batches: Iterable<Steps<readonly BlockEntry[]>>): Steps<Ra
 }
 
 // Centres the listing on the key. `before` is in descending order.
-function nearest(before: readonly RawEntry[], after: readonly RawEntry[]) {
+function nearestEntries(before: readonly RawEntry[], after: readonly RawEntry[]) {
   const earlier = Math.min(before.length, Math.max(MAX_LISTED_ENTRIES / 2, MAX_LISTED_ENTRIES - after.length));
   const later = MAX_LISTED_ENTRIES - earlier;
   const entries = [...before.slice(0, earlier).reverse(), ...after.slice(0, later)];

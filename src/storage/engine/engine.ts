@@ -157,14 +157,14 @@ class LsmEngine implements Engine {
   constructor(private readonly components: EngineComponents) {}
 
   append(batch: readonly BatchEntry[]): MaybePromise<void> {
-    return this.inOrder(() => {
+    return this.serialise(() => {
       this.components.commits.throwIfFailed();
       if (batch.length > 0) return this.components.path.append(batch);
     });
   }
 
   deleteRange(options: RangeOptions): MaybePromise<number> {
-    return this.inOrder(() => runSteps(this.deleteSteps(options)));
+    return this.serialise(() => runSteps(this.deleteSteps(options)));
   }
 
   get(key: Uint8Array, snapshot?: Snapshot): MaybePromise<Uint8Array | undefined> {
@@ -175,25 +175,25 @@ class LsmEngine implements Engine {
   }
 
   scan(prefix: Uint8Array): MaybePromise<KeyValue[]> {
-    return this.inOrder(() => runSteps(this.scanSteps(prefix)));
+    return this.serialise(() => runSteps(this.scanSteps(prefix)));
   }
 
   peek(bounds: RangeBounds, count: number): MaybePromise<KeyValue[]> {
-    return this.inOrder(() => runSteps(this.collect(bounds, count, () => undefined)));
+    return this.serialise(() => runSteps(this.collect(bounds, count, () => undefined)));
   }
 
   inspect<T>(read: (state: WritePath) => Steps<T>): MaybePromise<T> {
     const { commits, path } = this.components;
-    return this.inOrder(() => commits.runExclusive(() => read(path)));
+    return this.serialise(() => commits.runExclusive(() => read(path)));
   }
 
   iterator(options: RangeOptions): MaybePromise<EngineIterator> {
-    return this.inOrder(() => openRange(this.components.path, options, this.components.onEvent));
+    return this.serialise(() => openRange(this.components.path, options, this.components.onEvent));
   }
 
   snapshot(): MaybePromise<Snapshot> {
     const { snapshots, path } = this.components;
-    return this.inOrder(() => snapshots.take(path.parts.manifest.lastSequence));
+    return this.serialise(() => snapshots.take(path.parts.manifest.lastSequence));
   }
 
   commit(mark?: Uint8Array): MaybePromise<void> {
@@ -209,7 +209,7 @@ class LsmEngine implements Engine {
   }
 
   checkSpace(bytes: number): MaybePromise<void> {
-    return this.inOrder(() => this.components.commits.checkSpace(bytes));
+    return this.serialise(() => this.components.commits.checkSpace(bytes));
   }
 
   exportFiles(): MaybePromise<ExportedFile[]> {
@@ -230,7 +230,7 @@ class LsmEngine implements Engine {
     return statsOf(this.components.path);
   }
 
-  private inOrder<T>(call: () => MaybePromise<T>): MaybePromise<T> {
+  private serialise<T>(call: () => MaybePromise<T>): MaybePromise<T> {
     this.assertOpen();
     return this.calls.run(call);
   }

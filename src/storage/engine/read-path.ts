@@ -61,9 +61,9 @@ export function readTables(
 ): MaybePromise<ReadResult> {
   const probes: TableProbe[] = [];
   const found = searchTables(parts.tables, tablesWith(parts.manifest.levels, key), { key, sequence, probes });
-  const result = (entry: Found | undefined): ReadResult =>
+  const readResult = (entry: Found | undefined): ReadResult =>
     new ReadResult(key, entry, 'miss', immutable ? 'miss' : 'absent', probes);
-  return isPromise(found) ? found.then(result) : result(found);
+  return isPromise(found) ? found.then(readResult) : readResult(found);
 }
 
 interface Lookup {

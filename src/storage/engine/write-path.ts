@@ -48,7 +48,7 @@ export class WritePath {
 
   append(batch: readonly BatchEntry[]): MaybePromise<void> {
     if (this.immutable && this.parts.memtable.bytes >= this.flushAtBytes) this.flush(this.immutable);
-    if (this.parts.memtable.bytes >= this.memtableLimitBytes) this.rotate();
+    if (this.parts.memtable.bytes >= this.memtableLimitBytes) this.rotateMemtable();
     const { log, memtable, manifest, staging } = this.parts;
     const bytes = staging.append('wal', log.file, encodeBatch(manifest.lastSequence + 1, batch), log.writer);
     const newestSnapshot = this.snapshots.newest();
@@ -71,7 +71,7 @@ export class WritePath {
     this.immutable?.draft.advance(DRAFT_FACTOR * bytes);
   }
 
-  private rotate(): void {
+  private rotateMemtable(): void {
     const { memtable, log, manifest } = this.parts;
     const newLog = manifest.newFileNumber();
     this.immutable = { memtable, log, draft: new TableDraft(memtable, this.parts.compression) };

@@ -21,7 +21,7 @@ export class ByteReader {
   }
 
   byte(): number {
-    if (this.remaining < 1) throw this.damaged();
+    if (this.remaining < 1) throw this.truncationError();
     return this.bytes[this.offset++] ?? 0;
   }
 
@@ -35,7 +35,7 @@ export class ByteReader {
 
   fixed64(): number {
     const low = this.fixed32();
-    return this.safe(low + this.fixed32() * 2 ** 32);
+    return this.requireSafeInteger(low + this.fixed32() * 2 ** 32);
   }
 
   varint(): number {
@@ -46,34 +46,34 @@ export class ByteReader {
     }
     let length = 1;
     while (length < 9 && ((this.bytes[this.offset + length - 1] ?? 0) & 0x80) !== 0) length++;
-    if (length > this.remaining || length > 8) throw this.damaged();
+    if (length > this.remaining || length > 8) throw this.truncationError();
     const value = decodeUint8Array(this.bytes, this.offset);
     this.offset += length;
-    return this.safe(value);
+    return this.requireSafeInteger(value);
   }
 
   /** A view, not a copy. */
   raw(length: number): Uint8Array {
-    if (length > this.remaining) throw this.damaged();
+    if (length > this.remaining) throw this.truncationError();
     this.offset += length;
     return this.bytes.subarray(this.offset - length, this.offset);
   }
 
   skip(length: number): void {
-    if (length > this.remaining) throw this.damaged();
+    if (length > this.remaining) throw this.truncationError();
     this.offset += length;
   }
 
-  prefixed(): Uint8Array {
+  lengthPrefixed(): Uint8Array {
     return this.raw(this.varint());
   }
 
-  damaged(): LabError {
+  truncationError(): LabError {
     return corrupt(this.what, 'read-past-end', this.offset);
   }
 
-  private safe(value: number): number {
-    if (!Number.isSafeInteger(value)) throw this.damaged();
+  private requireSafeInteger(value: number): number {
+    if (!Number.isSafeInteger(value)) throw this.truncationError();
     return value;
   }
 }

@@ -10,23 +10,23 @@ export function crc32c(bytes: Uint8Array, before = 0): number {
   let crc = ~before;
   let i = 0;
   for (const last = bytes.length - SLICES; i <= last; i += SLICES) {
-    crc ^= at(bytes, i) | (at(bytes, i + 1) << 8) | (at(bytes, i + 2) << 16) | (at(bytes, i + 3) << 24);
+    crc ^= byteAt(bytes, i) | (byteAt(bytes, i + 1) << 8) | (byteAt(bytes, i + 2) << 16) | (byteAt(bytes, i + 3) << 24);
     crc =
-      slice(7, crc & 0xff) ^
-      slice(6, (crc >>> 8) & 0xff) ^
-      slice(5, (crc >>> 16) & 0xff) ^
-      slice(4, crc >>> 24) ^
-      slice(3, at(bytes, i + 4)) ^
-      slice(2, at(bytes, i + 5)) ^
-      slice(1, at(bytes, i + 6)) ^
-      slice(0, at(bytes, i + 7));
+      tableEntry(7, crc & 0xff) ^
+      tableEntry(6, (crc >>> 8) & 0xff) ^
+      tableEntry(5, (crc >>> 16) & 0xff) ^
+      tableEntry(4, crc >>> 24) ^
+      tableEntry(3, byteAt(bytes, i + 4)) ^
+      tableEntry(2, byteAt(bytes, i + 5)) ^
+      tableEntry(1, byteAt(bytes, i + 6)) ^
+      tableEntry(0, byteAt(bytes, i + 7));
   }
-  for (; i < bytes.length; i++) crc = slice(0, (crc ^ at(bytes, i)) & 0xff) ^ (crc >>> 8);
+  for (; i < bytes.length; i++) crc = tableEntry(0, (crc ^ byteAt(bytes, i)) & 0xff) ^ (crc >>> 8);
   return ~crc >>> 0;
 }
 
-const at = (bytes: Uint8Array, index: number): number => bytes[index] as number;
-const slice = (number: number, byte: number): number => TABLES[256 * number + byte] as number;
+const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] as number;
+const tableEntry = (number: number, byte: number): number => TABLES[256 * number + byte] as number;
 
 /** Builds the concatenated lookup tables. Table k holds the CRC of each byte followed by k zero bytes. */
 function slicedTables(): Int32Array {

@@ -102,18 +102,18 @@ export function shortestSeparator(a: Uint8Array, b: Uint8Array): Uint8Array {
   while (shared < Math.min(low.length, high.length) && low[shared] === high[shared]) shared++;
   const byte = low[shared];
   if (byte === undefined || shared >= high.length || byte + 1 >= (high[shared] ?? 0)) return a;
-  return shortened(low, shared, a);
+  return shortenKey(low, shared, a);
 }
 
 /** A short internal key k with a <= k, for the last index entry. */
 export function shortSuccessor(a: Uint8Array): Uint8Array {
   const low = userKeyOf(a);
   const index = low.findIndex((byte) => byte !== 0xff);
-  return index < 0 ? a : shortened(low, index, a);
+  return index < 0 ? a : shortenKey(low, index, a);
 }
 
 // Truncates the user key after `index` and increments that byte. Returns `fallback` if the result would be no shorter.
-function shortened(userKey: Uint8Array, index: number, fallback: Uint8Array): Uint8Array {
+function shortenKey(userKey: Uint8Array, index: number, fallback: Uint8Array): Uint8Array {
   if (index + 1 >= userKey.length) return fallback;
   const short = userKey.slice(0, index + 1);
   short[index] = (short[index] ?? 0) + 1;

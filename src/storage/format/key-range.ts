@@ -17,11 +17,11 @@ export interface RangeBounds {
 export const EVERY_KEY: KeyRange = {};
 
 /** Returns the smallest key that sorts after `key`. */
-const after = (key: Uint8Array): Uint8Array => concatBytes([key, Uint8Array.of(0)]);
+const keyAfter = (key: Uint8Array): Uint8Array => concatBytes([key, Uint8Array.of(0)]);
 
 export function rangeOf({ gt, gte, lt, lte }: RangeBounds): KeyRange {
   const range = intersect(gte ? { start: gte } : EVERY_KEY, { end: lt });
-  return intersect(range, { start: gt && after(gt), end: lte && after(lte) });
+  return intersect(range, { start: gt && keyAfter(gt), end: lte && keyAfter(lte) });
 }
 
 /** All keys that begin with a prefix. */
@@ -35,17 +35,17 @@ export function prefixBounds(prefix: Uint8Array): RangeBounds {
 
 /** The part of `range` from `key` onwards in the iteration direction. */
 export const seekRange = (range: KeyRange, key: Uint8Array, reverse: boolean): KeyRange =>
-  intersect(range, reverse ? { end: after(key) } : { start: key });
+  intersect(range, reverse ? { end: keyAfter(key) } : { start: key });
 
 /** Whether some key of a table from `smallest` to `largest`, both user keys, can be in the range. */
 export const overlaps = ({ start, end }: KeyRange, smallest: Uint8Array, largest: Uint8Array): boolean =>
   (end === undefined || compareBytes(smallest, end) < 0) && (start === undefined || compareBytes(start, largest) <= 0);
 
 function intersect(a: KeyRange, b: KeyRange): KeyRange {
-  const start = a.start && b.start ? larger(a.start, b.start) : (a.start ?? b.start);
-  const end = a.end && b.end ? smaller(a.end, b.end) : (a.end ?? b.end);
+  const start = a.start && b.start ? maxKey(a.start, b.start) : (a.start ?? b.start);
+  const end = a.end && b.end ? minKey(a.end, b.end) : (a.end ?? b.end);
   return { start, end };
 }
 
-const larger = (a: Uint8Array, b: Uint8Array): Uint8Array => (compareBytes(a, b) < 0 ? b : a);
-const smaller = (a: Uint8Array, b: Uint8Array): Uint8Array => (compareBytes(a, b) < 0 ? a : b);
+const maxKey = (a: Uint8Array, b: Uint8Array): Uint8Array => (compareBytes(a, b) < 0 ? b : a);
+const minKey = (a: Uint8Array, b: Uint8Array): Uint8Array => (compareBytes(a, b) < 0 ? a : b);

@@ -51,14 +51,20 @@ export interface VersionEdit {
 
 export function encodeEdit(edit: VersionEdit): Uint8Array {
   const out = new ByteWriter(256);
-  if (edit.comparator !== undefined) out.varint(EDIT_COMPARATOR).prefixed(utf8(edit.comparator));
+  if (edit.comparator !== undefined) out.varint(EDIT_COMPARATOR).lengthPrefixed(utf8(edit.comparator));
   if (edit.logNumber !== undefined) out.varint(EDIT_LOG_NUMBER).varint(edit.logNumber);
   if (edit.nextFile !== undefined) out.varint(EDIT_NEXT_FILE).varint(edit.nextFile);
   if (edit.lastSequence !== undefined) out.varint(EDIT_LAST_SEQUENCE).varint(edit.lastSequence);
-  for (const { level, key } of edit.pointers ?? []) out.varint(EDIT_COMPACT_POINTER).varint(level).prefixed(key);
+  for (const { level, key } of edit.pointers ?? []) out.varint(EDIT_COMPACT_POINTER).varint(level).lengthPrefixed(key);
   for (const { level, table } of edit.deleted) out.varint(EDIT_DELETED_FILE).varint(level).varint(table);
   for (const { level, table, bytes, smallest, largest } of edit.added) {
-    out.varint(EDIT_NEW_FILE).varint(level).varint(table).varint(bytes).prefixed(smallest).prefixed(largest);
+    out
+      .varint(EDIT_NEW_FILE)
+      .varint(level)
+      .varint(table)
+      .varint(bytes)
+      .lengthPrefixed(smallest)
+      .lengthPrefixed(largest);
   }
   return out.view();
 }
@@ -75,14 +81,14 @@ export function decodeEdit(record: Uint8Array, where: string): VersionEdit {
   const edit: VersionEdit = { pointers, deleted, added };
   while (reader.remaining > 0) {
     const tag = reader.varint();
-    if (tag === EDIT_COMPARATOR) edit.comparator = textOf(reader.prefixed());
+    if (tag === EDIT_COMPARATOR) edit.comparator = textOf(reader.lengthPrefixed());
     else if (tag === EDIT_LOG_NUMBER) edit.logNumber = reader.varint();
     else if (tag === EDIT_NEXT_FILE) edit.nextFile = reader.varint();
     else if (tag === EDIT_LAST_SEQUENCE) edit.lastSequence = reader.varint();
     else if (tag === EDIT_PREVIOUS_LOG) reader.varint();
     else if (tag === EDIT_DELETED_FILE) deleted.push({ level: readLevel(reader), table: reader.varint() });
     else if (tag === EDIT_NEW_FILE) added.push(readTableMeta(reader));
-    else if (tag === EDIT_COMPACT_POINTER) pointers.push({ level: readLevel(reader), key: reader.prefixed() });
+    else if (tag === EDIT_COMPACT_POINTER) pointers.push({ level: readLevel(reader), key: reader.lengthPrefixed() });
     else throw corrupt(where, 'edit-tag', tag);
   }
   return edit;
@@ -94,8 +100,8 @@ function readTableMeta(reader: ByteReader): TableMeta {
     level,
     table: reader.varint(),
     bytes: reader.varint(),
-    smallest: reader.prefixed(),
-    largest: reader.prefixed(),
+    smallest: reader.lengthPrefixed(),
+    largest: reader.lengthPrefixed(),
   };
   typeOf(meta.smallest);
   typeOf(meta.largest);
@@ -104,6 +110,6 @@ function readTableMeta(reader: ByteReader): TableMeta {
 
 function readLevel(reader: ByteReader): number {
   const level = reader.varint();
-  if (level >= LEVELS) throw reader.damaged();
+  if (level >= LEVELS) throw reader.truncationError();
   return level;
 }

@@ -149,13 +149,13 @@ interface NodeLock {
 function takeNodeLock(name: string, signal: AbortSignal, onLost: () => void): Promise<NodeLock> {
   return new Promise((resolve, reject) => {
     let isHeld = false;
-    const hold = (): Promise<void> => {
+    const holdLock = (): Promise<void> => {
       isHeld = true;
       return new Promise((release) => {
         resolve({ release });
       });
     };
-    navigator.locks.request(`disk of ${name}`, { signal }, hold).catch((thrown: unknown) => {
+    navigator.locks.request(`disk of ${name}`, { signal }, holdLock).catch((thrown: unknown) => {
       if (isHeld) onLost();
       else reject(signal.aborted ? diskError('disk-locked', thrown) : diskError('disk-unavailable', thrown));
     });

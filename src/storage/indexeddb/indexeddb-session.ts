@@ -9,8 +9,8 @@ import {
   FILE_STORES,
   type FileStore,
   MAX_CHUNK_BYTES,
-  ownBytes,
   type StoredFile,
+  standaloneBytes,
 } from '../disk/disk';
 import type { NodeDatabase, ReadTransaction } from './database';
 import { diskError, isQuotaError, toDiskError } from './disk-errors';
@@ -147,11 +147,11 @@ function transact(
 }
 
 function requestWrite(transaction: IDBTransaction, write: DiskWrite): IDBRequest {
-  if (write.kind === 'PutMeta') return transaction.objectStore('meta').put(ownBytes(write.value), write.name);
+  if (write.kind === 'PutMeta') return transaction.objectStore('meta').put(standaloneBytes(write.value), write.name);
   const store = transaction.objectStore(write.store);
   // An array sorts after every number, so this range includes the file's last chunk.
   if (write.kind === 'DeleteFile') return store.delete(IDBKeyRange.bound([write.file], [write.file, []]));
-  return store.put(ownBytes(write.value), [write.file, write.chunk]);
+  return store.put(standaloneBytes(write.value), [write.file, write.chunk]);
 }
 
 /** Whether a request failed because its transaction has ended or is about to auto-commit. */

@@ -83,13 +83,13 @@ export class RangeIterator implements EngineIterator {
   }
 
   private *collect(count: number): Steps<KeyValue[]> {
-    this.merge ??= yield* MergingIterator.of(this.view.sources(this.range), this.view.direction);
+    this.merge ??= yield* MergingIterator.create(this.view.sources(this.range), this.view.direction);
     const { merge } = this;
     const found: KeyValue[] = [];
     const wanted = Math.min(count, this.remaining);
     while (found.length < wanted) {
       const entry = merge.current;
-      const visible = this.view.direction === 'up' ? this.up(entry) : this.down(entry);
+      const visible = this.view.direction === 'up' ? this.stepForward(entry) : this.stepBackward(entry);
       if (visible && typeOf(visible.key) === TYPE_VALUE) found.push([userKeyOf(visible.key), visible.value]);
       if (!entry) break;
       const more = merge.advance();
@@ -100,7 +100,7 @@ export class RangeIterator implements EngineIterator {
   }
 
   // Going forwards, a key's first visible version is its newest.
-  private up(entry: BlockEntry | undefined): BlockEntry | undefined {
+  private stepForward(entry: BlockEntry | undefined): BlockEntry | undefined {
     if (!entry || sequenceOf(entry.key) > this.view.sequence) return undefined;
     if (this.held && sameUserKey(this.held.key, entry.key)) return undefined;
     this.held = entry;
@@ -108,7 +108,7 @@ export class RangeIterator implements EngineIterator {
   }
 
   // Going backwards, a key's newest version comes last, so it is returned when the next key is reached.
-  private down(entry: BlockEntry | undefined): BlockEntry | undefined {
+  private stepBackward(entry: BlockEntry | undefined): BlockEntry | undefined {
     if (entry && sequenceOf(entry.key) > this.view.sequence) return undefined;
     const before = this.held;
     this.held = entry;

@@ -28,10 +28,10 @@ export function* memtableSource(view: MemtableView, range: KeyRange, direction: 
     const versions = versionsOf(key, newest);
     batch.push(...(direction === 'up' ? versions : versions.reverse()));
     if (batch.length < BATCH_ENTRIES) continue;
-    yield ready(batch);
+    yield loadedBatch(batch);
     batch = [];
   }
-  yield ready(batch);
+  yield loadedBatch(batch);
 }
 
 /** All versions of the keys in a range from tables that do not overlap. REQUIRES: tables in key order. */
@@ -44,7 +44,7 @@ export function* tablesSource(
 ): EntrySource {
   for (const meta of direction === 'up' ? metas : metas.toReversed()) {
     let source: EntrySource | undefined;
-    const opening = function* (): Steps<readonly BlockEntry[]> {
+    const openSource = function* (): Steps<readonly BlockEntry[]> {
       try {
         source = (yield* tables.reader(meta)).source(range, direction, options);
       } catch (thrown) {
@@ -53,7 +53,7 @@ export function* tablesSource(
       }
       return [];
     };
-    yield tagCorruptTable(meta.table, opening());
+    yield tagCorruptTable(meta.table, openSource());
     for (let next = source?.next(); next && !next.done; next = source?.next())
       yield tagCorruptTable(meta.table, next.value);
   }
@@ -81,6 +81,6 @@ function versionsOf(key: Uint8Array, newest: MemtableEntry): BlockEntry[] {
 const EMPTY = new Uint8Array(0);
 
 // biome-ignore lint/correctness/useYield: in-memory reads never wait for I/O
-function* ready(entries: readonly BlockEntry[]): Steps<readonly BlockEntry[]> {
+function* loadedBatch(entries: readonly BlockEntry[]): Steps<readonly BlockEntry[]> {
   return entries;
 }

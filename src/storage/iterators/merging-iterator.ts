@@ -27,7 +27,7 @@ export class MergingIterator {
   }
 
   /** REQUIRES: no internal key comes from two sources. */
-  static *of(sources: readonly EntrySource[], direction: Direction): Steps<MergingIterator> {
+  static *create(sources: readonly EntrySource[], direction: Direction): Steps<MergingIterator> {
     const merge = new MergingIterator(direction);
     for (const source of sources) {
       const entries = yield* nextEntries(source);

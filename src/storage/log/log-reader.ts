@@ -31,16 +31,16 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
   let parts: Uint8Array[] = [];
   let recordStart = 0;
   let offset = 0;
-  const damaged = (fault: Reason): LogContents => ({ records, tornBytes: 0, damage: { fault, offset } });
+  const corruptResult = (fault: Reason): LogContents => ({ records, tornBytes: 0, damage: { fault, offset } });
   for (;;) {
     offset = skipBlockTrailer(offset);
     if (parts.length === 0) recordStart = offset;
     if (offset >= bytes.length) break;
     const fragment = readFragment(bytes, offset);
     if (fragment === 'torn' || isZero(bytes, offset)) break;
-    if ('code' in fragment) return damaged(fragment);
+    if ('code' in fragment) return corruptResult(fragment);
     const opens = fragment.type === RECORD_FULL || fragment.type === RECORD_FIRST;
-    if (opens !== (parts.length === 0)) return damaged(reasonFor('fragment-order'));
+    if (opens !== (parts.length === 0)) return corruptResult(reasonFor('fragment-order'));
     parts.push(fragment.payload);
     offset = fragment.next;
     if (fragment.type === RECORD_FULL || fragment.type === RECORD_LAST) {
@@ -49,7 +49,7 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
     }
   }
   if (recordStart < durableBytes && holdsFragment(bytes, offset + 1)) {
-    return damaged(reasonFor('fragment-torn'));
+    return corruptResult(reasonFor('fragment-torn'));
   }
   return { records, tornBytes: Math.max(0, bytes.length - recordStart) };
 }

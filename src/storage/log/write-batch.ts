@@ -24,8 +24,8 @@ const scratch = new ByteWriter();
 export function encodeBatch(sequence: number, entries: readonly BatchEntry[]): Uint8Array {
   const out = scratch.restart().fixed64(sequence).fixed32(entries.length);
   for (const { key, value } of entries) {
-    out.byte(value === undefined ? TYPE_DELETION : TYPE_VALUE).prefixed(key);
-    if (value !== undefined) out.prefixed(value);
+    out.byte(value === undefined ? TYPE_DELETION : TYPE_VALUE).lengthPrefixed(key);
+    if (value !== undefined) out.lengthPrefixed(value);
   }
   return out.view();
 }
@@ -39,7 +39,7 @@ export function decodeBatch(record: Uint8Array, where: string): WriteBatch {
   while (reader.remaining > 0) {
     const type = reader.byte();
     if (type !== TYPE_VALUE && type !== TYPE_DELETION) throw corrupt(where, 'entry-type', type);
-    entries.push({ key: reader.prefixed(), value: type === TYPE_VALUE ? reader.prefixed() : undefined });
+    entries.push({ key: reader.lengthPrefixed(), value: type === TYPE_VALUE ? reader.lengthPrefixed() : undefined });
   }
   if (entries.length !== count) throw corrupt(where, 'entry-count', count, entries.length);
   return { sequence, entries };

@@ -107,14 +107,14 @@ export class Memtable {
   }
 
   private add(key: Uint8Array, hash: number, newest: MemtableEntry): void {
-    if (this.slots++ === this.buckets.length) this.grow();
+    if (this.slots++ === this.buckets.length) this.growBuckets();
     const bucket = hash & (this.buckets.length - 1);
     const slot = { key, hash, newest, isUnordered: true, next: this.buckets[bucket] };
     this.buckets[bucket] = slot;
     this.unordered.push(slot);
   }
 
-  private grow(): void {
+  private growBuckets(): void {
     const larger = emptyBuckets(4 * this.buckets.length);
     for (let slot of this.buckets) {
       while (slot) {

@@ -70,7 +70,7 @@ export class CommitQueue {
   private send(): MaybePromise<void> {
     if (this.failure && !this.failure.refused) throw this.failure.reason;
     if (this.staging.isEmpty && !this.failure) return;
-    const sent = runSteps(this.transact());
+    const sent = runSteps(this.commitStaged());
     this.inFlight = sent;
     return sent;
   }
@@ -103,7 +103,7 @@ export class CommitQueue {
     }
   }
 
-  private *transact(): Steps<void> {
+  private *commitStaged(): Steps<void> {
     const { bytes } = this.staging;
     const published = this.tables.uncommittedTables();
     const staged = this.staging.take();
@@ -114,7 +114,7 @@ export class CommitQueue {
       if (this.isAsync) this.workAhead(bytes);
       yield* wait(committed);
       this.failure = undefined;
-      this.tables.committed(published);
+      this.tables.markCommitted(published);
     } catch (reason) {
       this.failure = { reason, refused: isDiskFull(reason) ? writes : undefined };
       throw reason;

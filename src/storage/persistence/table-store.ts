@@ -60,7 +60,7 @@ export class TableStore {
     return [...this.uncommitted.keys()];
   }
 
-  committed(tables: readonly number[]): void {
+  markCommitted(tables: readonly number[]): void {
     for (const table of tables) this.uncommitted.delete(table);
   }
 

@@ -29,7 +29,7 @@ export class BlockReader {
     const reader = new ByteReader(bytes, what, this.entriesEnd);
     for (let i = 0; i < count; i++) {
       const restart = reader.fixed32();
-      if (restart > this.entriesEnd) throw reader.damaged();
+      if (restart > this.entriesEnd) throw reader.truncationError();
       this.restarts.push(restart);
     }
   }
@@ -56,7 +56,7 @@ export class BlockReader {
       const shared = reader.varint();
       const unshared = reader.varint();
       const valueLength = reader.varint();
-      if (shared > length) throw reader.damaged();
+      if (shared > length) throw reader.truncationError();
       const start = reader.offset;
       reader.skip(unshared);
       length = shared + unshared;
@@ -96,7 +96,7 @@ export class BlockReader {
     const shared = reader.varint();
     const unshared = reader.varint();
     const valueLength = reader.varint();
-    if (shared > (before?.length ?? 0)) throw reader.damaged();
+    if (shared > (before?.length ?? 0)) throw reader.truncationError();
     const rest = reader.raw(unshared);
     const key = new Uint8Array(shared + unshared);
     // Byte by byte: keys are short, and views cost more than they save.
@@ -120,7 +120,7 @@ export class BlockReader {
     const reader = this.readerAt(restart);
     if (reader.remaining <= 0) return false;
     // A key at a restart point has no shared prefix, so it can be compared in place.
-    if (reader.varint() > 0) throw reader.damaged();
+    if (reader.varint() > 0) throw reader.truncationError();
     const length = reader.varint();
     reader.varint();
     const start = reader.offset;

@@ -71,16 +71,16 @@ export class TableReader {
     if (footer.fixed32() !== TABLE_MAGIC_LOW || footer.fixed32() !== TABLE_MAGIC_HIGH)
       throw corrupt(what, 'table-magic');
     const isInside = ({ offset, size }: BlockHandle): boolean => offset + size + BLOCK_TRAILER_BYTES <= sizeBytes;
-    const section = function* (handle: BlockHandle, name: string): Steps<Uint8Array> {
+    const readSection = function* (handle: BlockHandle, name: string): Steps<Uint8Array> {
       const whole = `the ${name} of ${what}`;
       if (!isInside(handle)) throw corrupt(whole, 'section-bounds');
       return decodeBlock(yield* wait(read(handle.offset, handle.size + BLOCK_TRAILER_BYTES)), whole);
     };
-    const index = new BlockReader(yield* section(indexHandle, 'index'), `the index of ${what}`);
-    const metaindex = new BlockReader(yield* section(metaindexHandle, 'metaindex'), `the metaindex of ${what}`);
+    const index = new BlockReader(yield* readSection(indexHandle, 'index'), `the index of ${what}`);
+    const metaindex = new BlockReader(yield* readSection(metaindexHandle, 'metaindex'), `the metaindex of ${what}`);
     const filterHandle = findHandle(metaindex, utf8(FILTER_BLOCK_NAME));
     const filter =
-      filterHandle && new FilterBlockReader(yield* section(filterHandle, 'filter'), `the filter of ${what}`);
+      filterHandle && new FilterBlockReader(yield* readSection(filterHandle, 'filter'), `the filter of ${what}`);
     const dataBlocks = Array.from(index.entries(), toDataBlock);
     for (const { handle } of dataBlocks) if (!isInside(handle)) throw corrupt(what, 'block-bounds');
     const reader = new TableReader(table, read, cache, dataBlocks, filter);
@@ -139,7 +139,7 @@ export class TableReader {
       from <= to;
       bytes = Math.min(2 * bytes + BLOCK_BYTES, MAX_READ_AHEAD_BYTES)
     ) {
-      const edge = this.group(direction, from, to, bytes);
+      const edge = this.lastBlockOfRead(direction, from, to, bytes);
       yield this.readBatch(direction === 'up' ? [from, edge] : [edge, to], { start, end }, direction, onDamage);
       if (direction === 'up') from = edge + 1;
       else to = edge - 1;
@@ -148,7 +148,7 @@ export class TableReader {
 
   // Returns the farthest block of the next disk read, which covers one block plus as many adjacent ones as fit in
   // `bytes`.
-  private group(direction: Direction, from: number, to: number, bytes: number): number {
+  private lastBlockOfRead(direction: Direction, from: number, to: number, bytes: number): number {
     const step = direction === 'up' ? 1 : -1;
     let blockIndex = direction === 'up' ? from : to;
     let size = 0;
@@ -175,7 +175,7 @@ export class TableReader {
     onDamage: SourceOptions['onDamage'],
   ): Steps<readonly BlockEntry[]> {
     const blocks = onDamage ? this.readableBlocks(first, last, onDamage) : this.readBlocks(first, last);
-    const entries = within(range, yield* blocks);
+    const entries = entriesWithin(range, yield* blocks);
     return direction === 'up' ? entries : entries.reverse();
   }
 
@@ -263,7 +263,7 @@ function lookUpInBlock(block: BlockReader, target: Uint8Array, probe: TableProbe
 }
 
 // The entries whose user keys lie in a range.
-function within({ start, end }: KeyRange, entries: BlockEntry[]): BlockEntry[] {
+function entriesWithin({ start, end }: KeyRange, entries: BlockEntry[]): BlockEntry[] {
   for (const { key } of entries) typeOf(key);
   const first = start ? entries.findIndex(({ key }) => compareBytes(userKeyOf(key), start) >= 0) : 0;
   if (first < 0) return [];

@@ -51,7 +51,7 @@ export class Checkpoints {
     this.kept.push({ checkpoint: { index, state: copyState(state) }, weight });
     this.weight += weight;
     while (this.kept.length > 1 && (this.kept.length > this.limits.count || this.weight > this.limits.weight)) {
-      this.thin();
+      this.thinCheckpoints();
     }
   }
 
@@ -64,7 +64,7 @@ export class Checkpoints {
     this.keepOnly((index) => index > target);
   }
 
-  private thin(): void {
+  private thinCheckpoints(): void {
     this.spacing *= 2;
     this.keepOnly((index) => index % this.spacing === 0);
   }

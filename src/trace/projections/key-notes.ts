@@ -22,8 +22,13 @@ export function noteOf(event: NoteEvent): KeyNote {
       return { ...stamp, kind: 'merged', request, outcome, ancestor, siblings, value, conflicts, problem };
     }
     case 'WriteOverruled': {
-      const timed = ({ dot, writtenMs }: NoteTime) => ({ id: versionId(dot), writtenMs });
-      return { ...stamp, kind: 'overruled', winner: timed(event.winner), losers: event.losers.map(timed) };
+      const withTimestamp = ({ dot, writtenMs }: NoteTime) => ({ id: versionId(dot), writtenMs });
+      return {
+        ...stamp,
+        kind: 'overruled',
+        winner: withTimestamp(event.winner),
+        losers: event.losers.map(withTimestamp),
+      };
     }
     case 'ClockTruncated':
       return { ...stamp, kind: 'truncated', dropped: event.dropped, kept: event.kept };

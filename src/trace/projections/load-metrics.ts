@@ -82,7 +82,7 @@ function computeMetrics(
   reads: readonly (StaleReadCounts | undefined)[],
 ): LoadFigures {
   const { asked, ok, refused, unknown, lost, siblings, latencies } = counts.length === 0 ? EMPTY_COUNT : sumOf(counts);
-  const ms = (part: number): number | undefined => {
+  const quantileMs = (part: number): number | undefined => {
     const found = quantileUs(latencies, part);
     return found === undefined ? undefined : Math.round(found / 100) / 10;
   };
@@ -98,9 +98,9 @@ function computeMetrics(
       0,
     ),
     perSecond: us <= 0 ? 0 : Math.round((10 * ok * 1e6) / us) / 10,
-    p50Ms: ms(0.5),
-    p95Ms: ms(0.95),
-    p99Ms: ms(0.99),
+    p50Ms: quantileMs(0.5),
+    p95Ms: quantileMs(0.95),
+    p99Ms: quantileMs(0.99),
   };
 }
 

@@ -4,7 +4,7 @@ import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { MemberStatusView } from '../views/views';
 import type { Projection } from './projection';
-import { removedBy } from './ring';
+import { nodesRemovedBy } from './ring';
 
 /** Limit on the rows and columns of the matrix. Larger clusters keep the nodes seen first. */
 export const MAX_OBSERVERS = 512;
@@ -28,7 +28,7 @@ export const membershipProjection: Projection<MembershipState> = {
     }
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
-      for (const removed of removedBy(event.changes)) forget(state, event.node, removed);
+      for (const removed of nodesRemovedBy(event.changes)) forget(state, event.node, removed);
       return;
     }
     const changes = changesOf(state.get(event.node), event);

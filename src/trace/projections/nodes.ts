@@ -6,7 +6,7 @@ import type { DiskLatency, LabEvent } from '../events/event';
 import { explainDiskKept } from '../text/lab-text';
 import type { ClusterView, NodeView } from '../views/views';
 import type { Projection } from './projection';
-import { evictedBy, summarizeRecovery } from './versions';
+import { keyEvictedBy, summarizeRecovery } from './versions';
 
 export type NodesState = Map<NodeId, NodeView>;
 
@@ -174,7 +174,7 @@ function applyAtNode(state: NodesState, event: LabEvent, node: NodeId, whole: Cl
 
 // When a key is evicted from the `versions` view, subtracts it from its holders' counts.
 function subtractEvictedKey(state: NodesState, event: LabEvent, whole: ClusterView): void {
-  for (const [node, holder] of evictedBy(whole.versions, event)?.holders ?? []) {
+  for (const [node, holder] of keyEvictedBy(whole.versions, event)?.holders ?? []) {
     if (holder.hasValue) update(state, node, event.at, { keys: keysOf(state, node) - 1, hasMoreKeys: true });
   }
 }

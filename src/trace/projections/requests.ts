@@ -206,14 +206,20 @@ function advance(view: RequestView, event: LabEvent): RequestView {
         replicas: replaceReplica(
           view.replicas,
           event.replica,
-          refusal(event.because === 'disk-full' ? 'disk-full' : 'no-room'),
+          rejectedReplica(event.because === 'disk-full' ? 'disk-full' : 'no-room'),
           event.replacement,
         ),
       };
     case 'ReadRefused':
-      return { ...view, replicas: replaceReplica(view.replicas, event.replica, refusal('lost-copies'), undefined) };
+      return {
+        ...view,
+        replicas: replaceReplica(view.replicas, event.replica, rejectedReplica('lost-copies'), undefined),
+      };
     case 'RequestOutdated':
-      return { ...view, replicas: replaceReplica(view.replicas, event.replica, refusal('newer-ring'), undefined) };
+      return {
+        ...view,
+        replicas: replaceReplica(view.replicas, event.replica, rejectedReplica('newer-ring'), undefined),
+      };
     case 'RequestAnswered':
       return applyResponse(view, event);
     case 'RequestClosed': {
@@ -238,7 +244,7 @@ function applyCoordinationStarted(
   const { preference, targets, needed } = event;
   const before = takenOver ? [] : view.replicas;
   const replicas = targets.reduce<readonly ReplicaView[]>(
-    (list, target) => withReplica(list, target.node, waiting(target, preference)),
+    (list, target) => withReplica(list, target.node, waitingReplica(target, preference)),
     before,
   );
   return {
@@ -286,7 +292,7 @@ function applyStorePhase(view: RequestView, { held }: EventOf<'StorePhaseStarted
   return { ...view, replicas, answered: held.length };
 }
 
-const waiting = (target: Target, preference: readonly NodeId[]): Partial<ReplicaView> => ({
+const waitingReplica = (target: Target, preference: readonly NodeId[]): Partial<ReplicaView> => ({
   role: target.standsInFor === undefined && preference.includes(target.node) ? 'primary' : 'fallback',
   standsInFor: target.standsInFor,
   state: 'waiting',
@@ -317,7 +323,7 @@ function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): Re
 
 const isToClient = ({ via }: RequestView, { node }: LabEvent): boolean => node === via || node === LAB;
 
-const refusal = (refusedFor: NonNullable<ReplicaView['refusedFor']>): Partial<ReplicaView> => ({
+const rejectedReplica = (refusedFor: NonNullable<ReplicaView['refusedFor']>): Partial<ReplicaView> => ({
   state: 'refused',
   refusedFor,
 });
@@ -331,7 +337,7 @@ function replaceReplica(
   const late = withReplica(list, node, { ...how, replacedBy: replacement });
   if (replacement === undefined) return late;
   const standsInFor = list.find((replica) => replica.node === node)?.standsInFor ?? node;
-  return withReplica(late, replacement, waiting({ node: replacement, standsInFor }, []));
+  return withReplica(late, replacement, waitingReplica({ node: replacement, standsInFor }, []));
 }
 
 function withReplica(

@@ -44,12 +44,12 @@ export const ringProjection: Projection<RingState> = {
       case 'NodeAdded':
         state.added = [...state.added, hostOf(event)];
         noteLeaving(state, event.replaces);
-        state.joining = joiningOf(state);
+        state.joining = joiningNodes(state);
         return;
       case 'NodeLeft':
         state.added = state.added.filter(({ member }) => member.id !== event.subject);
         state.left = [...state.left, event.subject];
-        state.joining = joiningOf(state);
+        state.joining = joiningNodes(state);
         state.followed.delete(event.subject);
         return;
       case 'DiskWiped':
@@ -99,7 +99,7 @@ function open(state: RingState, { settings }: EventOf<'LabOpened'>): void {
   state.left = [];
   state.members = membersOf(settings.nodes, state.changes);
   state.claimant ??= settings.nodes[0]?.id;
-  state.joining = joiningOf(state);
+  state.joining = joiningNodes(state);
 }
 
 function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
@@ -108,8 +108,8 @@ function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
   if (term < state.term || (term === state.term && epoch <= state.epoch)) return;
   const members = membersOf(state.first, changes);
   Object.assign(state, { term, epoch, claimant, changes, change, queue, members, waits: undefined });
-  state.joining = joiningOf(state);
-  const removed = removedBy(changes);
+  state.joining = joiningNodes(state);
+  const removed = nodesRemovedBy(changes);
   state.leaving = state.leaving.filter((node) => !removed.has(node));
   for (const pending of [change, ...queue]) noteLeaving(state, pending && leavingNodeOf(pending));
 }
@@ -117,16 +117,16 @@ function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
 const leavingNodeOf = (change: RingChange): NodeId | undefined => (change.kind === 'add' ? undefined : change.node);
 
 function noteLeaving(state: RingState, node: NodeId | undefined): void {
-  if (node !== undefined && !state.leaving.includes(node) && !removedBy(state.changes).has(node))
+  if (node !== undefined && !state.leaving.includes(node) && !nodesRemovedBy(state.changes).has(node))
     state.leaving = [...state.leaving, node];
 }
 
 /** Returns the removed and replaced nodes. Names are never reused, so any of them still running is leaving. */
-export const removedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
+export const nodesRemovedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
   new Set(changes.flatMap((change) => leavingNodeOf(change) ?? []));
 
-function joiningOf({ added, members, changes }: RingState): readonly NodeId[] {
-  const removed = removedBy(changes);
+function joiningNodes({ added, members, changes }: RingState): readonly NodeId[] {
+  const removed = nodesRemovedBy(changes);
   return added
     .map(({ member }) => member.id)
     .filter((node) => !members.some(({ id }) => id === node))

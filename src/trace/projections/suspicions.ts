@@ -4,7 +4,7 @@ import type { LabEvent } from '../events/event';
 import { pushBounded } from '../views/bounded';
 import type { RefutationView, SelfDoubtView, SuspicionView } from '../views/views';
 import type { Projection } from './projection';
-import { removedBy } from './ring';
+import { nodesRemovedBy } from './ring';
 
 /** Beyond this limit the oldest suspicions are evicted. */
 export const MAX_SUSPICIONS = 400;
@@ -78,7 +78,7 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
       return;
     }
     case 'RingAdopted':
-      for (const removed of removedBy(event.changes))
+      for (const removed of nodesRemovedBy(event.changes))
         update(state, believer, removed, (suspicion) => ({
           ...suspicion,
           ended: { at, incarnation: undefined, gone: 'subject' },

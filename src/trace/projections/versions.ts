@@ -54,13 +54,13 @@ export const versionsProjection: Projection<VersionsState> = {
         return;
       case 'TombstoneReaped':
         drop(state, event.key, event.node as NodeId);
-        annotate(state, event.key, noteOf(event));
+        addNote(state, event.key, noteOf(event));
         return;
       case 'SiblingsMerged':
       case 'WriteOverruled':
       case 'ClockTruncated':
       case 'KeyResurrected':
-        annotate(state, event.key, noteOf(event));
+        addNote(state, event.key, noteOf(event));
         return;
       case 'KeyHandedOff':
         if (event.hintFor === undefined) drop(state, event.key, event.node as NodeId);
@@ -84,13 +84,13 @@ export const versionsProjection: Projection<VersionsState> = {
 };
 
 // Ignores notes for unknown keys, such as a merge of versions that predate the trace.
-function annotate(state: VersionsState, key: string, note: KeyNote): void {
+function addNote(state: VersionsState, key: string, note: KeyNote): void {
   const view = state.get(key);
   if (view !== undefined) state.set(key, { ...view, notes: [...view.notes, note].slice(-MAX_NOTES) });
 }
 
 /** Returns the key that this event will evict, if any. */
-export function evictedBy(state: ReadonlyMap<string, KeyView>, event: LabEvent): KeyView | undefined {
+export function keyEvictedBy(state: ReadonlyMap<string, KeyView>, event: LabEvent): KeyView | undefined {
   if (event.kind !== 'VersionMinted' && event.kind !== 'VersionStored') return undefined;
   if (state.size < MAX_KEYS || state.has(event.key)) return undefined;
   return state.values().next().value;

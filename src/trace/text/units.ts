@@ -9,17 +9,17 @@ const UNITS = [
 /** Formats a duration in µs: `0.3 ms`, `42 ms`, `3.1 s`, `2.5 min`, `3 h`. */
 export function spanText(us: number): string {
   const fitting = UNITS.find(({ from }) => us >= from);
-  return fitting === undefined ? `${trimmed(us / 1000)} ms` : `${trimmed(us / fitting.us)} ${fitting.unit}`;
+  return fitting === undefined ? `${oneDecimal(us / 1000)} ms` : `${oneDecimal(us / fitting.us)} ${fitting.unit}`;
 }
 
 /** Formats a lab time, always in seconds: `3.1 s`. */
-export const momentText = (us: number): string => `${trimmed(us / 1_000_000)} s`;
+export const momentText = (us: number): string => `${oneDecimal(us / 1_000_000)} s`;
 
 /** `512 B`, `4.2 KiB`. */
-export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` : `${trimmed(bytes / 1024)} KiB`);
+export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` : `${oneDecimal(bytes / 1024)} KiB`);
 
 /** `1 record`, `2 records`. */
 export const countText = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
-const trimmed = (value: number): string => String(Math.round(value * 10) / 10);
+const oneDecimal = (value: number): string => String(Math.round(value * 10) / 10);

@@ -58,7 +58,7 @@ class FrameClock {
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   follow(source: FrameSource): void {
     this.advance(); // under the old bound, or the display would skip what has just arrived
-    const jumps = !interpolates(source) || source.now < this.displayUs || source.motion !== this.source.motion;
+    const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;
     if (jumps || (source.motion === 'past' && from !== this.now())) {
@@ -71,7 +71,7 @@ class FrameClock {
   private requestFrame(inMs = 0): void {
     if (this.handle !== undefined || this.listeners.size === 0) return;
     clearTimeout(this.timer);
-    const isReduced = this.reducedMotion.matches && interpolates(this.source);
+    const isReduced = this.reducedMotion.matches && isInterpolating(this.source);
     const waitMs = Math.max(inMs, isReduced ? this.shownMs + REDUCED_STEP_MS - performance.now() : 0);
     if (waitMs <= FRAME_MS) this.handle = requestAnimationFrame(this.frame);
     else if (Number.isFinite(waitMs)) this.timer = setTimeout(() => this.requestFrame(), waitMs - FRAME_MS / 2);
@@ -84,7 +84,7 @@ class FrameClock {
     this.shownMs = this.advancedMs;
     const at = this.now();
     const neededAt = Math.min(...[...this.listeners].map((listener) => listener(at)));
-    if (interpolates(this.source)) this.requestFrame(this.msUntil(neededAt));
+    if (isInterpolating(this.source)) this.requestFrame(this.msUntil(neededAt));
   };
 
   private msUntil(us: number): number {
@@ -101,14 +101,14 @@ class FrameClock {
     const wallMs = performance.now();
     const elapsedS = (wallMs - this.advancedMs) / 1000;
     this.advancedMs = wallMs;
-    if (!interpolates(this.source)) return;
+    if (!isInterpolating(this.source)) return;
     const farthestBehind = motion === 'past' ? 0 : now - MAX_LAG_S * pace * 1e6;
     const next = tempo?.after(this.displayUs, elapsedS) ?? this.displayUs + pace * elapsedS * 1e6;
     this.displayUs = Math.min(now, Math.max(next, farthestBehind));
   }
 }
 
-const interpolates = ({ motion, pace }: FrameSource): boolean => motion !== 'still' && Number.isFinite(pace);
+const isInterpolating = ({ motion, pace }: FrameSource): boolean => motion !== 'still' && Number.isFinite(pace);
 
 export const frameClock = new FrameClock();
 

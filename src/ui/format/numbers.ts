@@ -7,11 +7,13 @@ import type { Speed } from '../../lab/api/lab-api';
 export function clockText(us: number, decimals: 3 | 6 = 3): string {
   if (us < 0) return `−${clockText(-us, decimals)}`;
   const seconds = Math.floor(us / 1_000_000);
-  const two = (value: number) => String(value).padStart(2, '0');
+  const twoDigits = (value: number) => String(value).padStart(2, '0');
   const minutes = Math.floor(seconds / 60);
   const fraction = String(Math.floor(us % 1_000_000)).padStart(6, '0');
-  const rest = `${two(seconds % 60)}.${fraction.slice(0, decimals)}`;
-  return minutes < 60 ? `${two(minutes)}:${rest}` : `${Math.floor(minutes / 60)}:${two(minutes % 60)}:${rest}`;
+  const rest = `${twoDigits(seconds % 60)}.${fraction.slice(0, decimals)}`;
+  return minutes < 60
+    ? `${twoDigits(minutes)}:${rest}`
+    : `${Math.floor(minutes / 60)}:${twoDigits(minutes % 60)}:${rest}`;
 }
 
 /** Formats a duration with at most one decimal, e.g. `4 ms`, `1.2 s` or `3 min`. */

@@ -6,7 +6,7 @@ import { contextText, summaryText } from '../format/values';
 
 const nameOf = (key: KeyView, id: string): string => key.versions.get(id)?.label ?? id;
 
-const names = (key: KeyView, ids: readonly string[]): string =>
+const versionNames = (key: KeyView, ids: readonly string[]): string =>
   ids.length === 0 ? 'nothing' : ids.map((id) => nameOf(key, id)).join(' and ');
 
 export function describeKeyNote(key: KeyView, note: KeyNote): string {
@@ -21,9 +21,9 @@ export function describeKeyNote(key: KeyView, note: KeyNote): string {
     case 'truncated':
       return `${note.node} truncated the vector clock to ${note.kept.length} entries and dropped ${contextText(note.dropped)}: versions covered only by the dropped entries can return as false siblings`;
     case 'reaped':
-      return `${note.node} purged the tombstone ${names(key, note.ids)}: its grace period had expired${note.because === 'confirmed' ? ' and every replica is known to have it' : ''}`;
+      return `${note.node} purged the tombstone ${versionNames(key, note.ids)}: its grace period had expired${note.because === 'confirmed' ? ' and every replica is known to have it' : ''}`;
     case 'resurrected':
-      return `${names(key, note.ids)} was resurrected on ${note.node}, which had purged its tombstone at ${clockText(note.reapedAt)}`;
+      return `${versionNames(key, note.ids)} was resurrected on ${note.node}, which had purged its tombstone at ${clockText(note.reapedAt)}`;
   }
 }
 
@@ -36,8 +36,9 @@ function timestampText({ writtenMs }: LastWriteWinsNote['winner'], { winner, los
 }
 
 function describeMerge(key: KeyView, note: Extract<KeyNote, { readonly kind: 'merged' }>): string {
-  const what = `${names(key, note.siblings)} for ${note.request}`;
-  const against = note.ancestor.length === 0 ? 'with no ancestor' : `with their ancestor ${names(key, note.ancestor)}`;
+  const what = `${versionNames(key, note.siblings)} for ${note.request}`;
+  const against =
+    note.ancestor.length === 0 ? 'with no ancestor' : `with their ancestor ${versionNames(key, note.ancestor)}`;
   switch (note.outcome) {
     case 'merged':
       return `${note.node} merged ${what} ${against}: ${summaryText(note.value)}`;

@@ -27,7 +27,7 @@ export function summarizeKey(view: ClusterView, keyName: string, includes = (_: 
     ...(holders.length === 0 ? [] : [`hint on ${holders.join(' ')}`]),
   ].join(' · ');
   const held = key === undefined ? [] : heldVersions(key, nodes, hints);
-  const concurrent = frontier(held);
+  const concurrent = newestVersions(held);
   const winner = winnerOf(held, concurrent, view.cluster.settings);
   if (winner === undefined) return { key, siblings: concurrent, losing: [], where, hints };
   return { key, siblings: [winner], losing: concurrent.filter((one) => one !== winner), where, hints };
@@ -90,7 +90,7 @@ function heldVersions(key: KeyView, nodes: readonly NodeId[], hints: readonly Hi
 }
 
 /** Returns the versions that no other's context covers. A context never covers its own version's dot. */
-function frontier(versions: readonly VersionNode[]): readonly VersionNode[] {
+function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[] {
   const seen = new Map<string, number>();
   for (const { context } of versions)
     for (const { actor, counter } of context) seen.set(actor, Math.max(counter, seen.get(actor) ?? 0));
@@ -100,9 +100,9 @@ function frontier(versions: readonly VersionNode[]): readonly VersionNode[] {
 /** Returns labels such as `D3 D4` in creation order, using ids for versions evicted from the view. */
 export function labelsOf(key: KeyView, ids: readonly string[]): string {
   if (ids.length === 0) return 'nothing';
-  const number = (id: string) => Number(key.versions.get(id)?.label.slice(1) ?? 0);
+  const versionNumber = (id: string) => Number(key.versions.get(id)?.label.slice(1) ?? 0);
   return [...ids]
-    .sort((a, b) => number(a) - number(b))
+    .sort((a, b) => versionNumber(a) - versionNumber(b))
     .map((id) => key.versions.get(id)?.label ?? id)
     .join(' ');
 }

@@ -15,7 +15,7 @@ export interface Shortfall {
 /** Returns undefined unless the request failed, or has an unknown outcome, for lack of replicas. */
 export function shortfallOf(request: RequestView, view: ClusterView): Shortfall | undefined {
   if (request.outcome === 'ok' || request.outcome === 'running' || request.preference.length === 0) return undefined;
-  const reached = reachedBy(request);
+  const reached = nodesReachedBy(request);
   const unmet = conditionsOf(request, view).find((condition) => !isMetBy(condition, reached));
   if (unmet === undefined) return undefined;
   const replicas = request.preference.filter(unmet.counts);
@@ -33,7 +33,7 @@ export function shortfallOf(request: RequestView, view: ClusterView): Shortfall 
   };
 }
 
-function reachedBy(request: RequestView): ReadonlySet<NodeId> {
+function nodesReachedBy(request: RequestView): ReadonlySet<NodeId> {
   if (request.refusal !== undefined) return new Set(request.refusal.reached);
   return new Set(request.replicas.filter(({ state }) => state === 'acknowledged').map(({ node }) => node));
 }

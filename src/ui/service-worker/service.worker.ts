@@ -63,18 +63,18 @@ async function deleteUnusedBuilds(): Promise<void> {
 const NETWORK_TIMEOUT_MS = 4000;
 
 /** Blocked or corrupt storage counts as a cache miss. */
-const cached = (url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> =>
+const cachedResponse = (url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> =>
   caches.match(url, { ...options, ignoreVary: true }).catch(() => undefined);
 
 /** For content-hashed files. Searches the caches of all builds, because an open page may belong to an earlier one. */
-const cacheFirst = async (request: Request): Promise<Response> => (await cached(request.url)) ?? fetch(request);
+const cacheFirst = async (request: Request): Promise<Response> => (await cachedResponse(request.url)) ?? fetch(request);
 
 /** For files whose names never change. The cached copy is used only if the server is unreachable, failing or slow. */
 async function networkFirst(request: Request, cacheName: string, cacheKey: string): Promise<Response> {
   const fromServer = fetch(request, { cache: 'no-cache' });
   const response = await Promise.race([fromServer.catch(() => undefined), networkTimeout()]);
   if (response !== undefined && response.status < 500) return response;
-  return (await cached(cacheKey, { cacheName })) ?? fromServer;
+  return (await cachedResponse(cacheKey, { cacheName })) ?? fromServer;
 }
 
 /** Never resolves on localhost: a slow local server is merely busy, and may have a newer build. */

@@ -88,10 +88,10 @@ export class GuaranteeMonitor {
   }
 
   #wakeIn(ms: number): void {
-    if (this.#checker !== undefined) this.#timer ??= setTimeout(() => this.#work(), ms);
+    if (this.#checker !== undefined) this.#timer ??= setTimeout(() => this.#processBatch(), ms);
   }
 
-  #work(): void {
+  #processBatch(): void {
     this.#timer = undefined;
     this.#sendBatch();
     if (this.#checker === undefined) return;

@@ -68,7 +68,7 @@ export class InspectionSource<Q extends Query> {
     if (this.#inFlight !== undefined && (position.isPlaying || this.#inFlight.live)) return;
     const waitMs = position.isPlaying ? this.#askedAtMs + PLAYING_INTERVAL_MS - performance.now() : 0;
     if (waitMs > 0) this.#timer = setTimeout(() => this.moveTo(position), waitMs);
-    else void this.#ask(position);
+    else void this.#requestInspection(position);
   }
 
   /** Ignores the pending answer and asks nothing until the next `moveTo`. */
@@ -78,18 +78,18 @@ export class InspectionSource<Q extends Query> {
     this.#inFlight = undefined;
   }
 
-  async #ask(position: InspectedPosition): Promise<void> {
+  async #requestInspection(position: InspectedPosition): Promise<void> {
     const request = { ...position };
     [this.#asked, this.#inFlight, this.#askedAtMs] = [request, request, performance.now()];
     if (!position.isPlaying && !this.#state.pending) this.#set({ ...this.#state, pending: true });
-    const answer = await this.#answer(position);
+    const answer = await this.#runInspection(position);
     if (this.#inFlight !== request) return;
     this.#inFlight = undefined;
     this.#set(answer);
     if (this.#wanted !== undefined) this.moveTo(this.#wanted);
   }
 
-  async #answer({ live, at }: InspectedPosition): Promise<Inspection<Q>> {
+  async #runInspection({ live, at }: InspectedPosition): Promise<Inspection<Q>> {
     try {
       if (live) return { ...NOT_INSPECTED, ...(await this.lab.inspect(this.query)) };
       return { ...NOT_INSPECTED, at, result: await this.past.inspect(this.query, at) };

@@ -6,15 +6,15 @@ import { useUiStore } from './ui-store';
 export type Screen = 'desk' | 'tablet' | 'phone';
 
 const breakpointsFor = (scale: number) => {
-  const atLeast = (width: number, height: number) =>
+  const minSizeQuery = (width: number, height: number) =>
     matchMedia(`(min-width: ${width * scale}px) and (min-height: ${height * scale}px)`);
   return {
-    desk: atLeast(1200, 560),
-    tablet: atLeast(640, 560),
+    desk: minSizeQuery(1200, 560),
+    tablet: minSizeQuery(640, 560),
     /** Wide enough to keep the client panel open beside the ring. */
-    wide: atLeast(1000, 560),
+    wide: minSizeQuery(1000, 560),
     /** Below this, the client panel needs the full window height. */
-    high: atLeast(0, 800),
+    high: minSizeQuery(0, 800),
   };
 };
 type Breakpoint = keyof ReturnType<typeof breakpointsFor>;

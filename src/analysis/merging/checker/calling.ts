@@ -82,7 +82,7 @@ function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boole
 }
 
 /** The user's first two siblings, and one of them merged with itself, which any merge function can do. */
-function probes({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
+function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [
     { base: base ?? sibling, siblings: [sibling, sibling] },
@@ -93,7 +93,7 @@ function probes({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
 /** Adds `with dates` to the signature if a module's function crashes on times as text, but not on Date objects. */
 export function* withDates(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
   if (!code.isDirect || signature.endsWith(WITH_DATES)) return signature;
-  const [, own] = probes(conflict);
+  const [, own] = probeConflicts(conflict);
   const asText = yield* wait(code.in(code.sandbox, signature).merge(own));
   if (!('error' in asText) || asText.kind !== 'crashed') return signature;
   const asDates = yield* wait(code.in(code.sandbox, signature + WITH_DATES).merge(own));
@@ -108,7 +108,7 @@ export function* withWrapper(signature: string, conflict: Conflict, code: Loaded
   const known = new Set(
     [conflict.base, ...conflict.siblings].flatMap((one) => (isObject(one) ? Object.keys(one) : [])),
   );
-  for (const probe of probes(conflict)) {
+  for (const probe of probeConflicts(conflict)) {
     const result = yield* wait(code.in(code.sandbox, signature).merge(probe));
     if ('error' in result || typeof result.value !== 'object' || result.value === null) continue;
     if (textOf(result.value) === textOf(probe.siblings[0])) return signature;
@@ -132,14 +132,14 @@ export function* withWrapper(signature: string, conflict: Conflict, code: Loaded
 /** Describes why the function cannot be judged as it is called. Undefined if the call works. */
 export function* callProblem(signature: string, check: MergeCheck, code: LoadedCode): Steps<string | undefined> {
   const { merge } = code.in(code.sandbox, signature);
-  const [same, own] = probes(check);
+  const [same, own] = probeConflicts(check);
   const results: MergeResult[] = [yield* wait(merge(same)), yield* wait(merge(own))];
   const [trivial, real] = results.map((result) => {
     if (!('error' in result))
       return result.value === undefined || resemblesData(result.value, check)
         ? undefined
         : `it returned ${valueText(result.value)}, which does not look like your data`;
-    return result.kind === 'declined' && declines(signature, check) ? undefined : `it failed (${result.error})`;
+    return result.kind === 'declined' && mayDecline(signature, check) ? undefined : `it failed (${result.error})`;
   });
   if (trivial !== undefined && real !== undefined)
     return `The call does not seem to suit the function: even for two equal siblings, ${trivial}. Check the export, the signature and the form of the data.`;
@@ -151,5 +151,5 @@ export function* callProblem(signature: string, check: MergeCheck, code: LoadedC
 }
 
 /** Returning nothing is part of the PouchDB convention. */
-export const declines = (signature: string, { model }: MergeCheck): boolean =>
+export const mayDecline = (signature: string, { model }: MergeCheck): boolean =>
   model.declines ?? parseSignature(signature)?.framework === 'pouchdb';

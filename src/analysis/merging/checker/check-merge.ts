@@ -25,7 +25,7 @@ import { type Counterexample, type Finding, type MergedConflict, type MergeRepor
 import { deletesKey, omitsBase, runTrial, type Search, waivedLaws } from './search';
 import { zonesOf } from './timestamps';
 import { loadUserCode } from './user-code';
-import { type Decision, decide } from './verdict';
+import { type Decision, decideVerdict } from './verdict';
 
 const KEY = 'conflict';
 const STEP_MS = 500;
@@ -80,7 +80,7 @@ export async function runMergeCheck(
     ],
     conflicts: coverage.conflicts,
     situations: coverage.situations,
-    notChecked: [...waived.map((law) => `${law} (waived)`), ...exclusions(check, root)],
+    notChecked: [...waived.map((law) => `${law} (waived)`), ...uncheckedAspects(check, root)],
   } as const;
   return { ...report, text: reportText(report) };
 }
@@ -96,9 +96,9 @@ interface CallDecision {
 function* decideWithCall(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const root = resolveModel(check, check.model);
-  function* attempt(signature: string): Steps<Decision> {
+  function* trySignature(signature: string): Steps<Decision> {
     const problem = yield* callProblem(signature, check, code);
-    const decision = problem === undefined ? yield* decide({ ...search, signature }) : undefined;
+    const decision = problem === undefined ? yield* decideVerdict({ ...search, signature }) : undefined;
     const question = decision === undefined ? problem : code.missingFeature();
     if (question === undefined && decision !== undefined) return decision;
     const trial = {
@@ -111,7 +111,7 @@ function* decideWithCall(search: Search): Steps<CallDecision> {
     };
     return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''] };
   }
-  const suggest = (signature: string, decision: Decision): CallDecision => {
+  const suggestSignature = (signature: string, decision: Decision): CallDecision => {
     const question = `Specify the signature: the function fails as ${search.signature}, and its parameters and result look like ${signature}.`;
     return {
       signature,
@@ -123,13 +123,13 @@ function* decideWithCall(search: Search): Steps<CallDecision> {
   const named = signatureByNames(check, code);
   const fails = named !== undefined && (yield* runTrial(search)).violation !== undefined;
   const signature = yield* withWrapper(yield* withDates(fails ? named : search.signature, check, code), check, code);
-  const decision = yield* attempt(signature);
-  if (fails || (signature !== search.signature && !code.isDirect)) return suggest(signature, decision);
+  const decision = yield* trySignature(signature);
+  if (fails || (signature !== search.signature && !code.isDirect)) return suggestSignature(signature, decision);
   const isAccused =
     decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
   for (const order of isAccused ? otherOrders(signature, code) : []) {
-    const other = yield* attempt(order);
-    if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggest(order, other);
+    const other = yield* trySignature(order);
+    if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestSignature(order, other);
   }
   return { signature, decision, isCallSuggested: false };
 }
@@ -147,7 +147,7 @@ function* mergeConflict({ code, signature }: Search, { base, siblings }: Conflic
   return { ...conflict, merged, error: undefined, places: editedPlaces(conflict, { value: merged }) };
 }
 
-function exclusions(check: MergeCheck, root: Field): readonly string[] {
+function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   const fields = allFields(root);
   const list = (label: string, matches: (field: Field) => boolean): readonly string[] => {
     const paths = fields.filter(matches).map(({ path }) => `"${path}"`);
@@ -208,13 +208,17 @@ function counterexampleRun({ base, siblings, law }: Finding, mergeFunction: stri
   const commands: Command[] = [];
   // With one coordinator, the siblings are merged in the order in which they were written.
   const via = settings.nodes[0]?.id;
-  const header = (key: string, client: string) => ({ request: requestId(`r${commands.length + 1}`), key, client });
+  const requestHeader = (key: string, client: string) => ({
+    request: requestId(`r${commands.length + 1}`),
+    key,
+    client,
+  });
   const read = (key: string, client: string) =>
-    commands.push({ kind: 'Request', via, request: { ...header(key, client), op: 'get', all: true } });
+    commands.push({ kind: 'Request', via, request: { ...requestHeader(key, client), op: 'get', all: true } });
   const write = (key: string, client: string, value: OptionalJson) => {
     const operation =
       value === undefined ? ({ op: 'delete' } as const) : ({ op: 'put', value: valueFrom(value) } as const);
-    commands.push({ kind: 'Request', via, request: { ...header(key, client), ...operation, context: 'known' } });
+    commands.push({ kind: 'Request', via, request: { ...requestHeader(key, client), ...operation, context: 'known' } });
   };
   const writeConflict = (key: string, values: readonly OptionalJson[]) => {
     const clients = CLIENTS.slice(0, values.length);

@@ -57,7 +57,7 @@ export function isEditable({ spec, children }: Field): boolean {
 export function edit(field: Field, value: OptionalJson, base: OptionalJson, context: EditContext): OptionalJson {
   const { spec } = field;
   if (!isEditable(field)) return value;
-  if (spec.type === 'register') return assign(field, value, base, context.what);
+  if (spec.type === 'register') return assignRegister(field, value, base, context.what);
   if (!isPresent(value)) return isPresent(base) ? value : create(field, field.samples[0], context);
   if (isRecord(spec)) return editRecord(field, value, base, context);
   if (isCollection(spec)) return editCollection(field, value, base, context);
@@ -87,7 +87,12 @@ function create(field: Field, example: OptionalJson, context: EditContext): Opti
   return edit(field, example ?? spec.values?.[0] ?? 1, undefined, context);
 }
 
-function assign({ spec, samples }: Field, value: OptionalJson, base: OptionalJson, random: RandomStream): OptionalJson {
+function assignRegister(
+  { spec, samples }: Field,
+  value: OptionalJson,
+  base: OptionalJson,
+  random: RandomStream,
+): OptionalJson {
   const generated = Array.from({ length: 6 }, () => nthValue(samples, random.integer(0, samples.length + 7)));
   const empty = samples.some((one) => typeof one === 'string' && !isDate(one)) ? [''] : [];
   const taken = [textOf(value), textOf(base)];
@@ -159,7 +164,7 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   );
   if (flag !== undefined && (editable.length === 0 || what.chance(0.2))) {
     const [example = true] = children.get(flag)?.samples ?? [];
-    const stamped = stamp(field, value, flag, context);
+    const stamped = advanceTimestamps(field, value, flag, context);
     return withProperty(
       stamped,
       flag,
@@ -185,14 +190,14 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
     for (const entry of entriesOf(child.spec, current))
       if (!kept.has(entry[0])) edited = addTombstone(field, edited, child, entry, context);
   }
-  return stamp(field, edited, name, context);
+  return advanceTimestamps(field, edited, name, context);
 }
 
 /** In one conflict of so many, all clients write under one id, as two tabs of a browser do. */
 const SHARED_WRITER_INTERVAL = 4;
 
 /** Advances the timestamps and sets the writer ids that follow an edit of the field `name`. */
-function stamp(field: Field, value: Json, name: string, context: EditContext): Json {
+function advanceTimestamps(field: Field, value: Json, name: string, context: EditContext): Json {
   const { spec, children } = field;
   if (!isObject(value)) return value;
   // `titleUpdatedAt` tracks only `title`.
@@ -232,7 +237,7 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
     [...entriesOf(list.spec, one)].map((entry) => referenceTo(list.spec, ...entry)),
   );
   const example = examples.find((one) => references.some((known) => isTombstoneOf(one, known))) ?? examples[0];
-  const later = (time: Json): Json => {
+  const nextTimestamp = (time: Json): Json => {
     const last = (list.item && latestTime(list.item, item)) ?? time;
     return timeLike(time, advance({ ...field, spec: { type: 'timestamp' }, samples: [last] }, last, context));
   };
@@ -240,14 +245,18 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
   const [key] =
     parts.find(([, part]) => references.includes(part)) ?? parts.find(([name]) => /id$|key/i.test(name)) ?? [];
   const entry = Object.fromEntries(
-    parts.map(([name, part]) => [name, name === key ? reference : isClock(part) ? later(part) : part]),
+    parts.map(([name, part]) => [name, name === key ? reference : isClock(part) ? nextTimestamp(part) : part]),
   );
   const current = propertyAt(value, path) ?? (isArray(field.samples[0]) ? [] : {});
   if (isArray(current)) {
     const others = current.filter((one) => !isTombstoneOf(one, reference));
     return withProperty(value, path, [...others, key === undefined ? reference : entry]);
   }
-  const mark = isObject(example) ? entry : example === undefined || isClock(example) ? later(example ?? 1) : example;
+  const mark = isObject(example)
+    ? entry
+    : example === undefined || isClock(example)
+      ? nextTimestamp(example ?? 1)
+      : example;
   return withProperty(value, path, { ...(isObject(current) && current), [String(reference)]: mark });
 }
 

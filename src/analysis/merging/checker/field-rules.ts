@@ -7,7 +7,7 @@ import {
   allFields,
   clockPath,
   compare,
-  emptied,
+  emptyValueOf,
   entriesOf,
   entryField,
   entryPath,
@@ -51,7 +51,7 @@ const mapMerge = <A, B>({ base, ours, theirs, merged }: Merge<A>, map: (value: A
   merged: map(merged),
 });
 
-const error = ({ path }: Field, at: string, problem: string): FieldError => ({
+const fieldError = ({ path }: Field, at: string, problem: string): FieldError => ({
   path,
   message: `${locationText(at)} ${problem}`,
 });
@@ -75,13 +75,13 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   const [first] = allowed;
   const [change] = allowed.length === 1 && isRecord(field.spec) ? diff(field, first, merged, at) : [];
   if (change !== undefined)
-    return error(
+    return fieldError(
       change.field,
       change.at,
       `is ${valueText(change.after, change.before)} but should be ${valueText(change.before, change.after)}: ${reason}`,
     );
   const expected = [...new Set(allowed.map((value) => valueText(value, merged)))].join(' or ');
-  return error(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
+  return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
 }
 
 /** `policy` applies if one sibling removed this field and the other updated it. */
@@ -101,7 +101,7 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
   if (!exists(base))
     return exists(kept) ? expect([kept], 'one sibling added it') : expect([ours, theirs], 'neither sibling has it');
   // Without a policy, a deleted key may also merge as an empty value.
-  const empty = emptied(field, base);
+  const empty = emptyValueOf(field, base);
   const canBeEmpty =
     type !== 'lww' && allFields(field).some(({ spec }) => isCollection(spec) || spec.type.endsWith('counter'));
   const removed = at === ROOT && policy === undefined && canBeEmpty ? [absent, empty] : [absent];
@@ -123,14 +123,14 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
   const { spec } = field;
   const { base, ours, theirs, merged } = merge;
   const expect = (allowed: readonly OptionalJson[], reason: string) => expectOneOf(field, at, merged, allowed, reason);
-  const winners = (order: number) => (order === 0 ? [ours, theirs] : [order > 0 ? ours : theirs]);
+  const winningSides = (order: number) => (order === 0 ? [ours, theirs] : [order > 0 ? ours : theirs]);
   const { deletedFlag: flag } = spec;
   if (flag !== undefined && [ours, theirs].some((side) => propertyAt(side, flag))) {
     const isContested = [ours, theirs].some((side) => !propertyAt(side, flag) && !isEquivalent(field, base, side));
     if (spec.conflict !== undefined) {
       const isDeleted = spec.conflict === 'remove-wins' || !isContested;
       if (Boolean(propertyAt(merged, flag)) === isDeleted) return undefined;
-      return error(
+      return fieldError(
         field,
         at,
         isDeleted
@@ -160,12 +160,12 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
       if (typeof base !== 'string' || typeof merged !== 'string' || base === ours || base === theirs)
         return typeof merged === 'string' && typeof base !== 'string' ? undefined : checkRegister(field, at, merge);
       const problem = textProblem(base, String(ours), String(theirs), merged);
-      return problem === undefined ? undefined : error(field, at, problem);
+      return problem === undefined ? undefined : fieldError(field, at, problem);
     }
     case 'version': {
-      const [latest] = winners(compare(spec, ours, theirs));
+      const [latest] = winningSides(compare(spec, ours, theirs));
       if (typeof merged === typeof latest && compare(spec, merged, latest) >= 0) return undefined;
-      return error(
+      return fieldError(
         field,
         at,
         `is ${valueText(merged)} but should be at least ${valueText(latest)}: it never goes back`,
@@ -173,9 +173,9 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     }
     case 'max':
     case 'timestamp':
-      return expect(winners(compare(spec, ours, theirs)), 'the greater value wins');
+      return expect(winningSides(compare(spec, ours, theirs)), 'the greater value wins');
     case 'min':
-      return expect(winners(compare(spec, theirs, ours)), 'the smaller value wins');
+      return expect(winningSides(compare(spec, theirs, ours)), 'the smaller value wins');
     case 'lww': {
       const times = mapMerge(merge, (value) => propertyAt(value, spec.by ?? ''));
       const later = laterSides(field, merge, times);
@@ -254,14 +254,14 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
   for (const [id, item] of entriesOf(list.spec, propertyAt(merge.base, name))) {
     const reference = referenceTo(list.spec, id, item);
     if (!kept.has(id) && (has(merge.ours, reference) || has(merge.theirs, reference)) && !has(merge.merged, reference))
-      return error(field, entryPath(record, at, path), `has lost the tombstone of ${valueText(reference)}`);
+      return fieldError(field, entryPath(record, at, path), `has lost the tombstone of ${valueText(reference)}`);
   }
   return undefined;
 }
 
 /** Checks one field of a record, which may depend on the record's timestamps or tombstones. */
 function checkRecordField(record: Field, at: string, merge: Merge, name: string, child: Field): FieldError | undefined {
-  const part = (path: string) => mapMerge(merge, (value) => propertyAt(value, path));
+  const mergeAtPath = (path: string) => mapMerge(merge, (value) => propertyAt(value, path));
   const parts = mapMerge(merge, (value) => entriesOf(record.spec, value).get(name));
   const path = entryPath(record, at, name);
   const clock = clockPath(record, name);
@@ -270,7 +270,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
       child,
       path,
       parts.merged,
-      laterSides(child, parts, part(clock)),
+      laterSides(child, parts, mergeAtPath(clock)),
       `the later ${clock} wins`,
     );
     // With one timestamp for the whole record, a function that has the base can do better than last write wins.
@@ -281,7 +281,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
   const { tombstones } = child.spec;
   if (tombstones === undefined) return checkField(child, path, parts);
   return (
-    checkField(child, path, withoutUnknownItems(child, parts, part(tombstones))) ??
+    checkField(child, path, withoutUnknownItems(child, parts, mergeAtPath(tombstones))) ??
     checkTombstones(record, at, merge, name, child)
   );
 }
@@ -291,9 +291,9 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
   const { merged } = merge;
   if (!hasEntries(field, merged)) {
     if (!isList(spec) || !isArray(merged))
-      return error(field, at, `is ${valueText(merged)}, which does not fit the type ${spec.type}`);
+      return fieldError(field, at, `is ${valueText(merged)}, which does not fit the type ${spec.type}`);
     const duplicate = merged.map((item) => itemId(spec, item)).find((id, i, ids) => ids.indexOf(id) < i);
-    return error(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
+    return fieldError(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
   }
   const entries = mapMerge(merge, (value) => entriesOf(spec, value));
   const opaque: Field = { ...field, spec: { type: 'register' } };
@@ -304,7 +304,10 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     if (spec.type === 'record' && !field.children.has(id) && isObject(merged)) {
       if (field.rules.extraFields) continue;
       if (parts.ours === undefined && parts.theirs === undefined)
-        return { ...error(field, path, `is ${valueText(parts.merged)}, but no sibling has this field`), isExtra: true };
+        return {
+          ...fieldError(field, path, `is ${valueText(parts.merged)}, but no sibling has this field`),
+          isExtra: true,
+        };
     }
     if (
       parts.merged === undefined &&
@@ -312,7 +315,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
       parts.theirs !== undefined &&
       child.spec.type !== 'ignore'
     )
-      return error(child, path, 'is missing, although both siblings have it');
+      return fieldError(child, path, 'is missing, although both siblings have it');
     // A collection's membership rules also hold for items whose content is not checked.
     const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
     const found =
@@ -327,9 +330,9 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     if (found !== undefined) return found;
   }
   if (spec.sorted && textOf(fromEntries(field, entries.merged)) !== textOf(merged))
-    return error(field, at, `is ${valueText(merged)}, which is not sorted`);
+    return fieldError(field, at, `is ${valueText(merged)}, which is not sorted`);
   if (spec.type === 'ordered-list' && !keepsOrder(entries))
-    return error(field, at, `is ${valueText(merged)}, which does not keep the order of the siblings' items`);
+    return fieldError(field, at, `is ${valueText(merged)}, which does not keep the order of the siblings' items`);
   return undefined;
 }
 
@@ -346,7 +349,7 @@ function keepsOrder({ base, ours, theirs, merged }: Merge<ReadonlyMap<string, Js
 }
 
 /** True if concurrent decrements take a counter below its `min`. The model does not define that result. */
-export function underflows(field: Field, merge: Merge): boolean {
+export function fallsBelowMinimum(field: Field, merge: Merge): boolean {
   const { spec } = field;
   if (!isPresent(merge.ours) || !isPresent(merge.theirs)) return false;
   if (spec.type === 'counter') return counterSum(merge) < (spec.min ?? -Infinity);
@@ -356,7 +359,7 @@ export function underflows(field: Field, merge: Merge): boolean {
     const child = entryField(field, id);
     return (
       child !== undefined &&
-      underflows(
+      fallsBelowMinimum(
         child,
         mapMerge(entries, (side) => side.get(id)),
       )

@@ -27,7 +27,7 @@ interface Round {
   readonly steps: readonly Step[];
 }
 
-const grows = (seed: number): boolean => seed % GROWTH_INTERVAL === 0;
+const favoursGrowth = (seed: number): boolean => seed % GROWTH_INTERVAL === 0;
 
 /** Returns the first violation, with as few edits as possible. */
 export function* playHistory(
@@ -39,7 +39,12 @@ export function* playHistory(
   const random = randomStream(seed, 'merge history');
   let base = start;
   for (let index = 0; index < CONFLICTS_PER_HISTORY; index++) {
-    const round = { seed, index, base, steps: drawSteps(random, grows(seed) ? 10 : pick(random, [1, 1, 2, 3, 5])) };
+    const round = {
+      seed,
+      index,
+      base,
+      steps: drawSteps(random, favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5])),
+    };
     const conflict = applySteps(subject, round, coverage);
     if (conflict === undefined) continue;
     const outcome = yield* checkConflict(subject, conflict);
@@ -86,7 +91,7 @@ function applySteps(
     const ownSteps = steps.slice(0, position).filter((other) => other.client === client).length;
     const next =
       operation === undefined
-        ? edit(root, value, base, { client, round: seed + index, where, what, grows: grows(seed) })
+        ? edit(root, value, base, { client, round: seed + index, where, what, grows: favoursGrowth(seed) })
         : code.edit(operation, value, {
             client: CLIENTS[client] ?? '',
             id: `${CLIENTS[client]}-${index + 1}-${ownSteps + 1}`,

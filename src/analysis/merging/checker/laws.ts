@@ -4,7 +4,7 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Change, diff, locationText, valueText } from '../model/diff';
 import { type Conflict, type Field, isPresent, isWithin, ROOT } from '../model/field';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
-import { checkField, underflows } from './field-rules';
+import { checkField, fallsBelowMinimum } from './field-rules';
 import type { UserCode } from './user-code';
 
 /** In the order in which violations are reported: data loss comes first. */
@@ -70,7 +70,7 @@ function* checkCall(subject: Subject, base: OptionalJson, ours: OptionalJson, th
     return { ...conflict, law: 'error', path: undefined, allowedBy, message: `The function failed: ${result.error}` };
   }
   const merge = { base, ours, theirs, merged: result.value };
-  const underflowed = underflows(root, merge);
+  const underflowed = fallsBelowMinimum(root, merge);
   const policy = typeof deletes === 'string' ? deletes : undefined;
   const broken = underflowed ? undefined : checkField(root, ROOT, merge, policy);
   if (broken !== undefined && !skipped.has('model')) {
@@ -135,9 +135,9 @@ function* checkAssociativity(
   );
   if (change === undefined || !isUsable(left) || !isUsable(right)) return undefined;
   // Updates that cancel out (+1 and -1) look like no update, so no function can weigh them against a removal.
-  const touches = (value: OptionalJson) => diff(root, base, value).some(({ at }) => isWithin(at, change.at));
+  const changesSamePath = (value: OptionalJson) => diff(root, base, value).some(({ at }) => isWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);
-  if (isRemoval && touches(b) && !(touches(ab) && touches(bc.merged))) return undefined;
+  if (isRemoval && changesSamePath(b) && !(changesSamePath(ab) && changesSamePath(bc.merged))) return undefined;
   return lawViolation('associativity', { base, siblings }, change);
 }
 

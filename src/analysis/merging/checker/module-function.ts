@@ -102,7 +102,7 @@ function instanceOf(Class: new () => object): object {
 }
 
 function callerOf(name: string, merge: Callable, owner: unknown, onCall: CallListener | undefined): ModuleFunction {
-  const failed = (thrown: unknown) => ({ thrown });
+  const thrownResult = (thrown: unknown) => ({ thrown });
   return {
     name,
     source: String(merge),
@@ -122,7 +122,7 @@ function callerOf(name: string, merge: Callable, owner: unknown, onCall: CallLis
           ? value.map(copyOf)
           : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyOf(part)]));
       };
-      const stored = (result: unknown) => {
+      const toStoredJson = (result: unknown) => {
         const text = JSON.stringify(result, (_, part) =>
           typeof part === 'number' && !Number.isFinite(part) ? String(part) : (dates.get(part) ?? part),
         );
@@ -133,10 +133,10 @@ function callerOf(name: string, merge: Callable, owner: unknown, onCall: CallLis
       try {
         // Separate copies, because the function may change one argument and read another.
         const result = merge.apply(owner, args.map(copyOf));
-        if (isPromise(result)) return Promise.resolve(result).then(stored).catch(failed).finally(onReturn);
-        outcome = stored(result);
+        if (isPromise(result)) return Promise.resolve(result).then(toStoredJson).catch(thrownResult).finally(onReturn);
+        outcome = toStoredJson(result);
       } catch (thrown) {
-        outcome = failed(thrown);
+        outcome = thrownResult(thrown);
       }
       onReturn?.();
       return outcome;

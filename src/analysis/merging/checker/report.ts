@@ -87,7 +87,7 @@ const MAX_PRINTED_PLACES = 40;
 function editLines({ base, places, error }: MergedConflict, signature: string): readonly string[] {
   const lines = droppedFirst(places, MAX_PRINTED_PLACES).flatMap(({ at, base: before, edits, merged }) => {
     const other = textOf(before) === textOf(merged) || before === undefined ? edits[0]?.value : before;
-    const text = (value: OptionalJson, against: OptionalJson, absent: string) =>
+    const displayValue = (value: OptionalJson, against: OptionalJson, absent: string) =>
       value === undefined ? absent : valueText(value, against);
     const rows = [
       ...(before === undefined
@@ -95,11 +95,11 @@ function editLines({ base, places, error }: MergedConflict, signature: string): 
         : [[edits.length === 0 ? 'siblings' : 'base', valueText(before, edits[0]?.value ?? merged)] as const]),
       ...edits.map(({ sibling, value, outcome }) => {
         const mark = outcome === undefined ? '' : `  ${outcome === 'dropped' ? '✗' : '✓'} ${outcome}`;
-        return [siblingName(sibling, signature), text(value, before, '(removed)') + mark] as const;
+        return [siblingName(sibling, signature), displayValue(value, before, '(removed)') + mark] as const;
       }),
-      ...(error === undefined ? [['merged', text(merged, other, '(absent)')] as const] : []),
+      ...(error === undefined ? [['merged', displayValue(merged, other, '(absent)')] as const] : []),
     ];
-    return [`  ${locationText(at)}`, ...table(rows).map((row) => `  ${row}`)];
+    return [`  ${locationText(at)}`, ...alignColumns(rows).map((row) => `  ${row}`)];
   });
   return [
     ...(base === undefined ? ['  No base: every difference between the siblings counts as an edit.'] : []),
@@ -138,7 +138,7 @@ export function scopeLines({ laws, situations, notChecked, verdict, conflicts }:
 export const modelRows = ({ model }: Findings): readonly (readonly [string, string])[] =>
   model.map(({ path, spec, source }) => [path, `${specText(spec)}, ${source}`]);
 
-function table(rows: readonly (readonly [string, string])[]): readonly string[] {
+function alignColumns(rows: readonly (readonly [string, string])[]): readonly string[] {
   const width = Math.max(...rows.map(([name]) => name.length));
   return rows.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`);
 }
@@ -157,10 +157,10 @@ export function reportText(findings: Findings): string {
       ...(isOwn ? [] : inputRows(counterexample, call.signature)),
       ...logs.map((line) => ['console', line] as const),
     ];
-    if (rows.length > 0) lines.push('To reproduce:', ...table(rows));
+    if (rows.length > 0) lines.push('To reproduce:', ...alignColumns(rows));
     lines.push(...furtherViolations(findings));
   }
-  lines.push('', callLine(findings), '', 'Model:', ...table(modelRows(findings)), '', ...scopeLines(findings));
+  lines.push('', callLine(findings), '', 'Model:', ...alignColumns(modelRows(findings)), '', ...scopeLines(findings));
   if (counterexample?.runFile)
     lines.push('', `Minimised run: ${counterexample.link ?? 'too long for a link; save it with --save FILE'}`);
   return lines.join('\n');

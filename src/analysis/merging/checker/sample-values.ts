@@ -24,21 +24,21 @@ export function shiftDate(date: string, steps: number): string {
 
 /** An endless sequence: the samples, then variations of them. Clients that use the same index get the same value. */
 export function nthValue(samples: readonly Json[], index: number): Json {
-  return samples[index] ?? vary(samples[index % samples.length] ?? 'item', index - samples.length);
+  return samples[index] ?? varyValue(samples[index % samples.length] ?? 'item', index - samples.length);
 }
 
-function vary(value: Json, n: number): Json {
+function varyValue(value: Json, n: number): Json {
   if (value === null) return null;
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'number') return n === 0 ? 0 : round(value + n * (n % 3 === 0 ? 37 : 1), decimalsOf([value]));
   if (typeof value === 'string') return varyText(value, n);
-  if (isArray(value)) return value.map((item, i) => (i === n % value.length ? vary(item, n) : item));
+  if (isArray(value)) return value.map((item, i) => (i === n % value.length ? varyValue(item, n) : item));
   if (!isObject(value)) return value;
   // Two different objects never share an id.
   return Object.fromEntries(
     Object.entries(value).map(([name, part], i, all) => {
       if (/^(_?id|uuid|tag)$/.test(name)) return [name, typeof part === 'number' ? 1_000_000 + n : `${part}-${n}`];
-      return [name, i === n % all.length ? vary(part, n) : part];
+      return [name, i === n % all.length ? varyValue(part, n) : part];
     }),
   );
 }

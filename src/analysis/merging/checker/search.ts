@@ -6,7 +6,7 @@ import { diff } from '../model/diff';
 import {
   allFields,
   distinct,
-  emptied,
+  emptyValueOf,
   entriesOf,
   entryField,
   type Field,
@@ -17,10 +17,10 @@ import {
 } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
-import { declines, hasSides } from './calling';
+import { hasSides, mayDecline } from './calling';
 import type { MergeCheck } from './check-input';
 import { Coverage } from './coverage';
-import { underflows } from './field-rules';
+import { fallsBelowMinimum } from './field-rules';
 import { playHistory } from './history';
 import { checkConflict, LAWS, type Law, type Subject, type Violation } from './laws';
 import type { LoadedCode } from './user-code';
@@ -68,7 +68,7 @@ function subjectOf({ check, code, signature, skipped }: Search, root: Field, run
     root,
     code: code.in(run, signature),
     deletes: deletesKey(check),
-    declines: declines(signature, check),
+    declines: mayDecline(signature, check),
     hasSides: waivedLaws(check.model).includes('commutativity') || hasSides(signature, code),
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
   };
@@ -81,8 +81,8 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
   if (model.edits !== undefined) return [...given, ...missing];
   const empty = given
     .slice(0, 1)
-    .map((value) => emptied(root, value))
-    .filter((value) => !underflows(root, { base: value, ours: value, theirs: value, merged: value }))
+    .map((value) => emptyValueOf(root, value))
+    .filter((value) => !fallsBelowMinimum(root, { base: value, ours: value, theirs: value, merged: value }))
     .filter((value) => code.checkInvariant(value, { base: value, siblings: [value, value] }) === undefined);
   // The base comes twice, because some changes (null to a value, false to true) are possible only from there.
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
@@ -99,17 +99,17 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
   const { check, code, onProgress } = search;
   const root = resolveModel(check, check.model, assumptions);
   const coverage = new Coverage(root);
-  const result = (violation: Violation | undefined, isGenerated: boolean): Trial => {
+  const toTrial = (violation: Violation | undefined, isGenerated: boolean): Trial => {
     const guesses = violation === undefined ? [] : guessesBehind(root, violation, isGenerated);
     return { model: check.model, assumptions, root, coverage, violation, guesses };
   };
   const given = yield* checkConflict(subjectOf(search, root), check);
-  if ('law' in given) return result(given, false);
+  if ('law' in given) return toTrial(given, false);
 
   const starts = startingValues(check, subjectOf(search, root));
   const play = (run: Sandbox, seed: number) =>
     playHistory(subjectOf(search, root, run), starts[seed % starts.length], seed, coverage);
-  function* confirm(found: Violation): Steps<Violation | 'clean'> {
+  function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
     // The conflict of an idempotence violation is the repeated merge, which shows the violation only by comparison.
     const outcome =
       found.law === 'idempotence'
@@ -133,11 +133,11 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
     const step = code.canBatch() ? code.sandbox.batch((run) => playBatch(run).next()) : undefined;
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
     // Calls in a batch share their globals, so a failure counts only if it recurs with each call isolated, as on a node.
-    const confirmed = found === 'clean' || !step?.done || code.isDirect ? found : yield* confirm(found);
-    if (confirmed !== 'clean') return result(confirmed, true);
+    const confirmed = found === 'clean' || !step?.done || code.isDirect ? found : yield* confirmViolation(found);
+    if (confirmed !== 'clean') return toTrial(confirmed, true);
     onProgress?.(coverage.conflicts / check.conflicts);
   }
-  return result(undefined, true);
+  return toTrial(undefined, true);
 }
 
 const FIT_HISTORIES = 20;

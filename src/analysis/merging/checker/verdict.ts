@@ -29,9 +29,10 @@ export interface Decision {
 
 const typesOf = ({ candidates }: Field): string => [...new Set(candidates.map(({ type }) => type))].join(' or ');
 const isAlgebraic = (law: Law | undefined): boolean => ALGEBRAIC_LAWS.some((one) => one === law);
-const listed = (trial: Trial): readonly Violation[] => (trial.violation === undefined ? [] : [trial.violation]);
+const trialViolations = (trial: Trial): readonly Violation[] =>
+  trial.violation === undefined ? [] : [trial.violation];
 
-export function* decide(search: Search): Steps<Decision> {
+export function* decideVerdict(search: Search): Steps<Decision> {
   // A function for a client and a server usually prefers one of them on purpose, so its order laws come last.
   const isSided = hasSides(search.signature, search.code);
   const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
@@ -48,11 +49,12 @@ export function* decide(search: Search): Steps<Decision> {
     const questions = first.guesses.map(
       (field) => `Specify the type of "${field.path}": it could be ${typesOf(field)}.`,
     );
-    return { trial: first, violations: listed(first), questions };
+    return { trial: first, violations: trialViolations(first), questions };
   }
   if (best.violation !== undefined)
     return (
-      (isSided ? yield* explainByWinner(search, best) : undefined) ?? (yield* convict(search, best, best.violation))
+      (isSided ? yield* explainByWinner(search, best) : undefined) ??
+      (yield* counterexampleDecision(search, best, best.violation))
     );
 
   const ordered = isSided ? yield* runTrial(withModel(search, best.model), best.assumptions) : best;
@@ -61,13 +63,13 @@ export function* decide(search: Search): Steps<Decision> {
   const assumptions = [...assumptionQuestions(search.check.model, passed), ...(asymmetry ? [asymmetry.question] : [])];
   return {
     trial: passed,
-    violations: [...listed(first), ...listed(ordered)],
-    questions: [...assumptions, ...gaps(passed)],
-    model: assumptions.length === 0 ? undefined : { ...pinned(passed), ...asymmetry?.model },
+    violations: [...trialViolations(first), ...trialViolations(ordered)],
+    questions: [...assumptions, ...coverageGaps(passed)],
+    model: assumptions.length === 0 ? undefined : { ...explicitModel(passed), ...asymmetry?.model },
   };
 }
 
-function* convict(search: Search, trial: Trial, found: Violation): Steps<Decision> {
+function* counterexampleDecision(search: Search, trial: Trial, found: Violation): Steps<Decision> {
   const base = withModel(search, trial.model);
   // An ambiguous field may have none of its candidate types: a bit mask looks like any other number.
   const field = allFields(trial.root).find(({ path }) => path === found.path);
@@ -89,8 +91,8 @@ function* convict(search: Search, trial: Trial, found: Violation): Steps<Decisio
     if (next === undefined) break;
     violations.push(next);
   }
-  const rank = ({ law }: Violation) => (law === violation.law ? -1 : LAWS.indexOf(law));
-  return { trial, violations: violations.sort((a, b) => rank(a) - rank(b)), questions: [] };
+  const lawPriority = ({ law }: Violation) => (law === violation.law ? -1 : LAWS.indexOf(law));
+  return { trial, violations: violations.sort((a, b) => lawPriority(a) - lawPriority(b)), questions: [] };
 }
 
 /** The function may keep one side's whole document whenever both changed it, as RxDB's default handler does. */
@@ -103,7 +105,7 @@ function* explainByWinner(search: Search, failed: Trial): Steps<Decision | undef
     );
     const question = `Specify the type of "$" and model.winner if the whole ${winner} document is meant to win every conflict. The other side's edits are then lost.`;
     if (trial.violation === undefined)
-      return { trial, violations: listed(failed), questions: [question], model: trial.model };
+      return { trial, violations: trialViolations(failed), questions: [question], model: trial.model };
   }
   return undefined;
 }
@@ -130,7 +132,7 @@ function* explainOrder(
 const isAssumed = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
 
 /** What accepting a type means for the user's data. */
-function consequence({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
+function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
   if (type === 'lww' || (type === 'record' && by?.includes('*') === false))
     return ' Last write wins: the earlier of two concurrent edits is lost, even in another field.';
   if (atomic || (type === 'register' && instead.type !== 'register'))
@@ -151,7 +153,7 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
       candidates: [first = spec],
     } = field;
     if (isAssumed(field))
-      return `Specify the type of "${path}": the function fails as ${specText(first)}, but not as ${specText(spec)}.${consequence(spec, first)}`;
+      return `Specify the type of "${path}": the function fails as ${specText(first)}, but not as ${specText(spec)}.${describeAssumption(spec, first)}`;
     if (source !== 'ambiguous') return [];
     return `Specify the type of "${path}": the function passes as ${spec.type}, but the data fits ${typesOf(field)}.`;
   });
@@ -164,7 +166,7 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
 }
 
 /** The trial's model, with its assumptions written out. A type inside a container needs the container's type too. */
-function pinned({ root, model }: Trial): ModelSpec {
+function explicitModel({ root, model }: Trial): ModelSpec {
   const fields = allFields(root);
   const open = fields.filter((field) => isAssumed(field) || field.source === 'ambiguous');
   const types = fields
@@ -177,7 +179,7 @@ function pinned({ root, model }: Trial): ModelSpec {
 }
 
 /** The reasons why finding no violation is not yet a pass. */
-function gaps({ model, root, coverage }: Trial): readonly string[] {
+function coverageGaps({ model, root, coverage }: Trial): readonly string[] {
   const lacksRule = model.invariant === undefined && allFields(root).some(({ spec }) => spec.type === 'custom');
   return [
     ...coverage.gaps(Object.keys(model.edits ?? {})),
@@ -228,7 +230,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     return field.item === undefined && !other.guesses.some(({ path }) => path === field.path);
   }
 
-  function* explore(
+  function* searchModels(
     trial: Trial,
     assumptions: Assumptions,
     allows: (spec: FieldSpec) => boolean,
@@ -245,7 +247,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
       if (!trials.has(key) && budget-- <= 0) return undefined;
       const other = trials.get(key) ?? (yield* runTrial(withModel(search, failed.model), next));
       trials.set(key, other);
-      const result = yield* explore(other, next, allows);
+      const result = yield* searchModels(other, next, allows);
       if (result?.trial.violation === undefined || !result.causes.has(field.path)) return result;
       for (const cause of result.causes) causes.add(cause);
       if (best === undefined || (yield* isBetter(field, result.trial, best))) best = result.trial;
@@ -253,8 +255,8 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     return { trial: best ?? trial, causes };
   }
 
-  const design = yield* explore(failed, new Map(), (spec) => !isRestriction(spec));
+  const design = yield* searchModels(failed, new Map(), (spec) => !isRestriction(spec));
   if (design !== undefined && design.trial.violation === undefined) return design.trial;
   budget = MAX_MODELS;
-  return (yield* explore(failed, new Map(), () => true))?.trial;
+  return (yield* searchModels(failed, new Map(), () => true))?.trial;
 }

@@ -99,17 +99,21 @@ export function excerpt(value: OptionalJson, other: OptionalJson): Excerpt {
   const shared = isComparable ? Math.min(tokens.length, others.length) : 0;
   while (start < shared && tokens[start] === others[start]) start++;
   while (start + end < shared && tokens.at(-1 - end) === others.at(-1 - end)) end++;
-  const part = (from: number, to?: number) => [...tokens.slice(from, to).join('')];
-  const [before, changed, after] = [part(0, start), part(start, tokens.length - end), part(tokens.length - end)];
+  const charactersBetween = (from: number, to?: number) => [...tokens.slice(from, to).join('')];
+  const [before, changed, after] = [
+    charactersBetween(0, start),
+    charactersBetween(start, tokens.length - end),
+    charactersBetween(tokens.length - end),
+  ];
   const room = before.length + changed.length + after.length > MAX_SHOWN_LENGTH / 2 ? CONTEXT_LENGTH : Infinity;
-  const head = (characters: string[], length: number) =>
+  const truncateEnd = (characters: string[], length: number) =>
     characters.length > length ? `${characters.slice(0, length).join('')}…` : characters.join('');
   return [
     before.length > room ? `…${before.slice(-room).join('')}` : before.join(''),
     changed.length > MAX_SHOWN_LENGTH
-      ? head(changed, MAX_SHOWN_LENGTH / 2) + changed.slice(-MAX_SHOWN_LENGTH / 2).join('')
+      ? truncateEnd(changed, MAX_SHOWN_LENGTH / 2) + changed.slice(-MAX_SHOWN_LENGTH / 2).join('')
       : changed.join(''),
-    head(after, room),
+    truncateEnd(after, room),
   ];
 }
 

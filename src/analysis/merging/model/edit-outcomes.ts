@@ -90,17 +90,17 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
         clock?.isLikely === true && clock.path === id,
       ),
     );
-    const order = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
+    const itemOrder = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
     const moves = [...sides.entries()]
       .filter(([, side]) => spec.type !== 'record' && !inSameOrder(old, side))
       .map(([sibling, side]): SiblingEdit => {
         const outcome = inSameOrder(side, now) ? 'kept' : inSameOrder(old, now) ? 'dropped' : 'combined';
-        return { sibling, value: order(side), outcome: result && outcome };
+        return { sibling, value: itemOrder(side), outcome: result && outcome };
       });
     if (moves.length === 0) return places;
     return [
       ...places,
-      { at: at === ROOT ? 'order' : `order of ${at}`, base: order(old), edits: moves, merged: order(now) },
+      { at: at === ROOT ? 'order' : `order of ${at}`, base: itemOrder(old), edits: moves, merged: itemOrder(now) },
     ];
   };
   return walk(ROOT, conflict.base, conflict.siblings, result?.value);
@@ -108,8 +108,8 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
 
 /** At most `limit` places. If some must be left out, those with a dropped edit stay. */
 export function droppedFirst(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
-  const drops = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
-  return places.length > limit ? places.toSorted((a, b) => drops(b) - drops(a)).slice(0, limit) : places;
+  const droppedRank = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
+  return places.length > limit ? places.toSorted((a, b) => droppedRank(b) - droppedRank(a)).slice(0, limit) : places;
 }
 
 /** How to match the entries of these values. Undefined if they can only be compared whole. */

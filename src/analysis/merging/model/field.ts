@@ -105,17 +105,17 @@ export const allFields = (field: Field): readonly Field[] => [
 
 /** Orders numbers, timestamps, strings and booleans, or the `values` of a maximum or minimum. */
 export function compare({ type, values }: FieldSpec, a: OptionalJson, b: OptionalJson): number {
-  const rank = (value: OptionalJson): readonly (number | string)[] => {
+  const sortKey = (value: OptionalJson): readonly (number | string)[] => {
     if (values !== undefined && type !== 'set') return [values.map(textOf).indexOf(textOf(value))];
     return clockParts(value) ?? [typeof value === 'string' ? value : Number(value ?? -Infinity)];
   };
-  const other = rank(b);
-  const orders = rank(a).map((part, i) => Number(part > (other[i] ?? part)) - Number(part < (other[i] ?? part)));
+  const other = sortKey(b);
+  const orders = sortKey(a).map((part, i) => Number(part > (other[i] ?? part)) - Number(part < (other[i] ?? part)));
   return orders.find((order) => order !== 0) ?? 0;
 }
 
 /** Returns the value with its collections emptied and its counters at zero. */
-export function emptied(field: Field | undefined, value: Json): Json {
+export function emptyValueOf(field: Field | undefined, value: Json): Json {
   if (field === undefined || value === null) return value;
   const { spec, children } = field;
   if (spec.type === 'counter') return 0;
@@ -125,7 +125,7 @@ export function emptied(field: Field | undefined, value: Json): Json {
     field,
     [...entriesOf(spec, value)].map(([name, part]) => [
       name,
-      spec.by === `${name}.*` ? part : emptied(children.get(name), part),
+      spec.by === `${name}.*` ? part : emptyValueOf(children.get(name), part),
     ]),
   );
 }

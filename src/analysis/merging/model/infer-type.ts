@@ -28,7 +28,7 @@ const REGISTER: FieldSpec = { type: 'register' };
 const CONSTANT: FieldSpec = { type: 'constant' };
 const RECORD: FieldSpec = { type: 'record' };
 const SET: FieldSpec = { type: 'set' };
-const when = (condition: boolean, ...specs: FieldSpec[]): FieldSpec[] => (condition ? specs : []);
+const specsIf = (condition: boolean, ...specs: FieldSpec[]): FieldSpec[] => (condition ? specs : []);
 const isNumber = (value: unknown): value is number => typeof value === 'number';
 
 /** What the enclosing record says about a field. */
@@ -48,10 +48,10 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   // Without an example of an item, any generated one would be a guess.
   if (!isRoot && !isChanged(seen) && samples.every((one) => ['[]', '{}'].includes(textOf(one))))
     return { candidates: [CONSTANT] };
-  const bookkeeping = when(NAMES.bookkeeping(name), { type: 'ignore' });
+  const bookkeeping = specsIf(NAMES.bookkeeping(name), { type: 'ignore' });
   if (mayBeClock(seen) && (isRecordClock || NAMES.timestamp(name) || NAMES.clock(name) || samples.every(isHlc))) {
-    const counter = when(NAMES.clock(name) && samples.every(isNumber), { type: 'counter' });
-    const constant = when(!isChanged(seen), CONSTANT);
+    const counter = specsIf(NAMES.clock(name) && samples.every(isNumber), { type: 'counter' });
+    const constant = specsIf(!isChanged(seen), CONSTANT);
     return {
       candidates: [{ type: 'timestamp' }, { type: 'version' }, REGISTER, ...counter, ...constant, ...bookkeeping],
     };
@@ -61,14 +61,14 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
     return { candidates: [{ type: 'writer' }, REGISTER] };
   const inferred = samples.every(isArray) ? inferArray(name, samples, seen) : inferScalar(name, samples, seen);
   // A merge that works field by field treats an array as one value.
-  const candidates = [...inferred.candidates, ...when(!isRoot && samples.every(isArray), REGISTER), ...bookkeeping];
+  const candidates = [...inferred.candidates, ...specsIf(!isRoot && samples.every(isArray), REGISTER), ...bookkeeping];
   if (isChanged(seen) || NAMES.quantity(name)) return { ...inferred, candidates };
   return { candidates: NAMES.fixed(name) ? [CONSTANT] : [...candidates, CONSTANT] };
 }
 
 function inferScalar(name: string, samples: readonly Json[], seen: Occurrences): Inference {
-  const bounds = [...when(!hasMoved(seen, -1), { type: 'max' }), ...when(!hasMoved(seen, 1), { type: 'min' })];
-  const stamp = when(name !== '' && mayBeClock(seen), { type: 'timestamp' }, { type: 'version' });
+  const bounds = [...specsIf(!hasMoved(seen, -1), { type: 'max' }), ...specsIf(!hasMoved(seen, 1), { type: 'min' })];
+  const stamp = specsIf(name !== '' && mayBeClock(seen), { type: 'timestamp' }, { type: 'version' });
   if (samples.every(isDate)) return { candidates: [REGISTER, ...bounds, ...stamp], isAmbiguous: bounds.length > 0 };
   if (samples.every(isNumber)) {
     const min = [1, 0].find((bound) => samples.every((value) => value >= bound));
@@ -90,16 +90,20 @@ function inferScalar(name: string, samples: readonly Json[], seen: Occurrences):
   return {
     candidates: [
       REGISTER,
-      ...when(isText, { type: 'text' }, ...when(/\n/.test(samples.join()), { type: 'text', inPlace: true })),
-      ...when(isEnumeration || (samples.length > 2 && !isText), { type: 'register', values: samples }, ...progressions),
-      ...when(!isText && samples.every((one) => typeof one === 'string'), { type: 'text' }),
+      ...specsIf(isText, { type: 'text' }, ...specsIf(/\n/.test(samples.join()), { type: 'text', inPlace: true })),
+      ...specsIf(
+        isEnumeration || (samples.length > 2 && !isText),
+        { type: 'register', values: samples },
+        ...progressions,
+      ),
+      ...specsIf(!isText && samples.every((one) => typeof one === 'string'), { type: 'text' }),
     ],
   };
 }
 
 const orGrowOnly = (spec: FieldSpec, seen: Occurrences): FieldSpec[] => [
   spec,
-  ...when(!hasRemoval(spec, seen), { ...spec, growOnly: true }),
+  ...specsIf(!hasRemoval(spec, seen), { ...spec, growOnly: true }),
 ];
 
 /** The ways to merge an object with fixed fields, starting with the one that loses no edit. */
@@ -117,12 +121,12 @@ export function recordDesigns(seen: Occurrences, isRoot: boolean): FieldSpec[] {
   const lww = clocks.map(({ path }): FieldSpec => ({ type: 'lww', by: path }));
   const designs: FieldSpec[] = [
     ...findFieldClocks(seen).map((by): FieldSpec => ({ type: 'record', by })),
-    ...when(isRegister && first?.isLikely === true, ...lww.slice(0, 1)),
+    ...specsIf(isRegister && first?.isLikely === true, ...lww.slice(0, 1)),
     RECORD,
     ...lww,
     ...clocks.map(({ path }): FieldSpec => ({ type: 'record', by: path })),
   ];
-  const atomic = when(!isRoot && payload.length > 1, {
+  const atomic = specsIf(!isRoot && payload.length > 1, {
     type: 'record',
     atomic: true,
     ...(deletedFlag && { deletedFlag }),
@@ -151,9 +155,9 @@ function inferObject(
     );
   return {
     candidates: [
-      ...when(isMap, ...orGrowOnly({ type: 'map' }, seen)),
+      ...specsIf(isMap, ...orGrowOnly({ type: 'map' }, seen)),
       ...designs,
-      ...when(isPerClient, { type: 'per-client-counter' }),
+      ...specsIf(isPerClient, { type: 'per-client-counter' }),
     ],
   };
 }
@@ -174,8 +178,10 @@ export function findKeys(lists: readonly (readonly Json[])[]): readonly string[]
   if (unique.includes('id')) return ['id'];
   if (unique.some(NAMES.id)) return unique.filter(NAMES.id);
   const known = findIdentityField(lists);
-  const rank = (name: string): number => (name === known ? 0 : isNumber(propertyAt(first, name)) ? 2 : 1);
-  return unique.filter((name) => !NAMES.quantity(name) && !NAMES.counter(name)).sort((a, b) => rank(a) - rank(b));
+  const keyFieldRank = (name: string): number => (name === known ? 0 : isNumber(propertyAt(first, name)) ? 2 : 1);
+  return unique
+    .filter((name) => !NAMES.quantity(name) && !NAMES.counter(name))
+    .sort((a, b) => keyFieldRank(a) - keyFieldRank(b));
 }
 
 function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occurrences): Inference {
@@ -183,7 +189,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
   const hasFixedLength = items.length > 0 && lists.every((list) => list.length === lists[0]?.length);
   if (lists.some((list) => distinct(list).length < list.length))
     return {
-      candidates: [...when(hasFixedLength, RECORD), REGISTER, { type: 'custom', unordered: true }],
+      candidates: [...specsIf(hasFixedLength, RECORD), REGISTER, { type: 'custom', unordered: true }],
       isAmbiguous: true,
     };
   if (hasFixedLength && items.every(isNumber)) return { candidates: [SET, RECORD, REGISTER], isAmbiguous: true };
@@ -191,7 +197,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
   const [key] = keys;
   const unordered = [
     ...keys.map((one): FieldSpec => ({ type: 'keyed-list', key: one })),
-    ...when(key === undefined || !NAMES.id(key), SET),
+    ...specsIf(key === undefined || !NAMES.id(key), SET),
   ];
   const ordered: FieldSpec = { type: 'ordered-list', key };
   const steps = stepsOf(seen).map(
@@ -212,14 +218,14 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
   const lacksKey = key === undefined && items.some(isObject);
   return {
     candidates: [
-      ...when(
+      ...specsIf(
         isOrdered,
         { ...ordered, moves },
-        ...when(!moves && !inserts, { ...ordered, appendOnly: true, growOnly: !hasRemoval(ordered, seen) }),
+        ...specsIf(!moves && !inserts, { ...ordered, appendOnly: true, growOnly: !hasRemoval(ordered, seen) }),
       ),
       // Clients that mark items as deleted do not also remove them.
       ...unordered.flatMap((spec) => orGrowOnly(spec, seen).slice(hasFlags ? -1 : 0)),
-      ...when(lacksKey, { type: 'custom', unordered: true }),
+      ...specsIf(lacksKey, { type: 'custom', unordered: true }),
     ],
     isAmbiguous: lacksKey,
   };

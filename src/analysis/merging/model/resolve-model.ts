@@ -86,7 +86,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     const given = implied === undefined || implied.some(({ type }) => type === stated?.type) ? stated : undefined;
     const below = matching.flatMap((rule) => rule.segments[segments.length] ?? []);
     const inferred: Inference = given
-      ? { candidates: [complete(given, position)] }
+      ? { candidates: [completeSpec(given, position)] }
       : implied
         ? { candidates: implied }
         : withTombstones(infer(position, below, model), position);
@@ -186,24 +186,24 @@ function childPositions(spec: FieldSpec, position: Position, lists: readonly Fie
   const { path, seen, keys = [], inLww } = position;
   const fields = [...entryOccurrences(spec, seen)];
   const implied = new Map(position.implied);
-  const imply = (name: string, ...specs: FieldSpec[]) => implied.set(childPath(path, name), specs);
+  const addImpliedSpecs = (name: string, ...specs: FieldSpec[]) => implied.set(childPath(path, name), specs);
   const { by, deletedFlag } = spec;
   if (by?.endsWith('.*')) {
-    imply(by.slice(0, -2), { type: 'map', growOnly: true });
-    imply(by, ...TIME);
+    addImpliedSpecs(by.slice(0, -2), { type: 'map', growOnly: true });
+    addImpliedSpecs(by, ...TIME);
   } else if (by !== undefined)
     for (const [name] of fields)
-      imply(
+      addImpliedSpecs(
         by.replace('*', () => name),
         ...TIME,
       );
-  if (deletedFlag !== undefined) imply(deletedFlag, { type: 'register' });
+  if (deletedFlag !== undefined) addImpliedSpecs(deletedFlag, { type: 'register' });
   for (const { tombstones = '' } of lists.map((list) => list.spec)) {
     // A function may purge tombstones by their age.
     const canExpire = samplesOf(occurrencesAt(seen, tombstones)).some(containsTime);
-    imply(tombstones, { type: 'tombstones' }, ...(canExpire ? [{ type: 'ignore' } as const] : []));
+    addImpliedSpecs(tombstones, { type: 'tombstones' }, ...(canExpire ? [{ type: 'ignore' } as const] : []));
   }
-  for (const key of keys) imply(key.replace(/\..*/, ''), { type: 'constant' });
+  for (const key of keys) addImpliedSpecs(key.replace(/\..*/, ''), { type: 'constant' });
   const likely = findClocks(seen).filter(({ isLikely }) => isLikely);
   const clocks = [...(by === undefined ? [] : [by]), ...likely.map((clock) => clock.path)];
   return fields.map(([name, occurrences]) => ({
@@ -231,7 +231,7 @@ function itemPosition(spec: FieldSpec, { path, seen, inLww, implied }: Position)
 }
 
 /** Fills in an omitted `key` or `by`, and validates the type against the data. */
-function complete(given: FieldSpec, { path, seen, record = [] }: Position): FieldSpec {
+function completeSpec(given: FieldSpec, { path, seen, record = [] }: Position): FieldSpec {
   const spec = { ...given };
   if (spec.type === 'keyed-list') spec.key ??= findKeys(samplesOf(seen).filter(isArray))[0];
   if (spec.type === 'lww') spec.by ??= findClocks(seen)[0]?.path;
@@ -244,9 +244,11 @@ function complete(given: FieldSpec, { path, seen, record = [] }: Position): Fiel
 }
 
 function missingField({ type, by, deletedFlag, tombstones }: FieldSpec, seen: Occurrences, record: Occurrences) {
-  const lacks = (within: Occurrences, path: string) => samplesOf(occurrencesAt(within, path)).length === 0;
-  if (tombstones !== undefined && lacks(record, tombstones)) return `there is no field "${tombstones}" beside it`;
-  if (deletedFlag !== undefined && lacks(seen, deletedFlag)) return `it has no field "${deletedFlag}" with a value`;
+  const lacksSamples = (within: Occurrences, path: string) => samplesOf(occurrencesAt(within, path)).length === 0;
+  if (tombstones !== undefined && lacksSamples(record, tombstones))
+    return `there is no field "${tombstones}" beside it`;
+  if (deletedFlag !== undefined && lacksSamples(seen, deletedFlag))
+    return `it has no field "${deletedFlag}" with a value`;
   if (by === undefined) return undefined;
   const names = type === 'record' ? [...entryOccurrences({ type }, seen).keys()] : [''];
   const clocks = names.flatMap((name) =>
@@ -263,40 +265,40 @@ function missingField({ type, by, deletedFlag, tombstones }: FieldSpec, seen: Oc
 function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   const { type, by, values } = spec;
   const samples = samplesOf(seen);
-  const unless = (fits: boolean, message: string) => (fits ? undefined : message);
+  const errorUnless = (fits: boolean, message: string) => (fits ? undefined : message);
   if (isList(spec)) {
     if (!samples.every(isArray)) return 'it is not an array';
     if (type === 'keyed-list' && spec.key === undefined) return 'it needs a "key" option';
     if (spec.key !== undefined && samples.flat().length === 0) return 'the data has no example item';
     if (samples.flat().some((item) => keyFields(spec).some((name) => propertyAt(item, name) === undefined)))
       return 'an item has no such key';
-    return unless(
+    return errorUnless(
       samples.every((list) => entriesOf(spec, list).size === list.length),
       'it has duplicate items',
     );
   }
   if (values !== undefined)
-    return unless(
+    return errorUnless(
       samples.every((one) => values.map(textOf).includes(textOf(one))),
       'it has a value that is not listed',
     );
-  if (type === 'counter') return unless(samples.every(Number.isFinite), 'it is not a number');
-  if (isTime(spec)) return unless(samples.every(isClock), 'it is not a number, a date or a hybrid logical clock');
+  if (type === 'counter') return errorUnless(samples.every(Number.isFinite), 'it is not a number');
+  if (isTime(spec)) return errorUnless(samples.every(isClock), 'it is not a number, a date or a hybrid logical clock');
   if (type === 'text')
-    return unless(
+    return errorUnless(
       samples.every((one) => typeof one === 'string'),
       'it is not a string',
     );
   if (type === 'max' || type === 'min')
-    return unless(
+    return errorUnless(
       samples.every((one) => typeof one === 'number' || typeof one === 'boolean' || isDate(one)),
       'it needs a "values" option that lists its values in ascending order',
     );
-  if (type === 'map') return unless(samples.every(isObject), 'it is not an object');
-  if (type === 'record') return unless(samples.every(isObject) || samples.every(isArray), 'it is not an object');
-  if (type === 'lww') return unless(by !== undefined, 'it needs a "by" option that names its timestamp field');
+  if (type === 'map') return errorUnless(samples.every(isObject), 'it is not an object');
+  if (type === 'record') return errorUnless(samples.every(isObject) || samples.every(isArray), 'it is not an object');
+  if (type === 'lww') return errorUnless(by !== undefined, 'it needs a "by" option that names its timestamp field');
   if (type !== 'per-client-counter') return undefined;
-  return unless(
+  return errorUnless(
     samples.every((one) => isObject(one) && Object.values(one).every(Number.isFinite)),
     'it is not an object of numbers',
   );

@@ -25,9 +25,9 @@ function textEdit(base: string, edited: string, separator: string): TextEdit {
 
 /** Compares words, so that a merge may also combine two edits of one line. */
 export function containsEdit(base: string, edited: string, merged: string): boolean {
-  const words = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
-  const { added, removed } = textEdit(words(base), words(edited), ' ');
-  const result = unitsOf(words(merged), ' ');
+  const normaliseSpaces = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
+  const { added, removed } = textEdit(normaliseSpaces(base), normaliseSpaces(edited), ' ');
+  const result = unitsOf(normaliseSpaces(merged), ' ');
   if (added.length > 0) return added.every((word) => merged.includes(word));
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }

@@ -11,10 +11,10 @@ import { type AskNode, surveyReplicas } from './merkle-survey';
 /** REQUIRES: no grant is running. */
 export function inspectCluster<Q extends Query>(executor: Executor, settings: Settings, query: Q): Steps<ResultOf<Q>> {
   const ask: AskNode = (node, asked) => wait(executor.inspect(node, settings, asked));
-  return answer(ask, settings, query) as Steps<ResultOf<Q>>;
+  return runQuery(ask, settings, query) as Steps<ResultOf<Q>>;
 }
 
-function* answer(ask: AskNode, settings: Settings, query: Query): Steps<ResultOf<Query>> {
+function* runQuery(ask: AskNode, settings: Settings, query: Query): Steps<ResultOf<Query>> {
   switch (query.kind) {
     case 'Records': {
       const nodes: NodeRecords[] = [];

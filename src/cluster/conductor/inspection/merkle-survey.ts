@@ -44,7 +44,7 @@ export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQ
   }
   const ring = sharedRing(settings, changes);
   const keyRange = query.key === undefined ? undefined : rangesOf(ring, settings.n).rangeOf(ring.tokenOf(query.key));
-  const candidates = rank(pairsOf(roots), query, keyRange?.name);
+  const candidates = rankCandidates(pairsOf(roots), query, keyRange?.name);
   const ranges = new Map<string, MerkleSurvey['ranges'][number]>();
   for (const { range, differs } of candidates) if (differs || !ranges.has(range)) ranges.set(range, { range, differs });
   const differing = candidates.filter(({ differs }) => differs);
@@ -88,7 +88,7 @@ function pairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candida
 }
 
 /** Sorts the most interesting pair first. */
-function rank(candidates: Candidate[], query: MerkleQuery, keyRange: string | undefined): Candidate[] {
+function rankCandidates(candidates: Candidate[], query: MerkleQuery, keyRange: string | undefined): Candidate[] {
   const criteria: readonly ((one: Candidate) => boolean | number)[] = [
     ({ range }) => range === query.range,
     (one) => isPair(one, query.pair),
@@ -128,7 +128,7 @@ function* compare(ask: AskNode, query: MerkleQuery, range: string, pair: Replica
     listed.push({ bucket, rows });
   }
   const keys = listed.flatMap(({ rows }) => rows.map(({ key }) => key));
-  const [own, other] = [yield* summaries(ask, pair[0], keys), yield* summaries(ask, pair[1], keys)];
+  const [own, other] = [yield* fetchSummaries(ask, pair[0], keys), yield* fetchSummaries(ask, pair[1], keys)];
   return {
     ...trees,
     keys: counts.keys.reduce((sum, count) => sum + count, 0),
@@ -141,7 +141,7 @@ function* compare(ask: AskNode, query: MerkleQuery, range: string, pair: Replica
 }
 
 // A corrupt block can hide a key's versions while its digest is still in the node's tree.
-function* summaries(ask: AskNode, node: NodeId, keys: readonly string[]) {
+function* fetchSummaries(ask: AskNode, node: NodeId, keys: readonly string[]) {
   try {
     const found = yield* ask(node, { kind: 'Summaries', keys });
     return new Map(keys.map((key, i) => [key, found[i]]));

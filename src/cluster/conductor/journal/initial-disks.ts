@@ -63,7 +63,7 @@ function packDiskCopy(parts: DiskCopy): Uint8Array {
         .byte(1 + FILE_STORES.indexOf(part.store))
         .varint(part.file)
         .varint(part.chunk);
-    writer.prefixed(part.value);
+    writer.lengthPrefixed(part.value);
   }
   return deflateSync(writer.view(), { level: 6 });
 }
@@ -91,16 +91,17 @@ export function unpackDiskCopy(node: NodeId, copy: Uint8Array): DiskCopy {
 }
 
 function readParts(reader: ByteReader): DiskCopy {
-  if (reader.varint() !== FORMAT) throw reader.damaged();
+  if (reader.varint() !== FORMAT) throw reader.truncationError();
   const parts: DiskCopy[number][] = [];
   while (reader.remaining > 0) {
     const kind = reader.byte();
     const store = FILE_STORES[kind - 1];
-    if (kind === META) parts.push({ kind: 'PutMeta', name: textOf(reader.prefixed()), value: reader.prefixed() });
-    else if (store === undefined) throw reader.damaged();
+    if (kind === META)
+      parts.push({ kind: 'PutMeta', name: textOf(reader.lengthPrefixed()), value: reader.lengthPrefixed() });
+    else if (store === undefined) throw reader.truncationError();
     else {
-      const [file, chunk, value] = [reader.varint(), reader.varint(), reader.prefixed()];
-      if (value.length > MAX_CHUNK_BYTES) throw reader.damaged();
+      const [file, chunk, value] = [reader.varint(), reader.varint(), reader.lengthPrefixed()];
+      if (value.length > MAX_CHUNK_BYTES) throw reader.truncationError();
       parts.push({ kind: 'PutChunk', store, file, chunk, value });
     }
   }

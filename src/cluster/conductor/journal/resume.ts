@@ -25,12 +25,12 @@ export function reconcileSnapshot(
   fallbackIncarnation: number | undefined,
 ): ClusterSnapshot {
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
-  const ring = disks.map(ringOn).reduce(newer, snapshot.ring);
+  const ring = disks.map(ringOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
   // A joining node proposes its own addition again. A removal found on no disk reached no node, so it is dropped and
   // can be requested again.
   const additions = snapshot.asked.filter(({ kind }) => kind !== 'remove');
-  const asked = distinct([...changesIn(ring), ...additions, ...proposals]);
+  const asked = distinctChanges([...changesIn(ring), ...additions, ...proposals]);
   const removed = new Set(ring?.changes.map(leavingNodeOf));
   const hasLeft = (node: NodeId): boolean => removed.has(node) && !diskOf.has(node);
   const hosts = [...snapshot.hosts, ...missingHosts(settings, snapshot, ring, asked)].flatMap((host) => {
@@ -41,7 +41,7 @@ export function reconcileSnapshot(
   return {
     ...snapshot,
     session: Math.max(snapshot.session, ...watermarks.map(({ session }) => session)),
-    at: latest(snapshot.at, ...watermarks.map(({ until }) => until)),
+    at: latestTime(snapshot.at, ...watermarks.map(({ until }) => until)),
     hosts,
     ring,
     asked,
@@ -49,10 +49,10 @@ export function reconcileSnapshot(
   };
 }
 
-const distinct = (changes: readonly RingChange[]): readonly RingChange[] =>
+const distinctChanges = (changes: readonly RingChange[]): readonly RingChange[] =>
   changes.filter((change, i) => changes.findIndex((one) => sameChange(one, change)) === i);
 
-const latest = (...times: readonly LabTime[]): LabTime => labTime(Math.max(...times));
+const latestTime = (...times: readonly LabTime[]): LabTime => labTime(Math.max(...times));
 
 function ringOn({ ring }: DiskSummary): KnownRing | undefined {
   if (ring === undefined) return undefined;
@@ -60,7 +60,7 @@ function ringOn({ ring }: DiskSummary): KnownRing | undefined {
   return { term, epoch, claimant, changes, change: joint?.change, queue };
 }
 
-const newer = (a: KnownRing | undefined, b: KnownRing | undefined): KnownRing | undefined =>
+const newerRing = (a: KnownRing | undefined, b: KnownRing | undefined): KnownRing | undefined =>
   a === undefined || (b !== undefined && isNewerRing(b, a)) ? b : a;
 
 const changesIn = (ring: KnownRing | undefined): readonly RingChange[] =>
@@ -111,8 +111,10 @@ export function inferSettings(disks: readonly DiskSummary[], defaults: Settings)
   ]);
   const first = [...known].filter((node) => !added.has(node));
   const inOrder = first.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const atMost = (count: number): number => Math.min(count, first.length);
+  const capAtNodeCount = (count: number): number => Math.min(count, first.length);
   const { n, r, w } = defaults;
   const nodes = inOrder.map((id) => ({ id, capacity: 1, rack: undefined }));
-  return first.length === 0 ? defaults : { ...defaults, nodes, n: atMost(n), r: atMost(r), w: atMost(w) };
+  return first.length === 0
+    ? defaults
+    : { ...defaults, nodes, n: capAtNodeCount(n), r: capAtNodeCount(r), w: capAtNodeCount(w) };
 }

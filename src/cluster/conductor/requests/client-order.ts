@@ -50,7 +50,7 @@ export class ClientOrder {
     const before = new Set(meanwhile === true ? [] : this.#unanswered.get(request.client ?? ''));
     const context = request.op === 'get' ? undefined : request.context;
     if (typeof context === 'object' && 'answer' in context && isOpen(context.answer)) before.add(context.answer);
-    if (request.client !== undefined) this.#await(request.client, request.request);
+    if (request.client !== undefined) this.#trackUnanswered(request.client, request.request);
     if (before.size > 0) this.#held.set(request.request, { command, before });
     return before.size > 0;
   }
@@ -72,7 +72,7 @@ export class ClientOrder {
     return this.nextAt === at ? this.#due.shift()?.command : undefined;
   }
 
-  #await(client: string, request: RequestId): void {
+  #trackUnanswered(client: string, request: RequestId): void {
     const unanswered = this.#unanswered.get(client) ?? new Set();
     this.#unanswered.set(client, unanswered.add(request));
   }

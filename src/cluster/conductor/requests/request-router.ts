@@ -138,12 +138,12 @@ export class RequestRouter {
     const via = wanted ?? this.#firstAwake(request.key);
     if (via !== undefined && this.#roster.isLive(via)) {
       this.#open.set(request.request, { request, via, received: false, answer: undefined });
-      this.#roster.enqueue(this.#roster.of(via), { kind: 'Client', at, request });
+      this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
       return;
     }
     const reason = via === undefined ? reasonFor('all-nodes-down') : reasonFor('node-down', via);
     this.#traceReceived(request, at);
-    this.#answer(request, nodeId(LAB), 'failed', reason, at);
+    this.#respondFromLab(request, nodeId(LAB), 'failed', reason, at);
   }
 
   /** Updates a request's state from a trace event. Requests of load clients are known only through these events. */
@@ -167,7 +167,7 @@ export class RequestRouter {
   forwardReply(timed: TimedReply): void {
     const open = this.#open.get(timed.reply.request);
     if (open === undefined) return;
-    if (open.answer === undefined) this.#answered(open.request, timed.reply, timed.at);
+    if (open.answer === undefined) this.#recordResponse(open.request, timed.reply, timed.at);
     if (timed.reply.closed) this.#forget(timed.reply.request);
     else open.answer ??= timed.reply;
     this.#replies.push(timed);
@@ -184,11 +184,11 @@ export class RequestRouter {
       if (answer !== undefined) this.#close(request, answer, at);
       else if (undelivered.has(request.request)) {
         probe('request-not-received');
-        this.#answer(request, node, 'failed', reasonFor('node-down-before-receipt', node), at);
+        this.#respondFromLab(request, node, 'failed', reasonFor('node-down-before-receipt', node), at);
       } else if (request.op === 'get') {
-        this.#answer(request, node, 'failed', reasonFor('node-down-during-read', node), at);
+        this.#respondFromLab(request, node, 'failed', reasonFor('node-down-during-read', node), at);
       } else {
-        this.#answer(request, node, 'unknown', reasonFor('node-down-during-write', node), at);
+        this.#respondFromLab(request, node, 'unknown', reasonFor('node-down-during-write', node), at);
       }
     }
   }
@@ -221,17 +221,17 @@ export class RequestRouter {
 
   // Dependent requests are released one lookahead after the response. Any window containing the response has ended by
   // then, so the time does not depend on window boundaries.
-  #answered(request: ClientRequest, reply: ClientReply, at: LabTime): void {
+  #recordResponse(request: ClientRequest, reply: ClientReply, at: LabTime): void {
     this.#contexts.take(request, reply);
     this.#order.answered(request, addTime(at, this.#links.lookaheadUs));
   }
 
-  #answer(original: ClientRequest, coordinator: NodeId, outcome: Outcome, reason: Reason, at: LabTime): void {
+  #respondFromLab(original: ClientRequest, coordinator: NodeId, outcome: Outcome, reason: Reason, at: LabTime): void {
     const reply = emptyReply(original.request, coordinator, { outcome, reason });
     const { op, quorum: given } = original;
     const quorum = given && resolveQuorum(this.#settings, op, given, this.#links.datacenterOf(coordinator));
     this.#recorder.lab(at, responseEvent(original, reply, 0, neededFor(this.#settings, op, quorum)));
-    this.#answered(original, reply, at);
+    this.#recordResponse(original, reply, at);
     this.#close(original, reply, at);
   }
 

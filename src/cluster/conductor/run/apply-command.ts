@@ -56,7 +56,7 @@ export function* checkCommands(state: ClusterState, commands: readonly Command[]
 type ImportDisk = Extract<Command, { kind: 'ImportDisk' }>;
 
 function* checkImport(state: ClusterState, command: ImportDisk): Steps<void> {
-  if (state.roster.of(command.node).state !== 'down') {
+  if (state.roster.recordOf(command.node).state !== 'down') {
     throw new LabError('node-runs', `${command.node} is not down: kill it before its disk is replaced.`);
   }
   yield* readDiskImage(state, command);
@@ -80,7 +80,7 @@ export function checkArguments({ roster, options }: ClusterState, command: Comma
     }
   }
   for (const node of nodesAddedBy(command)) addedNodes.add(node);
-  if (command.kind === 'Start' && roster.has(command.node) && roster.of(command.node).state === 'left') {
+  if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
   }
   if ('links' in command && command.links.some(({ from, to }) => from === to)) {
@@ -95,27 +95,27 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
       state.router.submit(command, at);
       return;
     case 'Kill':
-      yield* killNode(state, state.roster.of(command.node), at);
+      yield* killNode(state, state.roster.recordOf(command.node), at);
       return;
     case 'Start': {
-      const record = state.roster.of(command.node);
+      const record = state.roster.recordOf(command.node);
       if (record.state === 'down') yield* startNodes(state, [record], at);
       return;
     }
     case 'Wipe':
-      yield* wipeNode(state, state.roster.of(command.node), at);
+      yield* wipeNode(state, state.roster.recordOf(command.node), at);
       return;
     case 'FlipBit':
-      yield* flipBit(state, state.roster.of(command.node), command.store, at);
+      yield* flipBit(state, state.roster.recordOf(command.node), command.store, at);
       return;
     case 'ImportDisk':
-      yield* importDisk(state, state.roster.of(command.node), yield* readDiskImage(state, command), at);
+      yield* importDisk(state, state.roster.recordOf(command.node), yield* readDiskImage(state, command), at);
       return;
     case 'PauseNode':
-      pauseNode(state, state.roster.of(command.node), at);
+      pauseNode(state, state.roster.recordOf(command.node), at);
       return;
     case 'ResumeNode':
-      resumeNode(state, state.roster.of(command.node), at);
+      resumeNode(state, state.roster.recordOf(command.node), at);
       return;
     case 'SetDisk':
       setDisk(state, command.node, command.latency, at);
@@ -158,7 +158,8 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
 function beginLoad({ roster, recorder, loads }: ClusterState, plan: LoadPlan, at: LabTime): void {
   const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
   recorder.lab(at, { kind: 'LoadStarted', ...plan });
-  for (const [node, load] of loads.begin(plan, nodes, at)) roster.enqueue(roster.of(node), { kind: 'Load', at, load });
+  for (const [node, load] of loads.begin(plan, nodes, at))
+    roster.enqueue(roster.recordOf(node), { kind: 'Load', at, load });
 }
 
 function stopLoad({ roster, recorder, loads }: ClusterState, load: RequestId, at: LabTime): void {
@@ -170,14 +171,14 @@ function stopLoad({ roster, recorder, loads }: ClusterState, load: RequestId, at
 
 function setDisk(state: ClusterState, node: NodeId, latency: DiskLatency, at: LabTime): void {
   state.diskLatencies.set(node, latency);
-  state.roster.enqueue(state.roster.of(node), { kind: 'Disk', latency });
+  state.roster.enqueue(state.roster.recordOf(node), { kind: 'Disk', latency });
   state.recorder.lab(at, { kind: 'DiskChanged', subject: node, latency });
 }
 
 function setClock(state: ClusterState, node: NodeId, change: ClockChange, at: LabTime): void {
   const clock = changedClock(state.clocks.get(node) ?? ACCURATE_CLOCK, change, at);
   state.clocks.set(node, clock);
-  state.roster.enqueue(state.roster.of(node), { kind: 'Clock', clock });
+  state.roster.enqueue(state.roster.recordOf(node), { kind: 'Clock', clock });
   const { offsetMs, driftPpm } = clock;
   state.recorder.lab(at, { kind: 'NodeClockSet', subject: node, offsetMs, driftPpm });
 }
@@ -190,8 +191,8 @@ function setCut(state: ClusterState, { from, to }: Link, cut: boolean, at: LabTi
 }
 
 function notifyEndpoints({ roster }: ClusterState, change: LinkChange): void {
-  roster.enqueue(roster.of(change.from), { kind: 'Link', change });
-  roster.enqueue(roster.of(change.to), { kind: 'Link', change });
+  roster.enqueue(roster.recordOf(change.from), { kind: 'Link', change });
+  roster.enqueue(roster.recordOf(change.to), { kind: 'Link', change });
 }
 
 function nodesOf(command: Command): NodeId[] {
@@ -236,7 +237,7 @@ function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate
   const arrives = !flights.isUndeliverable(message);
   const arrivals = arrivalsOf(state, message, fate, at);
   for (const arrival of arrivals) if (arrival !== message) flights.add(arrival, arrives);
-  if (arrives) redirect(state, message, arrivals);
+  if (arrives) redirectMessage(state, message, arrivals);
 }
 
 /** Traces the fault and returns the deliveries that replace the original one. */
@@ -266,13 +267,13 @@ function arrivalsOf(
 }
 
 /** Instructs the receiver, which has already queued the message, to replace it with `arrivals`. */
-function redirect(
+function redirectMessage(
   { roster, manualDuplicates: copiesByHand }: ClusterState,
   { id, to }: InFlightMessage,
   arrivals: readonly InFlightMessage[],
 ): void {
   const into = arrivals.map((arrival) => ({ id: arrival.id, due: arrival.due }));
-  roster.enqueue(roster.of(to), { kind: 'Message', id, into, copies: copiesByHand });
+  roster.enqueue(roster.recordOf(to), { kind: 'Message', id, into, copies: copiesByHand });
 }
 
 const messageFields = ({ id, node, to, type }: InFlightMessage) => ({

@@ -131,7 +131,7 @@ export class ClusterState {
     this.ring.take(event);
     this.hints.take(event);
     const resurrection = this.resurrections.take(event);
-    if (resurrection !== undefined) this.recorder.derived(event, resurrection);
+    if (resurrection !== undefined) this.recorder.recordDerivedEvent(event, resurrection);
     for (const subject of this.dataLoss.take(event, this.ring.ring)) {
       this.#isDirty = true;
       this.recorder.lab(event.at, { kind: 'DiskRebuilt', subject });
@@ -156,7 +156,7 @@ export class ClusterState {
         this.#isDirty = true;
         return;
       case 'DiskHasRoom':
-        if (event.node !== LAB) this.noteStored(this.roster.of(event.node));
+        if (event.node !== LAB) this.noteStored(this.roster.recordOf(event.node));
         return;
       case 'RequestReceived':
       case 'RequestAnswered':
@@ -235,7 +235,7 @@ export class ClusterState {
     const { nodes } = ring.ring;
     const isAwake = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
     const via = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes].find(isAwake);
-    if (via !== undefined) roster.enqueue(roster.of(via), { kind: 'ChangeRing', at, change });
+    if (via !== undefined) roster.enqueue(roster.recordOf(via), { kind: 'ChangeRing', at, change });
     else {
       ring.forget(change);
       this.recorder.lab(at, { kind: 'RingChangeRefused', change, ...reasonFields(reasonFor('all-members-down')) });
@@ -251,7 +251,7 @@ export class ClusterState {
 
   #restoreHost(host: HostSnapshot): void {
     const { node, state, incarnation, hasStored, hasLostData, isAbandoned, disk, clock, joining } = host;
-    const record = joining === undefined ? this.roster.of(node) : this.roster.add(node, joining);
+    const record = joining === undefined ? this.roster.recordOf(node) : this.roster.add(node, joining);
     Object.assign(record, { incarnation, hasStored });
     if (state === 'left') this.roster.markGone(record, 'left');
     if (hasLostData) this.dataLoss.recordDiskLoss(node);

@@ -224,8 +224,8 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
     clock: state.clocks.get(record.node) ?? ACCURATE_CLOCK,
     lastNumbers: [...record.lastNumbers],
     source: record.source,
-    joining: joiningOf(state, record),
-    loads: state.loads.of(record.node, at),
+    joining: joinSpecOf(state, record),
+    loads: state.loads.loadsOn(record.node, at),
     contact: contactOf(state, record),
     otherContacts: otherContactsOf(state, record),
     newestRing: state.ring.outline,
@@ -235,7 +235,7 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
 }
 
 // The original seed node may be down or have left, so fall back to a live member.
-function joiningOf({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
+function joinSpecOf({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
   if (joining === undefined || roster.isLive(joining.seed)) return joining;
   return { ...joining, seed: ring.ring.nodes.find((member) => roster.isLive(member)) ?? joining.seed };
 }

@@ -20,7 +20,7 @@ export function* addNode(state: ClusterState, added: AddedNode, at: LabTime): St
   state.links.addNode(added.member);
   for (const link of state.links.changesOf(record.node))
     if (link.to === record.node && state.roster.has(link.from))
-      state.roster.enqueue(state.roster.of(link.from), { kind: 'Link', change: link });
+      state.roster.enqueue(state.roster.recordOf(link.from), { kind: 'Link', change: link });
   emitNodeAdded(state, joining, at);
   yield* wait(state.executor.wipe(record.node)); // remove any data that an earlier cluster left under this name
   yield* startNodes(state, [record], at);

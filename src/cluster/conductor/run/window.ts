@@ -36,8 +36,8 @@ export function* runWindow(
     if (!isPromise(result)) continue;
     waits = true;
     awaited.add(record.node);
-    const answered = (): unknown => awaited.delete(record.node);
-    result.then(answered, answered);
+    const stopWaiting = (): unknown => awaited.delete(record.node);
+    result.then(stopWaiting, stopWaiting);
   }
   const reports = waits ? yield* wait(Promise.all(results)) : (results as HostReport[]);
   for (let i = 0; i < reports.length; i++) {

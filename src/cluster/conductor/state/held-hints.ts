@@ -30,16 +30,16 @@ export class HeldHints {
       case 'HintDeleted':
       case 'HintExpired':
       case 'HintLost': {
-        const holder = this.#of(node);
+        const holder = this.#holderOf(node);
         this.#add(holder, event.owner, event.held - holder.held);
         return;
       }
       case 'KeyHandedOff':
-        if (event.hintFor !== undefined) this.#add(this.#of(node), event.hintFor, -1);
+        if (event.hintFor !== undefined) this.#add(this.#holderOf(node), event.hintFor, -1);
         return;
       case 'HintsRecovered':
         this.forget(node);
-        for (const { owner } of event.hints) this.#add(this.#of(node), owner, 1);
+        for (const { owner } of event.hints) this.#add(this.#holderOf(node), owner, 1);
         return;
     }
   }
@@ -50,7 +50,7 @@ export class HeldHints {
     );
   }
 
-  #of(node: NodeId): Holder {
+  #holderOf(node: NodeId): Holder {
     const known = this.#holders.get(node) ?? { held: 0, byOwner: new Map<NodeId, number>() };
     this.#holders.set(node, known);
     return known;

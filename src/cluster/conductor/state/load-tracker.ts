@@ -69,7 +69,7 @@ export class LoadTracker {
   }
 
   /** The loads that a starting node must continue. */
-  of(node: NodeId, at: LabTime): readonly HostLoad[] {
+  loadsOn(node: NodeId, at: LabTime): readonly HostLoad[] {
     return [...this.#running.values()].flatMap(({ hosts, until }) => (until > at ? (hosts.get(node) ?? []) : []));
   }
 

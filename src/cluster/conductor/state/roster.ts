@@ -74,7 +74,7 @@ export class Roster {
     return this.#byId.has(node);
   }
 
-  of(node: NodeId): NodeRecord {
+  recordOf(node: NodeId): NodeRecord {
     const record = this.#byId.get(node);
     assert(record !== undefined, 'the node must belong to this cluster'); // constant message, because this is a hot path
     return record;
@@ -137,7 +137,7 @@ export class Roster {
   }
 
   noteIncarnation(node: NodeId, incarnation: number): void {
-    const record = this.of(node);
+    const record = this.recordOf(node);
     record.incarnation = Math.max(record.incarnation, incarnation);
   }
 

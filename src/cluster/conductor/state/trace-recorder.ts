@@ -71,7 +71,7 @@ export class TraceRecorder {
   }
 
   /** Records an event on behalf of the node that emitted `source`. It follows from other events, so it is not hashed. */
-  derived(source: LabEvent, event: EventBody): void {
+  recordDerivedEvent(source: LabEvent, event: EventBody): void {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }
 

@@ -44,46 +44,46 @@ export interface Decisions {
 }
 
 /** Encodes a reason as the message of a zod issue. */
-const issue = <Code extends ReasonCode>(code: Code, ...args: ReasonArgs<Code>): string =>
+const encodedReason = <Code extends ReasonCode>(code: Code, ...args: ReasonArgs<Code>): string =>
   JSON.stringify(reasonFor(code, ...args));
 
 const nodeIn = (nodes: readonly string[]) =>
-  z.custom<NodeId>((given) => nodes.some((node) => node === given), issue('must-be-node', [...new Set(nodes)]));
+  z.custom<NodeId>((given) => nodes.some((node) => node === given), encodedReason('must-be-node', [...new Set(nodes)]));
 
-const arrayOf = <Item>(item: z.ZodType<Item>) => z.array(item, issue('must-be-array'));
+const arrayOf = <Item>(item: z.ZodType<Item>) => z.array(item, encodedReason('must-be-array'));
 
 const sortBy = <Item>(items: readonly Item[], rank: (item: Item) => number): Item[] =>
   [...items].sort((a, b) => rank(a) - rank(b));
 
 const RESULTS: { readonly [Name in CustomFunctionName]: (...args: Arguments[Name]) => z.ZodType<Decisions[Name]> } = {
-  compareClocks: () => z.enum(['before', 'after', 'equal', 'concurrent'], issue('must-be-order')),
+  compareClocks: () => z.enum(['before', 'after', 'equal', 'concurrent'], encodedReason('must-be-order')),
   reconcile(local, incoming) {
     const all = [...local.siblings, ...incoming.siblings];
     const indexOf = (dot: PlainDot) =>
       all.findIndex(({ node, counter }) => node === dot.node && counter === dot.counter);
-    const message = issue('must-be-known-sibling');
-    const sibling = z.object({ node: z.string(message), counter: z.number(message) }, issue('must-be-sibling'));
+    const message = encodedReason('must-be-known-sibling');
+    const sibling = z.object({ node: z.string(message), counter: z.number(message) }, encodedReason('must-be-sibling'));
     return arrayOf(sibling.refine((dot) => indexOf(dot) >= 0, message))
-      .refine((dots) => new Set(dots.map(indexOf)).size === dots.length, issue('must-be-distinct'))
+      .refine((dots) => new Set(dots.map(indexOf)).size === dots.length, encodedReason('must-be-distinct'))
       .transform((dots) => sortBy(dots, indexOf));
   },
   preferenceList: (ring) => arrayOf(nodeIn(ring.map(({ node }) => node))),
   sloppyTargets(nodes) {
     const target = z
-      .object({ node: nodeIn(nodes), hintFor: nodeIn(nodes).nullish() }, issue('must-be-target'))
-      .refine(({ node, hintFor }) => node !== hintFor, issue('must-be-other-node'))
+      .object({ node: nodeIn(nodes), hintFor: nodeIn(nodes).nullish() }, encodedReason('must-be-target'))
+      .refine(({ node, hintFor }) => node !== hintFor, encodedReason('must-be-other-node'))
       .transform(({ node, hintFor }) => ({ node, hintFor: hintFor ?? undefined }));
     return arrayOf(target).transform((targets) => sortBy(targets, ({ node }) => nodes.indexOf(node)));
   },
   readRepairTargets: (_, responses) =>
     arrayOf(nodeIn(responses.map(({ node }) => node))).transform((nodes) => [...new Set(nodes)].sort()),
   merkleDiff: () =>
-    arrayOf(z.int(issue('must-be-index')).min(0, issue('must-be-non-negative'))).transform((indexes) =>
+    arrayOf(z.int(encodedReason('must-be-index')).min(0, encodedReason('must-be-non-negative'))).transform((indexes) =>
       sortBy([...new Set(indexes)], (index) => index),
     ),
   mergeCarts: () =>
     z
-      .record(z.string(), z.number(issue('must-be-number')), issue('must-be-cart'))
+      .record(z.string(), z.number(encodedReason('must-be-number')), encodedReason('must-be-cart'))
       .transform((cart) => Object.fromEntries(Object.entries(cart).sort(([a], [b]) => (a < b ? -1 : 1)))),
 };
 

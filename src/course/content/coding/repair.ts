@@ -2,7 +2,7 @@
 import type { CodingExercise } from '../../coding/coding-exercise';
 import { divergingReplicas, missedWrites } from './scenarios';
 
-const response = (node: string, clock: Record<string, number> | null) => ({
+const exampleResponse = (node: string, clock: Record<string, number> | null) => ({
   node,
   isFallback: false,
   timedOut: false,
@@ -28,17 +28,17 @@ export const READ_REPAIR_TARGETS: CodingExercise<'readRepairTargets'> = {
   examples: [
     {
       title: 'All up to date',
-      args: [{ n1: 1, n2: 1 }, [response('n1', { n1: 1, n2: 1 }), response('n2', { n2: 1, n1: 1 })]],
+      args: [{ n1: 1, n2: 1 }, [exampleResponse('n1', { n1: 1, n2: 1 }), exampleResponse('n2', { n2: 1, n1: 1 })]],
       expected: [],
     },
     {
       title: 'One stale replica',
-      args: [{ n1: 2 }, [response('n1', { n1: 2 }), response('n2', { n1: 1 })]],
+      args: [{ n1: 2 }, [exampleResponse('n1', { n1: 2 }), exampleResponse('n2', { n1: 1 })]],
       expected: ['n2'],
     },
     {
       title: 'Concurrent versions',
-      args: [{ n1: 2, n2: 2 }, [response('n1', { n1: 2, n2: 1 }), response('n2', { n1: 1, n2: 2 })]],
+      args: [{ n1: 2, n2: 2 }, [exampleResponse('n1', { n1: 2, n2: 1 }), exampleResponse('n2', { n1: 1, n2: 2 })]],
       expected: ['n1', 'n2'],
     },
   ],

@@ -12,9 +12,10 @@ const DETECTION_MS = 2000;
 /** Long enough for a request to complete even if a replica times out. */
 const REQUEST_MS = 150;
 
-const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i));
+const generateList = <T>(count: number, make: (i: number) => T): T[] =>
+  Array.from({ length: count }, (_, i) => make(i));
 const namesOf = ({ nodes }: Settings): string[] => nodes.map(({ id }) => id);
-const paced = (steps: readonly Step[], firstMs = REQUEST_MS): Scenario =>
+const withDelays = (steps: readonly Step[], firstMs = REQUEST_MS): Scenario =>
   steps.map((step, i) => [i === 0 ? firstMs : REQUEST_MS, step]);
 
 /** Clients read, write and delete one key on both sides of changing partitions. */
@@ -29,21 +30,26 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
     if (count === 0 || random.chance(0.85)) count++;
     return put(client, CART, `v${count}`, via);
   };
-  const episode = (): Step[] => {
+  const partitionEpisode = (): Step[] => {
     const [alone = '', ...rest] = random.sample(nodes, nodes.length);
     const others = rest.join(' ');
-    return [cut(alone, others), ...times(4, request), heal(alone, others), get('reader', CART, pick(random, nodes))];
+    return [
+      cut(alone, others),
+      ...generateList(4, request),
+      heal(alone, others),
+      get('reader', CART, pick(random, nodes)),
+    ];
   };
-  return paced([...times(2, episode).flat(), get('reader', CART)]);
+  return withDelays([...generateList(2, partitionEpisode).flat(), get('reader', CART)]);
 }
 
 /** Writes keys all around the ring, including one exactly on a token and one after the last token, then kills a node. */
 export function keysAroundRing(random: RandomStream, settings: Settings): Scenario {
   const { token } = pick(random, createRing(settings).tokens);
   const onToken = `0x${BigInt.asUintN(64, token).toString(16).padStart(16, '0')}`;
-  const keys = ['0x7fffffffffffffff', onToken, ...times(4, () => `user:${random.integer(1, 999)}`)];
+  const keys = ['0x7fffffffffffffff', onToken, ...generateList(4, () => `user:${random.integer(1, 999)}`)];
   const [victim = '', via] = random.sample(namesOf(settings), 2);
-  return paced([
+  return withDelays([
     ...keys.map((key, i) => put('phone', key, `v${i + 1}`, via)),
     kill(victim),
     ...keys.map((key) => get('laptop', key, via)),
@@ -53,15 +59,15 @@ export function keysAroundRing(random: RandomStream, settings: Settings): Scenar
 /** Writes while up to four nodes are known to be down, and reads after they have returned. */
 export function writesDuringOutage(random: RandomStream, settings: Settings): Scenario {
   const [via, ...victims] = random.sample(namesOf(settings), random.integer(2, 5));
-  const keys = times(5, () => `user:${random.integer(1, 999)}`);
+  const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   return [
-    ...paced(victims.map(kill)),
-    ...paced(
+    ...withDelays(victims.map(kill)),
+    ...withDelays(
       keys.map((key, i) => put('phone', key, `v${i + 1}`, via)),
       DETECTION_MS,
     ),
-    ...paced(victims.map(start)),
-    ...paced(
+    ...withDelays(victims.map(start)),
+    ...withDelays(
       keys.map((key) => get('laptop', key, via)),
       DETECTION_MS,
     ),
@@ -75,30 +81,30 @@ export function writesDuringOutage(random: RandomStream, settings: Settings): Sc
 export function missedWrites(random: RandomStream, settings: Settings): Scenario {
   const ring = createRing(settings);
   const [victim = '', fallback = '', ...healthy] = random.sample(namesOf(settings), settings.n + 1);
-  const keys = times(100, (i) => `user:${i}`)
+  const keys = generateList(100, (i) => `user:${i}`)
     .filter((key) => ring.walk(ring.tokenOf(key)).at(-1) === fallback)
     .slice(0, 3);
   const write = (key: string, value: string) => put('phone', key, value, pick(random, healthy));
   const readAll = () => keys.map((key) => get('laptop', key, pick(random, healthy)));
   return [
     // The keys start with zero, one and two writes.
-    ...paced([
-      ...keys.flatMap((key, count) => times(count, (i) => write(key, `old${i + 1}`))),
+    ...withDelays([
+      ...keys.flatMap((key, count) => generateList(count, (i) => write(key, `old${i + 1}`))),
       kill(victim),
       ...readAll(),
     ]),
-    ...paced([...readAll(), ...keys.map((key) => write(key, 'new')), kill(fallback), start(victim)], DETECTION_MS),
-    ...paced(readAll(), DETECTION_MS),
+    ...withDelays([...readAll(), ...keys.map((key) => write(key, 'new')), kill(fallback), start(victim)], DETECTION_MS),
+    ...withDelays(readAll(), DETECTION_MS),
   ];
 }
 
 /** A node misses new keys and overwrites. Nothing reads them, so only anti-entropy can repair it. */
 export function divergingReplicas(random: RandomStream, settings: Settings): Scenario {
   const [victim = '', via] = random.sample(namesOf(settings), 2);
-  const keys = times(5, () => `user:${random.integer(1, 999)}`);
+  const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   const write = (count: number, value: string) =>
     random.sample(keys, count).map((key) => put('phone', key, value, via));
-  return paced([...write(random.integer(0, 3), 'old'), kill(victim), ...write(3, 'new'), start(victim)]);
+  return withDelays([...write(random.integer(0, 3), 'old'), kill(victim), ...write(3, 'new'), start(victim)]);
 }
 
 /** Two clients edit the same carts on opposite sides of a partition. */
@@ -109,7 +115,7 @@ export function concurrentCartEdits(random: RandomStream): Scenario {
         .map((item) => [item, random.chance(0.6) ? random.integer(0, 3) : (cart[item] ?? 0)] as const)
         .filter(([, quantity]) => quantity > 0),
     );
-  const episode = (key: string): Step[] => {
+  const cartEpisode = (key: string): Step[] => {
     const base = edit({ ink: 2, pen: 1 });
     return [
       put('phone', key, base, 'n1'),
@@ -121,5 +127,5 @@ export function concurrentCartEdits(random: RandomStream): Scenario {
       get('tablet', key, 'n1'),
     ];
   };
-  return paced([CART, 'cart:bob', 'cart:carol'].flatMap(episode));
+  return withDelays([CART, 'cart:bob', 'cart:carol'].flatMap(cartEpisode));
 }

@@ -15,14 +15,14 @@ const PEOPLE = ['', '2', '3', '4', '5'].flatMap((suffix) => NAMES.map((name) => 
 /** Each node in turn overwrites a value that another replica of the key coordinated. */
 function setupCommands({ nodes, ...settings }: Settings, variant: number): LoggedCommand[] {
   const ids = nodes.map(({ id }) => id);
-  const nth = (i: number): NodeId => ids[i % ids.length] as NodeId;
-  const skewedNodes = [nth(variant * 3), nth(variant * 3 + 1 + (variant % (ids.length - 1)))];
+  const nthNode = (i: number): NodeId => ids[i % ids.length] as NodeId;
+  const skewedNodes = [nthNode(variant * 3), nthNode(variant * 3 + 1 + (variant % (ids.length - 1)))];
   const writes = ids.flatMap((node, i): [number, Step][] => {
     const list = (name: string) => preferenceListOf({ nodes, ...settings }, `cart:${name}`);
     const name = PEOPLE.find((each) => list(each).includes(node)) ?? 'alice';
     const other = list(name).find((each) => each !== node && !skewedNodes.includes(each)) ?? node;
     const isSkewed = skewedNodes.includes(node);
-    const away = nth(ids.indexOf(node) + 1 + variant);
+    const away = nthNode(ids.indexOf(node) + 1 + variant);
     return [
       [400, put('phone', `cart:${name}`, `pen ${i + 1}`, other)],
       ...(isSkewed ? [[100, setClock(node, SLOW_MS)] as [number, Step]] : []),

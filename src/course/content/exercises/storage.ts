@@ -1,7 +1,7 @@
 // An exercise on crash recovery in the LSM storage engine.
 import type { Exercise } from '../../exercises/exercise';
 import { recoversFromTableAndLog } from '../../exercises/goals/failures';
-import { restarted } from '../../exercises/targets';
+import { restartedNodeTarget } from '../../exercises/targets';
 
 export const CRASH_RECOVERY: Exercise = {
   name: 'crash-recovery',
@@ -20,5 +20,5 @@ export const CRASH_RECOVERY: Exercise = {
   explains:
     'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log.',
   goalOf: recoversFromTableAndLog,
-  variation: { key: 'cart:alice', target: restarted('n4') },
+  variation: { key: 'cart:alice', target: restartedNodeTarget('n4') },
 };

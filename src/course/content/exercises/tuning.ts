@@ -6,7 +6,7 @@ import { get, kill, put, type Step, schedule, start } from '../../exercises/comm
 import type { Exercise } from '../../exercises/exercise';
 import { isRebuiltCheaply } from '../../exercises/goals/failures';
 import { isBalancedFor, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
-import { wiped } from '../../exercises/targets';
+import { wipedNodeTarget } from '../../exercises/targets';
 
 const SIZES = { n1: 4, n2: 1, n3: 1, n4: 2, n5: 1 };
 const BY_SIZE = Object.entries(SIZES).map(([id, capacity]) => ({ id, capacity }));
@@ -142,5 +142,5 @@ export const CHEAP_RESCUE: Exercise = {
   explains:
     'When all keys differ, a deeper Merkle tree only adds hash comparisons. It pays off when few keys differ, because replicas then exchange smaller buckets.',
   goalOf: isRebuiltCheaply,
-  variation: { target: wiped('n4') },
+  variation: { target: wipedNodeTarget('n4') },
 };

@@ -10,10 +10,10 @@ import {
   goalMissed,
   goalReached,
   positionOf,
-  quoted,
+  quotedValue,
   requestsOf,
   type SuccessfulRequest,
-  successful,
+  successfulRequests,
   timeText,
 } from './helpers';
 
@@ -21,7 +21,7 @@ const TARGET_SIBLINGS = 10;
 
 /** Met when, under last-write-wins, an acknowledged put loses to one that was acknowledged before it began. */
 export const hasWriteLostToSkew: Goal = (attempt) => {
-  const puts = successful(requestsOf(attempt)).filter(({ op }) => op === 'put');
+  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
   const lost = puts.flatMap((loser) => {
     const winner = puts.find(({ minted }) => isSame(minted, loser.overruledBy?.dot));
     return winner === undefined ? [] : [{ loser, winner }];
@@ -30,7 +30,7 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
   if (wrong === undefined) return whyNotLost(attempt, puts, lost[0]);
   const { loser, winner } = wrong;
   return goalReached(
-    `${quoted(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quoted(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,
+    `${quotedValue(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quotedValue(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,
     positionOf(loser),
   );
 };
@@ -47,7 +47,7 @@ function whyNotLost(
     const { loser, winner } = lost;
     const because = winner.startedAt >= loser.answeredAt ? 'was written later' : 'overlapped it in time';
     return goalMissed(
-      `${quoted(loser.value)} lost to ${quoted(winner.value)}, but the winner ${because}, at ${timeText(winner.startedAt)}. The winner must complete before the loser begins.`,
+      `${quotedValue(loser.value)} lost to ${quotedValue(winner.value)}, but the winner ${because}, at ${timeText(winner.startedAt)}. The winner must complete before the loser begins.`,
       { at: winner.startedAt, request: winner.request },
     );
   }
@@ -59,10 +59,10 @@ function whyNotLost(
   const clocks = [...view.nodes.values()].filter(({ clock }) => clock !== undefined);
   if (clocks.length === 0)
     return goalMissed(
-      `${quoted(last.value)} was written last and won. No clock is skewed, so the latest write has the highest timestamp.`,
+      `${quotedValue(last.value)} was written last and won. No clock is skewed, so the latest write has the highest timestamp.`,
       where,
     );
-  const stamps = ofKey.map(({ value, coordinator }) => `${quoted(value)} by ${coordinator}`);
+  const stamps = ofKey.map(({ value, coordinator }) => `${quotedValue(value)} by ${coordinator}`);
   return goalMissed(
     `The clock of ${joinWithAnd(clocks.map(({ node }) => node))} is skewed. Each write is timestamped by its coordinator: ${joinWithAnd(stamps)}. The later write still got the higher timestamp.`,
     where,
@@ -90,7 +90,7 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
     return goalMissed(`${joinWithAnd(killed)} had a skewed clock. Find the other node.`, { node: last });
   const lost = [...view.requests.recent.values()].filter(({ overruledBy }) => overruledBy !== undefined);
   return goalReached(
-    `The clocks of ${joinWithAnd(skewedNodes)} were slow. Last-write-wins discarded ${joinWithAnd(lost.map(({ value }) => quoted(value)))} in favour of earlier writes.`,
+    `The clocks of ${joinWithAnd(skewedNodes)} were slow. Last-write-wins discarded ${joinWithAnd(lost.map(({ value }) => quotedValue(value)))} in favour of earlier writes.`,
     { at: lost[0]?.answeredAt, request: lost[0]?.request },
   );
 };
@@ -104,7 +104,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
     .sort((a, b) => b.holds.length - a.holds.length)[0];
   if (fullest === undefined) return goalMissed('No write has succeeded yet.');
   const { key, node, holds, since } = fullest;
-  const puts = successful(requestsOf(attempt)).filter((request) => request.key === key && request.op === 'put');
+  const puts = successfulRequests(requestsOf(attempt)).filter((request) => request.key === key && request.op === 'put');
   const clients = [...new Set(puts.map(clientLabel))];
   const where = { at: since, node };
   const blind = puts.find(
@@ -112,7 +112,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
   if (blind !== undefined)
     return goalMissed(
-      `${clientLabel(blind)} put ${quoted(blind.value)} at ${timeText(blind.startedAt)} without a context. A blind write creates a sibling with any kind of vector clock. Start again and send the context with each put.`,
+      `${clientLabel(blind)} put ${quotedValue(blind.value)} at ${timeText(blind.startedAt)} without a context. A blind write creates a sibling with any kind of vector clock. Start again and send the context with each put.`,
       { at: blind.startedAt, request: blind.request },
     );
   if (clients.length > 2)
@@ -149,7 +149,7 @@ export const hasFalseSiblings: Goal = ({ view, settings }) => {
       const newer = holds.map((id) => versions.get(id)).find((version) => version?.id !== older?.id);
       if (older === undefined || newer === undefined) continue;
       return goalReached(
-        `Since ${timeText(since)} ${node} has held ${quoted(older.value)} as a sibling of its own successor, ${quoted(newer.value)}.`,
+        `Since ${timeText(since)} ${node} has held ${quotedValue(older.value)} as a sibling of its own successor, ${quotedValue(newer.value)}.`,
         { at: since, node },
       );
     }

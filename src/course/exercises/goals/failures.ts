@@ -9,9 +9,9 @@ import {
   goalMissed,
   goalReached,
   positionOf,
-  quoted,
+  quotedValue,
   requestsOf,
-  successful,
+  successfulRequests,
   timeText,
   values,
 } from './helpers';
@@ -29,14 +29,14 @@ export const isKeyResurrected: Goal = (attempt) => {
         at: back.at,
       },
     );
-  const requests = successful(requestsOf(attempt));
+  const requests = successfulRequests(requestsOf(attempt));
   const deletion = requests.filter(({ op }) => op === 'delete').at(-1);
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
   const where = positionOf(deletion);
   const left = values(deletion);
   if (left.length > 0)
     return goalMissed(
-      `The delete left ${joinWithAnd(left.map(quoted))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
+      `The delete left ${joinWithAnd(left.map(quotedValue))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
       where,
     );
   const key = view.versions.get(deletion.key);
@@ -57,7 +57,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const holder = holders.find(([, { holds }]) => holds.length > 0);
   return goalMissed(
     holder === undefined
-      ? `Every replica received the tombstone before it was purged, so none still stores ${quoted([...(key?.versions.values() ?? [])].find(({ value: written }) => written !== undefined)?.value)}.`
+      ? `Every replica received the tombstone before it was purged, so none still stores ${quotedValue([...(key?.versions.values() ?? [])].find(({ value: written }) => written !== undefined)?.value)}.`
       : `Every replica of ${deletion.key} received the tombstone before its grace period ended.`,
     where,
   );
@@ -151,7 +151,7 @@ export const isHintDelivered: Goal = (attempt) => {
 };
 
 function whyNoHint(attempt: Attempt): GoalResult {
-  const puts = successful(requestsOf(attempt)).filter(({ op }) => op !== 'get');
+  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op !== 'get');
   const put = puts.at(-1);
   if (put === undefined) return goalMissed('No write has succeeded yet, and no node holds a hint.');
   const homeReplicas = put.replicas.filter(({ role, state }) => role === 'primary' && state === 'acknowledged');

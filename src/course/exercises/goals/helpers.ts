@@ -8,7 +8,7 @@ import type { Attempt, GoalResult } from '../exercise';
 /** Formats a time as `4.203 s`, the precision of the clock in the UI. */
 export const timeText = (at: number): string => `${(Math.floor(at / 1000) / 1000).toFixed(3)} s`;
 
-export const quoted = (value: ValueSummary | undefined): string => valueText(value);
+export const quotedValue = (value: ValueSummary | undefined): string => valueText(value);
 
 export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => client ?? 'an unnamed client';
 
@@ -20,7 +20,7 @@ const isOk = ({ outcome }: RequestView): boolean => outcome === 'ok';
 
 export type SuccessfulRequest = RequestView & { readonly answeredAt: LabTime };
 
-export const successful = (requests: readonly RequestView[]): readonly SuccessfulRequest[] =>
+export const successfulRequests = (requests: readonly RequestView[]): readonly SuccessfulRequest[] =>
   requests.filter((request): request is SuccessfulRequest => isOk(request) && request.answeredAt !== undefined);
 
 /** Returns the time at which the coordinator received the replica's response. */

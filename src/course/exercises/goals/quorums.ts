@@ -12,11 +12,11 @@ import {
   goalMissed,
   goalReached,
   positionOf,
-  quoted,
+  quotedValue,
   requestsOf,
   responseTime,
   type SuccessfulRequest,
-  successful,
+  successfulRequests,
   timeText,
   values,
   wasLinkCut,
@@ -35,7 +35,7 @@ export const hasStaleRead: Goal = (attempt) => {
 export const hasStaleQuorumRead: Goal = (attempt) => {
   const stale = staleReads(attempt)[0];
   if (stale !== undefined) return staleReadResult(attempt, stale);
-  const gets = successful(requestsOf(attempt)).filter(({ op }) => op === 'get');
+  const gets = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'get');
   const puts = writesOf(attempt);
   const get = gets.at(-1);
   const put = puts.filter(({ answeredAt }) => get !== undefined && answeredAt <= get.startedAt).at(-1);
@@ -48,23 +48,23 @@ export const hasStaleQuorumRead: Goal = (attempt) => {
   );
   if (both.length === 0 || fallbacks.length > 0) return whyNotStale(attempt);
   return goalMissed(
-    `No fallback took part: ${joinWithAnd(writers)} acknowledged ${quoted(put.value)}, ${joinWithAnd(readers)} responded to the get at ${timeText(get.answeredAt)}, and ${joinWithAnd(both)} took part in both. The quorums overlapped.`,
+    `No fallback took part: ${joinWithAnd(writers)} acknowledged ${quotedValue(put.value)}, ${joinWithAnd(readers)} responded to the get at ${timeText(get.answeredAt)}, and ${joinWithAnd(both)} took part in both. The quorums overlapped.`,
     positionOf(get),
   );
 };
 
 const staleReads = (attempt: Attempt): readonly StaleRead[] =>
-  successful(requestsOf(attempt))
+  successfulRequests(requestsOf(attempt))
     .filter(({ op }) => op === 'get')
     .filter(isStale);
 
 const writesOf = (attempt: Attempt): readonly SuccessfulRequest[] =>
-  successful([...attempt.view.requests.recent.values()]).filter(({ op }) => op === 'put');
+  successfulRequests([...attempt.view.requests.recent.values()]).filter(({ op }) => op === 'put');
 
 function staleReadResult({ view }: Attempt, get: StaleRead): GoalResult {
   const newer = view.requests.recent.get(get.missed.request);
   return goalReached(
-    `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${values(get).map(quoted).join(' and ')}, though ${quoted(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
+    `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${values(get).map(quotedValue).join(' and ')}, though ${quotedValue(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
     positionOf(get),
   );
 }
@@ -103,7 +103,7 @@ function whyNotStale(attempt: Attempt): GoalResult {
   const late = ofKey.find(({ startedAt, answeredAt }) => startedAt < where.at && answeredAt > get.startedAt);
   if (late !== undefined)
     return goalMissed(
-      `The get began at ${timeText(get.startedAt)}, before ${quoted(late.value)} was acknowledged at ${timeText(late.answeredAt)}. A read that is concurrent with a write may return either value.`,
+      `The get began at ${timeText(get.startedAt)}, before ${quotedValue(late.value)} was acknowledged at ${timeText(late.answeredAt)}. A read that is concurrent with a write may return either value.`,
       where,
     );
   if (newest === undefined || ofKey.length < 2)
@@ -122,7 +122,7 @@ function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
   const at = replica && responseTime(put, replica);
   const who = replica?.node ?? joinWithAnd(readers);
   return at !== undefined && at < answeredAt
-    ? `${who} acknowledged ${quoted(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}: it was not stale.`
+    ? `${who} acknowledged ${quotedValue(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}: it was not stale.`
     : `The get at ${timeText(answeredAt)} read from ${joinWithAnd(readers)} and did not miss an acknowledged write.`;
 }
 
@@ -131,14 +131,14 @@ export const isRejectedByMinority: Goal = (attempt) => {
   const { settings, view } = attempt;
   const requests = requestsOf(attempt);
   const rejected = requests.filter(({ op, outcome }) => op === 'put' && outcome === 'failed');
-  const gets = successful(requests).filter(({ op, siblings = [] }) => op === 'get' && siblings.length > 0);
+  const gets = successfulRequests(requests).filter(({ op, siblings = [] }) => op === 'get' && siblings.length > 0);
   for (const put of rejected) {
     const get = gets.find(
       (one) => one.key === put.key && wasLinkCut(attempt, put.via, one.via, put.startedAt, one.startedAt),
     );
     if (get === undefined) continue;
     return goalReached(
-      `${put.via} rejected ${quoted(put.value)} at ${timeText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${quoted(get.siblings?.[0]?.value)} at ${timeText(get.answeredAt)}.`,
+      `${put.via} rejected ${quotedValue(put.value)} at ${timeText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${quotedValue(get.siblings?.[0]?.value)} at ${timeText(get.answeredAt)}.`,
       positionOf(put),
     );
   }
@@ -148,7 +148,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
     const get = requests.filter(({ op, key }) => op === 'get' && key === last.key).at(-1);
     if (get === undefined)
       return goalMissed(
-        `${quoted(last.value)} was rejected by ${last.via}. No client has read ${last.key} on the other side yet.`,
+        `${quotedValue(last.value)} was rejected by ${last.via}. No client has read ${last.key} on the other side yet.`,
         where,
       );
     return goalMissed(
@@ -176,11 +176,11 @@ export const isRejectedByMinority: Goal = (attempt) => {
   );
 };
 
-const valuesText = (get: SuccessfulRequest): string => joinWithAnd(values(get).map(quoted)) || 'nothing';
+const valuesText = (get: SuccessfulRequest): string => joinWithAnd(values(get).map(quotedValue)) || 'nothing';
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
 export const dependsOnReadQuorum: Goal = (attempt) => {
-  const gets = successful(requestsOf(attempt)).filter(({ op }) => op === 'get');
+  const gets = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'get');
   const results = gets.flatMap((get, i) => {
     const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
     return get.needed === 2 && next?.needed === 3 ? [compareReads(attempt, get, next)] : [];
@@ -217,7 +217,7 @@ function compareReads(attempt: Attempt, first: SuccessfulRequest, second: Succes
 
 /** Met when two disconnected datacenters each accept a `local_quorum` put, and an `each_quorum` get returns both. */
 export const writesInBothDatacenters: Goal = (attempt) => {
-  const requests = successful(requestsOf(attempt));
+  const requests = successfulRequests(requestsOf(attempt));
   const local = requests.filter(({ op, quorum }) => op === 'put' && [quorum?.w, quorum?.pw].includes('local_quorum'));
   if (local.length === 0) return goalMissed('No put with W = local_quorum has succeeded yet.');
   const { nodes } = attempt.settings;
@@ -232,13 +232,13 @@ export const writesInBothDatacenters: Goal = (attempt) => {
   if (second === undefined) return goalMissed(`Only ${first} has accepted a local_quorum put while isolated.`);
 
   const gets = requests.filter(({ op, quorum }) => op === 'get' && [quorum?.r, quorum?.pr].includes('each_quorum'));
-  const returnedBy = ({ key, siblings = [] }: SuccessfulRequest) =>
+  const putsReturnedBy = ({ key, siblings = [] }: SuccessfulRequest) =>
     isolated.filter(
       (put) =>
         put.key === key &&
         siblings.some(({ dot }) => dot.actor === put.minted?.actor && dot.counter === put.minted.counter),
     );
-  const both = gets.find((get) => datacentersOf(returnedBy(get)).length > 1);
+  const both = gets.find((get) => datacentersOf(putsReturnedBy(get)).length > 1);
   if (both !== undefined)
     return goalReached(
       `Both datacenters accepted a write while isolated, and ${clientLabel(both)} then read ${valuesText(both)}.`,

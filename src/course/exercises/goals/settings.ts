@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { ownedShares } from '../../../protocol/ring/ring';
 import type { Goal } from '../exercise';
-import { acknowledgedBy, clientLabel, goalMissed, goalReached, quoted, timeText } from './helpers';
+import { acknowledgedBy, clientLabel, goalMissed, goalReached, quotedValue, timeText } from './helpers';
 
 const MAX_IMBALANCE = 1.15;
 
@@ -65,7 +65,7 @@ export const readsOwnWrites: Goal = ({ view }) => {
   const responders = acknowledgedBy(first, first.answeredAt ?? Number.POSITIVE_INFINITY);
   const put = first.missed === undefined ? undefined : view.requests.recent.get(first.missed.request);
   return goalMissed(
-    `${gets.length - stale.length} of ${gets.length} gets saw the preceding put. The get at ${timeText(first.startedAt)} ${first.outcome === 'ok' ? `read from ${joinWithAnd(responders)} and missed ${quoted(put?.value)}` : 'did not succeed'}.`,
+    `${gets.length - stale.length} of ${gets.length} gets saw the preceding put. The get at ${timeText(first.startedAt)} ${first.outcome === 'ok' ? `read from ${joinWithAnd(responders)} and missed ${quotedValue(put?.value)}` : 'did not succeed'}.`,
     { at: first.answeredAt ?? first.startedAt, request: first.request },
   );
 };

@@ -10,10 +10,10 @@ import {
   goalMissed,
   goalReached,
   positionOf,
-  quoted,
+  quotedValue,
   requestsOf,
   type SuccessfulRequest,
-  successful,
+  successfulRequests,
   timeText,
   values,
   wasLinkCut,
@@ -21,11 +21,11 @@ import {
 
 export const hasReadSiblings: Goal = (attempt) => {
   const requests = requestsOf(attempt);
-  const gets = successful(requests).filter(({ op }) => op === 'get');
+  const gets = successfulRequests(requests).filter(({ op }) => op === 'get');
   const both = gets.find((get) => values(get).length > 1);
   if (both !== undefined)
     return goalReached(
-      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(values(both).map(quoted))}.`,
+      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(values(both).map(quotedValue))}.`,
       positionOf(both),
     );
   return whyNoSiblings(attempt, requests, gets);
@@ -36,14 +36,14 @@ function whyNoSiblings(
   requests: readonly RequestView[],
   gets: readonly SuccessfulRequest[],
 ): GoalResult {
-  const puts = successful(requests).filter(({ op }) => op === 'put');
+  const puts = successfulRequests(requests).filter(({ op }) => op === 'put');
   const [first] = puts;
   const last = puts.at(-1);
   if (first === undefined || last === undefined)
     return goalMissed('No write has succeeded yet. A conflict needs two writes of one key.');
   if (puts.length === 1)
     return goalMissed(
-      `Only ${quoted(first.value)} was written: a conflict needs a second write of ${first.key}.`,
+      `Only ${quotedValue(first.value)} was written: a conflict needs a second write of ${first.key}.`,
       positionOf(first),
     );
   const where = positionOf(last);
@@ -59,11 +59,11 @@ function whyNoSiblings(
   const get = gets.filter(({ startedAt }) => startedAt >= since).at(-1);
   if (get === undefined)
     return goalMissed(
-      `${quoted(a.value)} and ${quoted(b.value)} have been siblings since ${timeText(since)}, and no client has read them yet.`,
+      `${quotedValue(a.value)} and ${quotedValue(b.value)} have been siblings since ${timeText(since)}, and no client has read them yet.`,
       where,
     );
   return goalMissed(
-    `${quoted(a.value)} and ${quoted(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(values(get).map(quoted)) || 'nothing'}.`,
+    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(values(get).map(quotedValue)) || 'nothing'}.`,
     positionOf(get),
   );
 }
@@ -86,21 +86,21 @@ function whyCovered(puts: readonly SuccessfulRequest[], key: KeyView | undefined
     return isOlder && covers(last.given ?? [], dot);
   });
   const replaced = before.at(-1);
-  return `${clientLabel(last)} put ${quoted(last.value)} at ${timeText(last.startedAt)} with a context that covered ${quoted(replaced?.value)}, so it replaced that value.`;
+  return `${clientLabel(last)} put ${quotedValue(last.value)} at ${timeText(last.startedAt)} with a context that covered ${quotedValue(replaced?.value)}, so it replaced that value.`;
 }
 
 /** Met when all home replicas hold the same single value, written by the student. */
-export const areSiblingsResolved: Goal = (attempt) => oneVersion(attempt, keyOf(attempt));
+export const areSiblingsResolved: Goal = (attempt) => singleVersionGoal(attempt, keyOf(attempt));
 
 /** Returns the most recently created key, which is the setup's key unless the student wrote a new one. */
 const keyOf = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
 
-function oneVersion(attempt: Attempt, key: string | undefined): GoalResult {
+function singleVersionGoal(attempt: Attempt, key: string | undefined): GoalResult {
   const { view, settings, begins } = attempt;
   const known = key === undefined ? undefined : view.versions.get(key);
   if (key === undefined || known === undefined) return goalMissed('No write has succeeded yet.');
   const homeReplicas = preferenceListOf(settings, key, view.ring.changes);
-  const puts = successful(requestsOf(attempt)).filter(({ op }) => op !== 'get');
+  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op !== 'get');
   const last = puts.at(-1);
   const held = homeReplicas.map((node) => ({ node, holds: known.holders.get(node)?.holds ?? [] }));
   const [only] = held[0]?.holds ?? [];
@@ -110,14 +110,14 @@ function oneVersion(attempt: Attempt, key: string | undefined): GoalResult {
   if (isSame && version?.value !== undefined && version.mintedAt >= begins) {
     const since = Math.max(...homeReplicas.map((node) => known.holders.get(node)?.since ?? 0));
     return goalReached(
-      `${joinWithAnd(homeReplicas)} have held ${quoted(version.value)} as the only version since ${timeText(since)}.`,
+      `${joinWithAnd(homeReplicas)} have held ${quotedValue(version.value)} as the only version since ${timeText(since)}.`,
       { at: since as GoalResult['at'], request: version.request },
     );
   }
   if (last === undefined) {
     const many = held.find(({ holds }) => holds.length > 1);
     return goalMissed(
-      `${many?.node ?? joinWithAnd(homeReplicas)} still holds ${joinWithAnd((many?.holds ?? []).map((id) => quoted(known.versions.get(id)?.value)))}, and no write has resolved them.`,
+      `${many?.node ?? joinWithAnd(homeReplicas)} still holds ${joinWithAnd((many?.holds ?? []).map((id) => quotedValue(known.versions.get(id)?.value)))}, and no write has resolved them.`,
     );
   }
   if (isSame && version?.value === undefined) return goalMissed(`${key} is deleted. Put a value instead.`, where);
@@ -134,16 +134,16 @@ function whyNotOne(
   if (many === undefined) {
     const behind = held.find(({ holds }) => holds[0] !== held[0]?.holds[0]) ?? held[0];
     const isDown = view.nodes.get(behind?.node as never)?.state !== 'live';
-    return `${behind?.node} has not received ${quoted(last.value)} yet${isDown ? ', because it is down' : ''}.`;
+    return `${behind?.node} has not received ${quotedValue(last.value)} yet${isDown ? ', because it is down' : ''}.`;
   }
-  const names = many.holds.map((id) => quoted(known.versions.get(id)?.value));
+  const names = many.holds.map((id) => quotedValue(known.versions.get(id)?.value));
   const left = many.holds
     .map((id) => known.versions.get(id))
     .find((version) => version !== undefined && version.request !== last.request);
   const count = `${many.node} holds ${names.length} siblings, ${joinWithAnd(names)}`;
   return last.given === undefined || last.given.length === 0
-    ? `${count}: ${clientLabel(last)} put ${quoted(last.value)} at ${timeText(last.startedAt)} without a context, so the write added a sibling.`
-    : `${count}: ${clientLabel(last)} had not read ${quoted(left?.value)} when it put ${quoted(last.value)} at ${timeText(last.startedAt)}.`;
+    ? `${count}: ${clientLabel(last)} put ${quotedValue(last.value)} at ${timeText(last.startedAt)} without a context, so the write added a sibling.`
+    : `${count}: ${clientLabel(last)} had not read ${quotedValue(left?.value)} when it put ${quotedValue(last.value)} at ${timeText(last.startedAt)}.`;
 }
 
 /**
@@ -152,7 +152,7 @@ function whyNotOne(
  */
 export const wroteOnBothSides: Goal = (attempt) => {
   const { view } = attempt;
-  const puts = successful(requestsOf(attempt)).filter(({ op }) => op === 'put');
+  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
   const cuts = attempt.events({ from: attempt.begins, kind: 'LinkCut' });
   const firstCut = cuts[0];
   if (firstCut === undefined) return goalMissed('No link has been cut. Partition the cluster first.');
@@ -169,15 +169,15 @@ export const wroteOnBothSides: Goal = (attempt) => {
     return goalMissed('The history of that key is too long to follow.', where);
   if (covers(right.context, left.dot))
     return goalMissed(
-      `${clientLabel(b)} had seen ${quoted(left.value)} when it put ${quoted(right.value)} on the other side, so the writes are not concurrent.`,
+      `${clientLabel(b)} had seen ${quotedValue(left.value)} when it put ${quotedValue(right.value)} on the other side, so the writes are not concurrent.`,
       where,
     );
   if (view.links.cut.size > 0)
     return goalMissed(
-      `Both sides accepted a write: ${quoted(left.value)} and ${quoted(right.value)}. ${view.links.cut.size === 1 ? 'A link is' : 'Links are'} still cut.`,
+      `Both sides accepted a write: ${quotedValue(left.value)} and ${quotedValue(right.value)}. ${view.links.cut.size === 1 ? 'A link is' : 'Links are'} still cut.`,
       where,
     );
-  const one = oneVersion(attempt, a.key);
+  const one = singleVersionGoal(attempt, a.key);
   if (!one.holds) return one;
   const last = [...(known?.holders.values() ?? [])][0]?.holds[0];
   const end = last === undefined ? undefined : known?.versions.get(last);
@@ -186,7 +186,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
   );
   return lost === undefined
     ? one
-    : goalMissed(`${quoted(lost.value)} was overwritten by a client that had not read it.`, where);
+    : goalMissed(`${quotedValue(lost.value)} was overwritten by a client that had not read it.`, where);
 };
 
 const idOf = ({ actor, counter }: { readonly actor: string; readonly counter: number }): string =>
@@ -203,10 +203,10 @@ function whyNoTwoSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): st
     ({ op, outcome }) => op === 'put' && outcome !== 'ok' && outcome !== 'running',
   );
   if (refused !== undefined)
-    return `The put of ${quoted(refused.value)} through ${refused.via} was not accepted: ${refused.reason ?? 'no response'}.`;
+    return `The put of ${quotedValue(refused.value)} through ${refused.via} was not accepted: ${refused.reason ?? 'no response'}.`;
   const last = puts.at(-1);
   if (last === undefined) return 'Links were cut, but no write has succeeded yet.';
-  return `${quoted(last.value)} was coordinated by ${last.coordinator}. Both sides must accept a write of ${last.key} during the partition.`;
+  return `${quotedValue(last.value)} was coordinated by ${last.coordinator}. Both sides must accept a write of ${last.key} during the partition.`;
 }
 
 interface Edited {
@@ -224,8 +224,11 @@ export const keepsBothEdits =
     const [cart, ...others] = get?.merged === undefined ? (get === undefined ? [] : values(get)) : [get.merged.value];
     if (cart === undefined) return goalMissed(`${reader} read no cart.`, where);
     if (others.length > 0)
-      return goalMissed(`${reader} read ${joinWithAnd([cart, ...others].map(quoted))}: they are not merged.`, where);
-    const says = `At ${timeText(get?.answeredAt ?? 0)} ${reader} read ${quoted(cart)}.`;
+      return goalMissed(
+        `${reader} read ${joinWithAnd([cart, ...others].map(quotedValue))}: they are not merged.`,
+        where,
+      );
+    const says = `At ${timeText(get?.answeredAt ?? 0)} ${reader} read ${quotedValue(cart)}.`;
     const has = (item: string): boolean => cart.preview.includes(JSON.stringify(item));
     if (has(removed.item))
       return goalMissed(`${says} “${removed.item}” reappeared although ${removed.by} removed it.`, where);

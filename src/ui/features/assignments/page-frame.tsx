@@ -17,7 +17,7 @@ interface PageFrameProps {
 
 export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   useRemoveShell();
-  const intercept = (event: DragEvent): void => {
+  const interceptFileDrag = (event: DragEvent): void => {
     if (!event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
     event.stopPropagation();
@@ -25,7 +25,7 @@ export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: each page also has buttons that choose files
-    <div className="relative h-full overflow-auto bg-stage" onDragOver={intercept} onDrop={intercept}>
+    <div className="relative h-full overflow-auto bg-stage" onDragOver={interceptFileDrag} onDrop={interceptFileDrag}>
       <header className="flex min-h-13 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
         <a href={CLUSTER_ROUTE} title="To the cluster">
           <Logo />

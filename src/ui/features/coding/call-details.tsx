@@ -12,7 +12,7 @@ export function CallDetails({
   parameters,
   call: { args, expected, output, error, isCorrect, logs = [] },
 }: CallDetailsProps) {
-  const row = (label: string, text: string, className = '') => (
+  const detailRow = (label: string, text: string, className = '') => (
     <Fragment key={label}>
       <dt className="text-ink-2">{label}</dt>
       <dd className={`whitespace-pre-wrap wrap-anywhere ${className}`}>{text}</dd>
@@ -20,11 +20,13 @@ export function CallDetails({
   );
   return (
     <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-0.5 font-mono text-xs">
-      {parameters.map((name, i) => row(name, valueText(args[i]).replaceAll('}, {', '},\n {')))}
-      {row('Expected', valueText(expected), 'font-semibold')}
-      {isCorrect === false && output !== undefined && row('Returned', valueText(output), 'font-semibold text-bad')}
-      {error !== undefined && row('Error', errorText(error), 'text-bad')}
-      {logs.length > 0 && row('Console', logs.join('\n'))}
+      {parameters.map((name, i) => detailRow(name, valueText(args[i]).replaceAll('}, {', '},\n {')))}
+      {detailRow('Expected', valueText(expected), 'font-semibold')}
+      {isCorrect === false &&
+        output !== undefined &&
+        detailRow('Returned', valueText(output), 'font-semibold text-bad')}
+      {error !== undefined && detailRow('Error', errorText(error), 'text-bad')}
+      {logs.length > 0 && detailRow('Console', logs.join('\n'))}
     </dl>
   );
 }

@@ -19,7 +19,7 @@ function useDroppedFile(): boolean {
   const { openRun } = usePage();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    const over = (event: DragEvent): void => {
+    const onDragOver = (event: DragEvent): void => {
       if (event.dataTransfer?.types.includes('Files') !== true) return;
       event.preventDefault(); // otherwise the browser navigates to the file
       setOver(true);
@@ -34,11 +34,11 @@ function useDroppedFile(): boolean {
       event.preventDefault();
       void openDropped(dropped, openRun);
     };
-    window.addEventListener('dragover', over);
+    window.addEventListener('dragover', onDragOver);
     window.addEventListener('dragleave', leave);
     window.addEventListener('drop', drop);
     return () => {
-      window.removeEventListener('dragover', over);
+      window.removeEventListener('dragover', onDragOver);
       window.removeEventListener('dragleave', leave);
       window.removeEventListener('drop', drop);
     };

@@ -82,7 +82,7 @@ class DomConverter {
     const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
     if (isHidden || element.matches('.sr-only, [data-controls]')) return;
     if (element instanceof SVGSVGElement) {
-      into.append(this.placed(inlineSvgStyles(element), box));
+      into.append(this.positionSvg(inlineSvgStyles(element), box));
       return;
     }
     if (element instanceof HTMLCanvasElement) {
@@ -93,20 +93,20 @@ class DomConverter {
       into.append(group);
       return;
     }
-    this.box(box, style, into);
+    this.drawBox(box, style, into);
     for (const child of element.childNodes) {
       if (child instanceof Element) this.trace(child, into);
       else if (child instanceof Text) this.write(child, element, style, into);
     }
   }
 
-  private placed(svg: SVGSVGElement, box: DOMRect): SVGSVGElement {
+  private positionSvg(svg: SVGSVGElement, box: DOMRect): SVGSVGElement {
     const { x, y, width, height } = { x: this.x(box.left), y: this.y(box.top), width: box.width, height: box.height };
     for (const [name, value] of Object.entries({ x, y, width, height })) svg.setAttribute(name, String(value));
     return svg;
   }
 
-  private box(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
+  private drawBox(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
     const background = toHexColour(style.backgroundColor);
     const border = Number.parseFloat(style.borderTopWidth);
     const line = toHexColour(style.borderTopColor);
@@ -200,8 +200,8 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
     for (const { name } of [...clone.attributes]) if (DROPPED.test(name)) clone.removeAttribute(name);
     if (style.opacity !== '1') clone.setAttribute('opacity', style.opacity);
     if (!element.matches(SHAPES)) continue;
-    paint(clone, 'fill', style.fill, style.fillOpacity);
-    paint(clone, 'stroke', style.stroke, style.strokeOpacity);
+    setPaint(clone, 'fill', style.fill, style.fillOpacity);
+    setPaint(clone, 'stroke', style.stroke, style.strokeOpacity);
     for (const property of COPIED) {
       const value = style.getPropertyValue(property);
       if (isTextual(property) && !element.matches('text,tspan')) continue;
@@ -223,7 +223,7 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
 
 const isTextual = (property: string): boolean => /^(font|text|letter)-/.test(property);
 
-function paint(element: Element, what: 'fill' | 'stroke', value: string, opacity: string): void {
+function setPaint(element: Element, what: 'fill' | 'stroke', value: string, opacity: string): void {
   if (value === 'none' || value.startsWith('url(')) {
     element.setAttribute(what, value.replaceAll('"', ''));
     return;

@@ -6,20 +6,20 @@ export async function fontRules(drawing: Element): Promise<string> {
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);
   const wanted = rules.filter(({ style }) => {
-    const characters = used.get(unquoted(style.getPropertyValue('font-family')));
+    const characters = used.get(stripQuotes(style.getPropertyValue('font-family')));
     return characters !== undefined && rangeContainsAny(style.getPropertyValue('unicode-range'), characters);
   });
   const written = await Promise.all(wanted.map(embedFont));
   return written.join('\n');
 }
 
-const unquoted = (family: string): string => family.trim().replace(/^["']|["']$/g, '');
+const stripQuotes = (family: string): string => family.trim().replace(/^["']|["']$/g, '');
 
 /** Groups the characters used by their first font family, ignoring fallback families. */
 function charactersByFamily(drawing: Element): ReadonlyMap<string, ReadonlySet<number>> {
   const used = new Map<string, Set<number>>();
   for (const text of drawing.querySelectorAll('text, tspan')) {
-    const family = unquoted((text.closest('[font-family]')?.getAttribute('font-family') ?? '').split(',')[0] ?? '');
+    const family = stripQuotes((text.closest('[font-family]')?.getAttribute('font-family') ?? '').split(',')[0] ?? '');
     const characters = used.get(family) ?? new Set();
     used.set(family, characters);
     for (const character of text.textContent ?? '') characters.add(character.codePointAt(0) ?? 0);

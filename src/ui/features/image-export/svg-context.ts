@@ -89,8 +89,8 @@ export class SvgContext implements Style {
   }
   roundRect(x: number, y: number, width: number, height: number, radius: number): void {
     const r = Math.max(0, Math.min(radius, width / 2, height / 2));
-    const corner = (dx: number, dy: number) => `a${round(r)} ${round(r)} 0 0 1 ${round(dx)} ${round(dy)}`;
-    this.path += `M${round(x + r)} ${round(y)}h${round(width - 2 * r)}${corner(r, r)}v${round(height - 2 * r)}${corner(-r, r)}h${round(2 * r - width)}${corner(-r, -r)}v${round(2 * r - height)}${corner(r, -r)}Z`;
+    const cornerArc = (dx: number, dy: number) => `a${round(r)} ${round(r)} 0 0 1 ${round(dx)} ${round(dy)}`;
+    this.path += `M${round(x + r)} ${round(y)}h${round(width - 2 * r)}${cornerArc(r, r)}v${round(height - 2 * r)}${cornerArc(-r, r)}h${round(2 * r - width)}${cornerArc(-r, -r)}v${round(2 * r - height)}${cornerArc(r, -r)}Z`;
   }
   /** Whole circles only. */
   arc(x: number, y: number, radius: number): void {
@@ -102,10 +102,10 @@ export class SvgContext implements Style {
   }
 
   fill(): void {
-    this.add('path', { d: this.path, ...this.inked('fill', this.fillStyle) });
+    this.add('path', { d: this.path, ...this.paintAttributes('fill', this.fillStyle) });
   }
   stroke(): void {
-    this.add('path', { d: this.path, fill: 'none', ...this.stroked() });
+    this.add('path', { d: this.path, fill: 'none', ...this.strokeAttributes() });
   }
   fillRect(x: number, y: number, width: number, height: number): void {
     this.add('rect', {
@@ -113,14 +113,14 @@ export class SvgContext implements Style {
       y: round(y),
       width: round(width),
       height: round(height),
-      ...this.inked('fill', this.fillStyle),
+      ...this.paintAttributes('fill', this.fillStyle),
     });
   }
   fillText(text: string, x: number, y: number): void {
-    this.write(text, x, y, this.inked('fill', this.fillStyle));
+    this.write(text, x, y, this.paintAttributes('fill', this.fillStyle));
   }
   strokeText(text: string, x: number, y: number): void {
-    this.write(text, x, y, { fill: 'none', ...this.stroked() });
+    this.write(text, x, y, { fill: 'none', ...this.strokeAttributes() });
   }
   measureText(text: string): { readonly width: number } {
     if (this.measuring === null) return { width: 0 };
@@ -147,17 +147,17 @@ export class SvgContext implements Style {
     written.textContent = text;
   }
 
-  private stroked(): Readonly<Record<string, string | number>> {
+  private strokeAttributes(): Readonly<Record<string, string | number>> {
     return {
       'stroke-width': round(this.lineWidth),
       'stroke-linecap': this.lineCap,
       'stroke-linejoin': this.lineJoin,
       ...(this.dashes.length === 0 ? {} : { 'stroke-dasharray': this.dashes.join(' ') }),
-      ...this.inked('stroke', this.strokeStyle),
+      ...this.paintAttributes('stroke', this.strokeStyle),
     };
   }
 
-  private inked(what: 'fill' | 'stroke', css: string): Readonly<Record<string, string | number>> {
+  private paintAttributes(what: 'fill' | 'stroke', css: string): Readonly<Record<string, string | number>> {
     const { hex, alpha } = toHexColour(css);
     const opacity = alpha * this.globalAlpha;
     return { [what]: hex, ...(opacity < 1 ? { [`${what}-opacity`]: round(opacity) } : {}) };

@@ -39,7 +39,7 @@ export function ConflictGraph({
   const count = (outcome: EditOutcome) => edits.filter((edit) => edit.outcome === outcome).length;
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
   const names = siblings.map((_, i) => siblingName(i, signature));
-  const edges = (isFork: boolean) => (
+  const renderEdges = (isFork: boolean) => (
     <svg aria-hidden="true" className="block h-6 w-full">
       {names.map((name, i) => (
         <line
@@ -83,7 +83,7 @@ export function ConflictGraph({
                 ))}
           </Version>
         </div>
-        {edges(true)}
+        {renderEdges(true)}
         <div className="grid auto-cols-fr grid-flow-col gap-2">
           {names.map((name, i) => {
             const own = shown.flatMap((place) =>
@@ -114,7 +114,7 @@ export function ConflictGraph({
             );
           })}
         </div>
-        {edges(false)}
+        {renderEdges(false)}
         <div className="mx-auto w-3/4">
           <Version name="merged">
             {noResult ??

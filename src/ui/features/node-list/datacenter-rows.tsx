@@ -13,7 +13,7 @@ export function DatacenterRows({ dc, nodes }: { readonly dc: string; readonly no
   const members = useViewSelector(({ view }) => nodesOfDatacenter(view, dc).join(' ')).split(' ');
   const isolated = useViewSelector(({ view }) => isIsolated(view, dc));
   const isLive = useViewSelector(({ view }) => hasLiveNode(view, dc));
-  const button = (verb: string, act: (dc: string) => Promise<void>) => (
+  const actionButton = (verb: string, act: (dc: string) => Promise<void>) => (
     <Button
       look="quiet"
       size="tiny"
@@ -31,8 +31,8 @@ export function DatacenterRows({ dc, nodes }: { readonly dc: string; readonly no
           {dc}
         </span>
         <span className="flex-1 text-xs text-bad">{isLive ? isolated && 'isolated' : 'down'}</span>
-        {isolated ? button('Heal', actions.healDatacenter) : button('Isolate', actions.isolateDatacenter)}
-        {isLive ? button('Kill', actions.killDatacenter) : button('Start', actions.startDatacenter)}
+        {isolated ? actionButton('Heal', actions.healDatacenter) : actionButton('Isolate', actions.isolateDatacenter)}
+        {isLive ? actionButton('Kill', actions.killDatacenter) : actionButton('Start', actions.startDatacenter)}
       </li>
       {nodes
         .filter((node) => members.includes(node))

@@ -47,14 +47,14 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
         ring.nodes.map((node) => (
           <path
             key={node}
-            d={strokes(keys.filter(({ owner }) => owner === node))}
+            d={ticksPath(keys.filter(({ owner }) => owner === node))}
             stroke={nodeColour(indexOf(node))}
             strokeWidth="1.2"
           />
         ))
       )}
       <path
-        d={dots(
+        d={dotsPath(
           keys.filter(({ moved }) => !moved),
           UNMOVED_RADIUS,
         )}
@@ -64,7 +64,7 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
       />
       <path
         data-moved=""
-        d={dots(
+        d={dotsPath(
           keys.filter(({ moved }) => moved),
           MOVED_RADIUS,
         )}
@@ -76,10 +76,10 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
   );
 }
 
-const dots = (keys: readonly PlacedKey[], radius: number): string =>
+const dotsPath = (keys: readonly PlacedKey[], radius: number): string =>
   keys.map(({ token }) => `M${pointText(token, radius)}h0`).join('');
 
-const strokes = (keys: readonly PlacedKey[]): string =>
+const ticksPath = (keys: readonly PlacedKey[]): string =>
   keys.map(({ token }) => `M${pointText(token, LAYOUT.inner)}L${pointText(token, LAYOUT.outer)}`).join('');
 
 function pointText(token: bigint, radius: number): string {

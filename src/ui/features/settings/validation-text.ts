@@ -6,9 +6,9 @@ const ALL = SETTING_GROUPS.flatMap((group) => group.settings)
   .toSorted((a, b) => b.name.length - a.name.length);
 
 /** Matches a setting name at the start of a clause, where validation errors put it. */
-const startOf = (name: string): RegExp => new RegExp(`(^|: |; )${escaped(name)}(?=[ :])`);
+const startOf = (name: string): RegExp => new RegExp(`(^|: |; )${escapeDots(name)}(?=[ :])`);
 
-const escaped = (name: string): string => name.replaceAll('.', '\\.');
+const escapeDots = (name: string): string => name.replaceAll('.', '\\.');
 
 export const concernsSetting = (error: string | undefined, name: string): boolean =>
   error !== undefined && startOf(name).test(error);
@@ -22,5 +22,5 @@ export const withFormLabels = (error: string): string =>
     const isWord = /^[a-z]+$/.test(name);
     return isWord
       ? message.replace(startOf(name), `$1“${label}”`)
-      : message.replace(new RegExp(`(?<![\\w.])${escaped(name)}(?!\\w)`, 'g'), `“${label}”`);
+      : message.replace(new RegExp(`(?<![\\w.])${escapeDots(name)}(?!\\w)`, 'g'), `“${label}”`);
   }, error);

@@ -46,19 +46,19 @@ const contentOf = (run: Run): Content => ({ ...runLink(run, window.location), la
 function useCourseContents(): readonly Content[] {
   const lesson = useShownLesson();
   const task = useShownExercise()?.task;
-  const content = (label: string, title: string, hash: string): Content => ({
+  const embedContent = (label: string, title: string, hash: string): Content => ({
     label,
     title,
     address: new URL(hash, window.location.href).href,
     note: undefined,
   });
   if (task !== undefined && task.assignment === undefined)
-    return [content('Exercise', task.exercise.title, `#${task.link}`)];
+    return [embedContent('Exercise', task.exercise.title, `#${task.link}`)];
   if (lesson === undefined || lesson.hash === '') return [];
   const { story, hash, step } = lesson;
-  const whole = content('Lesson', story.title, hash);
+  const whole = embedContent('Lesson', story.title, hash);
   const hasStepRoute = hash.startsWith('#lesson=') && step > 0 && !isLessonFinished(lesson);
-  return hasStepRoute ? [whole, content(`From step ${step + 1}`, story.title, `${hash}/${step + 1}`)] : [whole];
+  return hasStepRoute ? [whole, embedContent(`From step ${step + 1}`, story.title, `${hash}/${step + 1}`)] : [whole];
 }
 
 interface Embed {

@@ -29,21 +29,21 @@ let stop: (() => void) | undefined;
 
 function read(): ResolvedTheme {
   const style = getComputedStyle(document.documentElement);
-  const value = (name: string) => style.getPropertyValue(name).trim();
+  const cssVariable = (name: string) => style.getPropertyValue(name).trim();
   return {
     scale: Number.parseFloat(style.fontSize) / DEFAULT_FONT_PX || 1,
-    ink: value('--ink'),
-    ink2: value('--ink-2'),
-    line: value('--line'),
-    lineStrong: value('--line-strong'),
-    stage: value('--stage'),
-    bg: value('--bg'),
-    accent: value('--accent'),
-    ok: value('--ok'),
-    warn: value('--warn'),
-    bad: value('--bad'),
-    nodes: Array.from({ length: NODE_COLOURS }, (_, i) => value(`--node-${i}`)),
-    sans: value('--font-sans') || 'sans-serif',
+    ink: cssVariable('--ink'),
+    ink2: cssVariable('--ink-2'),
+    line: cssVariable('--line'),
+    lineStrong: cssVariable('--line-strong'),
+    stage: cssVariable('--stage'),
+    bg: cssVariable('--bg'),
+    accent: cssVariable('--accent'),
+    ok: cssVariable('--ok'),
+    warn: cssVariable('--warn'),
+    bad: cssVariable('--bad'),
+    nodes: Array.from({ length: NODE_COLOURS }, (_, i) => cssVariable(`--node-${i}`)),
+    sans: cssVariable('--font-sans') || 'sans-serif',
   };
 }
 

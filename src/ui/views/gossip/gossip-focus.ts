@@ -41,7 +41,7 @@ export function beliefsAbout({ view, at, nodes, settings }: GossipState, subject
 }
 
 /** Returns the candidate with the highest rank, comparing ranks element by element. The first wins a tie. */
-function best<T>(candidates: readonly T[], rankOf: (candidate: T) => readonly number[]): T | undefined {
+function highestRanked<T>(candidates: readonly T[], rankOf: (candidate: T) => readonly number[]): T | undefined {
   let top: { readonly candidate: T; readonly rank: readonly number[] } | undefined;
   for (const candidate of candidates) {
     const rank = rankOf(candidate);
@@ -84,7 +84,7 @@ function pickSubject(state: GossipState): NodeId | undefined {
     if (ended === undefined && since < (suspectedSince.get(subject) ?? 0)) suspectedSince.set(subject, since);
     else if (isRecent(state, suspicion)) recoveredFrom.set(subject, since);
   }
-  return best(nodes, (node) => {
+  return highestRanked(nodes, (node) => {
     const [cut, suspected, recovered] = [cuts.get(node), suspectedSince.get(node), recoveredFrom.get(node)];
     if (view.nodes.has(node) && !isResponsive(view, node)) return [2, view.nodes.get(node)?.since ?? 0, 0];
     if (suspected !== undefined) return [2, cut?.since ?? suspected, -suspected];
@@ -100,14 +100,17 @@ export const lastSuspicion = ({ view }: GossipState, { subject, observer }: Focu
 function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   const { view, nodes } = state;
   const hasFailed = !isResponsive(view, subject);
-  const belief = best(beliefsAbout(state, subject), ({ observer, status, confirmers, statusSince, roseAt }) => {
-    if (status === 'down') return [confirmers.length > 0 ? 5 : 3, -statusSince, 0];
-    if (status === 'suspected') return [4, confirmers.length, -statusSince];
-    if (hasFailed) return [2, -roseAt, 0];
-    if (view.links.cut.has(`${subject}>${observer}`)) return [2, 0, 0];
-    const last = lastSuspicion(state, { subject, observer });
-    return last !== undefined && isRecent(state, last) ? [1, last.confirmed.length, 0] : [0, 0, 0];
-  });
+  const belief = highestRanked(
+    beliefsAbout(state, subject),
+    ({ observer, status, confirmers, statusSince, roseAt }) => {
+      if (status === 'down') return [confirmers.length > 0 ? 5 : 3, -statusSince, 0];
+      if (status === 'suspected') return [4, confirmers.length, -statusSince];
+      if (hasFailed) return [2, -roseAt, 0];
+      if (view.links.cut.has(`${subject}>${observer}`)) return [2, 0, 0];
+      const last = lastSuspicion(state, { subject, observer });
+      return last !== undefined && isRecent(state, last) ? [1, last.confirmed.length, 0] : [0, 0, 0];
+    },
+  );
   return belief?.observer ?? nodes.find((node) => node !== subject && isResponsive(view, node));
 }
 

@@ -60,7 +60,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
     const row = (cell.closest('tr')?.sectionRowIndex ?? 0) + step[0];
     event.currentTarget.tBodies[0]?.rows[row]?.cells[cell.cellIndex + step[1]]?.focus();
   };
-  const cell = (pair: Pair) => {
+  const renderCell = (pair: Pair) => {
     const [believer, subject] = pair;
     const belief = view.membership.get(believer)?.get(subject);
     const believerState = view.nodes.get(believer)?.state ?? 'dead';
@@ -117,7 +117,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
                   <NodeName node={believer} />
                 </th>
               )}
-              {pairs.map(cell)}
+              {pairs.map(renderCell)}
             </tr>
           );
         })}

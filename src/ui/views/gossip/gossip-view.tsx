@@ -1,7 +1,7 @@
 // The gossip view: who has heard from whom, how one node's heartbeat spreads, and how a suspicion of it proceeds.
 import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type NodeId, nodeId } from '../../../base/ids';
-import { removedBy } from '../../../trace/projections/ring';
+import { nodesRemovedBy } from '../../../trace/projections/ring';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
@@ -76,7 +76,7 @@ interface GossipPictureProps {
 const GossipPicture = memo(function GossipPicture({ shown, index, subject, observer, onChoose }: GossipPictureProps) {
   const lab = useLab();
   const { view, at } = shown;
-  const removed = removedBy(view.ring.changes); // membership tables omit removed nodes
+  const removed = nodesRemovedBy(view.ring.changes); // membership tables omit removed nodes
   const state = { view, at, nodes: nodesIn(view, lab).filter((node) => !removed.has(node)), settings: lab.config };
   const focus = focusOf(state, subject, observer);
   if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
@@ -109,14 +109,14 @@ function Controls({ nodes, shown, selected, isQuiet }: ControlsProps) {
   const { killNode, togglePlay } = useActions();
   const canAct = useCanAct();
   const lab = useLab();
-  const crash = async () => {
+  const crashNode = async () => {
     await killNode(shown);
     if (lab.status().transport === 'paused') await togglePlay();
   };
   return (
     <div data-optional="" className="flex items-center gap-2">
       {isQuiet && nodes.length > 1 && (
-        <Button look="primary" size="small" disabled={!canAct} onClick={() => void crash()}>
+        <Button look="primary" size="small" disabled={!canAct} onClick={() => void crashNode()}>
           Crash {shown} and watch
         </Button>
       )}

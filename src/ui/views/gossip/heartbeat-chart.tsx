@@ -53,7 +53,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const gap = Math.min(2.5, (0.4 * (y(0) - y(1))) / series.length);
   const yOf = (node: NodeId, heartbeat: number) => y(heartbeat) + gap * series.findIndex((one) => one.node === node);
   const groups = groupByValue(series);
-  const labelYs = spread(
+  const labelYs = spreadLabels(
     groups.map(({ heartbeat }) => y(heartbeat)),
     bottom,
   );
@@ -210,7 +210,7 @@ function groupByValue(series: readonly Series[]) {
 }
 
 /** Moves ascending label positions at least a line apart. Drops those for which there is no room above `bottom`. */
-function spread(wanted: readonly number[], bottom: number): readonly number[] {
+function spreadLabels(wanted: readonly number[], bottom: number): readonly number[] {
   const fitting = wanted.slice(0, Math.floor((bottom - MARGIN.top) / LINE_HEIGHT));
   let previous = Number.NEGATIVE_INFINITY;
   return fitting.map((y, i) => {

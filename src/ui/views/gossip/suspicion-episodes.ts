@@ -94,14 +94,14 @@ function lineOf(suspicion: SuspicionView): EpisodeLine {
 }
 
 function confirmationParts({ suspectedAt, confirmed, denied, needed, verdict }: SuspicionView): readonly string[] {
-  const names = (list: SuspicionView['confirmed']) => list.map(({ by }) => by).join(', ');
+  const nodeNames = (list: SuspicionView['confirmed']) => list.map(({ by }) => by).join(', ');
   return [
     ...(confirmed.length > 0
-      ? [`${names(confirmed)} confirmed (${confirmed.length} of ${needed})`]
+      ? [`${nodeNames(confirmed)} confirmed (${confirmed.length} of ${needed})`]
       : suspectedAt !== undefined && verdict === undefined
         ? ['no confirmations']
         : []),
-    ...(denied.length > 0 ? [`${names(denied)} disagreed`] : []),
+    ...(denied.length > 0 ? [`${nodeNames(denied)} disagreed`] : []),
   ];
 }
 

@@ -36,11 +36,11 @@ export function BucketKeys({ comparison, round, lines }: BucketKeysProps) {
     shown.push({ bucket, keys: [...fitting, ...keys.filter(({ differs }) => !differs)] });
   }
   const total = round?.keysDiffering ?? counts?.differing.reduce((sum, count) => sum + count, 0) ?? 0;
-  const differingIn = (buckets: MerkleComparison['listed']): string[] =>
+  const differingKeys = (buckets: MerkleComparison['listed']): string[] =>
     buckets.flatMap(({ keys }) => keys.filter(({ differs }) => differs).map(({ key }) => key));
-  const detailed = differingIn(shown);
+  const detailed = differingKeys(shown);
   const more = total - detailed.length;
-  const others = (round?.differing.map(({ key }) => key) ?? differingIn(listed)).filter(
+  const others = (round?.differing.map(({ key }) => key) ?? differingKeys(listed)).filter(
     (key) => !detailed.includes(key),
   );
   const names = [

@@ -63,7 +63,7 @@ interface BarsProps {
 }
 
 function Bars({ title, own, full, children }: BarsProps) {
-  const bar = (name: string, [size, text]: Amount, colour: string) => (
+  const renderBar = (name: string, [size, text]: Amount, colour: string) => (
     <div>
       <p className="flex justify-between gap-2">
         <span className="shrink-0 text-ink-2">{name}</span>
@@ -78,8 +78,8 @@ function Bars({ title, own, full, children }: BarsProps) {
   return (
     <section data-part="cost" aria-label="Cost" className="space-y-[max(0.25rem,2em-1.5rem)]">
       <h3 className="font-semibold">{title}</h3>
-      {bar('With the tree', own, 'bg-warn')}
-      {bar('Full copy', full, 'bg-line-strong')}
+      {renderBar('With the tree', own, 'bg-warn')}
+      {renderBar('Full copy', full, 'bg-line-strong')}
       {children && <p className="text-ink-2">{children}</p>}
     </section>
   );

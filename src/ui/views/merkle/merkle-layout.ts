@@ -80,7 +80,7 @@ export function layoutTree(
       slots.map(({ id }) => boxOf(plan, id, id === undefined || expanded.has(id) ? undefined : length));
     const wordy = boxesWith('long');
     const boxes = totalWidth(wordy) <= space.width + GAP ? wordy : boxesWith('short');
-    const xs = spread(
+    const xs = spreadPositions(
       slots.map(({ x }) => x),
       boxes.map(({ width }) => width),
       space.width,
@@ -163,7 +163,7 @@ function planRow(plan: Plan, ids: readonly number[]) {
 }
 
 /** Moves boxes as little as possible so that they keep their order, do not overlap and stay within `width`. */
-function spread(ideal: readonly number[], widths: readonly number[], width: number): number[] {
+function spreadPositions(ideal: readonly number[], widths: readonly number[], width: number): number[] {
   // Overlapping neighbours merge into a group that is centred on their mean position.
   const groups: { count: number; width: number; leftSum: number }[] = [];
   const leftOf = (group: (typeof groups)[number]): number =>

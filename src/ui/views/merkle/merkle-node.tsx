@@ -91,7 +91,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
   const hashes = known === undefined ? ['····', '····'] : shortHashes(known);
   const colours = scene.pair.map((name) => nodeTextColour(colourIndexOf(lab, name)));
   const left = -width / 2;
-  const sign = (x: number) => (
+  const renderSign = (x: number) => (
     <path
       d={SIGNS[state]}
       transform={`translate(${x} 0)`}
@@ -114,7 +114,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
             </text>
           </g>
         ))}
-        {sign(left + 73)}
+        {renderSign(left + 73)}
       </>
     );
   }
@@ -133,7 +133,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
           {hashes[side]}
         </text>
       ))}
-      {sign(centre)}
+      {renderSign(centre)}
       <text x={-left - 8} textAnchor="end" fill={inkOf(state)}>
         {caption}
       </text>
@@ -149,7 +149,7 @@ function Below({ scene, layout, node }: ShapeProps) {
   const [what, verb] = captionOf(scene, node.id);
   const top = layout.boxHeight / 2;
   const isBucket = levelOf(node.id) === scene.depth;
-  const lines = (x: number, y: number, first: string, second: string) => (
+  const renderTwoLines = (x: number, y: number, first: string, second: string) => (
     <g textAnchor="middle" fill={inkOf(node.state)}>
       <text x={x} y={y} fontWeight={600}>
         {first}
@@ -161,7 +161,7 @@ function Below({ scene, layout, node }: ShapeProps) {
   );
   if (isBucket) {
     const long = `${what} ${verb}`;
-    return lines(0, top + 12, nodeName(node.id, scene.depth), long.length <= MAX_CAPTION ? long : what);
+    return renderTwoLines(0, top + 12, nodeName(node.id, scene.depth), long.length <= MAX_CAPTION ? long : what);
   }
   if (node.triangleX === undefined) return null;
   const [x, base, half] = [node.triangleX - node.x, layout.rowHeight - top + 4, node.width / 2 - 4];
@@ -175,7 +175,7 @@ function Below({ scene, layout, node }: ShapeProps) {
         stroke={colour}
         strokeDasharray="3 3"
       />
-      {lines(x, base + 12, what, verb)}
+      {renderTwoLines(x, base + 12, what, verb)}
     </>
   );
 }

@@ -20,8 +20,8 @@ export function shortHashes([a, b]: readonly [string, string]): readonly [string
     0,
     [...a].findIndex((digit, i) => digit !== b[i]),
   );
-  const short = (hash: string): string => (first < 4 ? hash.slice(0, 4) : `…${hash.slice(first - 2, first + 1)}`);
-  return [short(a) || 'none', short(b) || 'none'];
+  const shortHash = (hash: string): string => (first < 4 ? hash.slice(0, 4) : `…${hash.slice(first - 2, first + 1)}`);
+  return [shortHash(a) || 'none', shortHash(b) || 'none'];
 }
 
 export function comparisonHeadline({ pair: [a, b], hashes, keys, counts }: MerkleComparison): string {

@@ -68,7 +68,7 @@ export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) 
 const deepestLevel = ({ nodes }: TreeLayout, scene: TreeScene): number =>
   differsAt(scene, 1) || scene.pending.size > 0 ? scene.depth : Math.max(...nodes.map(({ id }) => levelOf(id)));
 
-const curve = (x1: number, y1: number, x2: number, y2: number): string =>
+const curvePath = (x1: number, y1: number, x2: number, y2: number): string =>
   `M${x1} ${y1}C${x1} ${(y1 + y2) / 2} ${x2} ${(y1 + y2) / 2} ${x2} ${y2}`;
 
 interface NodesProps extends Pick<MerkleTreeProps, 'scene' | 'focus' | 'onOpen'> {
@@ -103,7 +103,7 @@ function Nodes({ scene, layout, focus, onOpen }: NodesProps) {
             parent && (
               <path
                 key={id}
-                d={curve(parent.x, parent.y + boxHeight / 2, x, y - boxHeight / 2)}
+                d={curvePath(parent.x, parent.y + boxHeight / 2, x, y - boxHeight / 2)}
                 stroke={state === 'matches' ? 'var(--field-line)' : STATE_COLOURS[state]}
                 strokeWidth={state === 'differs' ? 2 : 1}
                 strokeDasharray={state === 'pending' || state === 'unvisited' ? '3 3' : undefined}
@@ -161,7 +161,7 @@ function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
         .map(({ id, x }) => (
           <path
             key={id}
-            d={curve(x, height, ((id - buckets + 0.5) * width) / buckets, top)}
+            d={curvePath(x, height, ((id - buckets + 0.5) * width) / buckets, top)}
             fill="none"
             stroke="var(--warn)"
           />

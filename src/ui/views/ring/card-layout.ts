@@ -25,7 +25,7 @@ export function layoutWithCards(
   const card = { width: Math.min(CARD.width * scale, (width - 3 * MARGIN) / 2), height: CARD.height * scale };
   const [left, right] = [MARGIN, width - MARGIN - card.width];
   const rowTop = (row: number) => MARGIN + row * (card.height + MARGIN);
-  const arrange = (x: number, y: number, slots: readonly Box[]) => {
+  const arrangeCards = (x: number, y: number, slots: readonly Box[]) => {
     const reach = Math.min(width - x, height - y, ...slots.map((slot) => nearestDistance(slot, { x, y }) + MARGIN));
     return { centre: { x, y }, slots, side: 2 * reach };
   };
@@ -38,9 +38,9 @@ export function layoutWithCards(
   const rows = Array.from({ length: count }, (_, i) => ({ ...card, x: i % 2 ? right : left, y: rowTop(i >> 1) }));
   const column = rows.map((_, i) => ({ ...card, x: left, y: rowTop(i) }));
   const { centre, slots, side } = [
-    arrange(width / 2, height / 2, corners),
-    arrange(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
-    ...(rowTop(count) <= height ? [arrange((width + card.width) / 2, height / 2, column)] : []),
+    arrangeCards(width / 2, height / 2, corners),
+    arrangeCards(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
+    ...(rowTop(count) <= height ? [arrangeCards((width + card.width) / 2, height / 2, column)] : []),
   ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // a small gain is not worth moving the ring
   if (count === 0 || side < MIN_SIDE || card.width < CARD.minWidth * scale)
     return { layout: layoutRing(width, height, nodeCount, style), slots: [] };

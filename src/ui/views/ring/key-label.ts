@@ -47,7 +47,7 @@ export function placeLabel(
     ),
   );
   const far = lengths.flatMap((characters) =>
-    corners(layout, dot, widthOf(characters), rows).map((box) => ({ box, characters })),
+    cornerBoxes(layout, dot, widthOf(characters), rows).map((box) => ({ box, characters })),
   );
   const candidates = [...near, ...far];
   const obstacles: Obstacles = {
@@ -86,15 +86,15 @@ function boxesOutside(dot: Point, outwards: number, distance: number, width: num
 }
 
 /** Fallback boxes in the empty corners around the ring and of the diagram, nearest to the dot first. */
-function corners(layout: RingLayout, dot: Point, width: number, height: number): readonly Box[] {
+function cornerBoxes(layout: RingLayout, dot: Point, width: number, height: number): readonly Box[] {
   const { centre } = layout;
   const reach = layout.outer + GAPS.badge + BADGE_RADIUS;
-  const within = (value: number, limit: number) => Math.min(limit, Math.max(MARGIN, value));
+  const clampToMargin = (value: number, limit: number) => Math.min(limit, Math.max(MARGIN, value));
   const boxes = [-1, 1].flatMap((sideways) =>
     [-1, 1].flatMap((upright) =>
       [reach, Number.POSITIVE_INFINITY].map((far) => ({
-        x: within(sideways < 0 ? centre.x - reach : centre.x + reach - width, layout.width - MARGIN - width),
-        y: within(upright < 0 ? centre.y - far - height : centre.y + far, layout.height - MARGIN - height),
+        x: clampToMargin(sideways < 0 ? centre.x - reach : centre.x + reach - width, layout.width - MARGIN - width),
+        y: clampToMargin(upright < 0 ? centre.y - far - height : centre.y + far, layout.height - MARGIN - height),
         width,
         height,
       })),

@@ -55,10 +55,10 @@ export function directionOf(hit: LinkHit, oneWay: boolean): 'both' | 'forth' | '
   return hit.along >= 0.5 ? 'forth' : 'back';
 }
 
-const side = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+const orientation = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
 
 const segmentsCross = (p: Point, q: Point, a: Point, b: Point): boolean =>
-  side(p, q, a) * side(p, q, b) < 0 && side(a, b, p) * side(a, b, q) < 0;
+  orientation(p, q, a) * orientation(p, q, b) < 0 && orientation(a, b, p) * orientation(a, b, q) < 0;
 
 /** The links that a drawn line crosses. */
 export function linksCrossed(path: readonly Point[], lines: readonly LinkLine[]): readonly LinkLine[] {

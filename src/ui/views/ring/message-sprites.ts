@@ -73,14 +73,14 @@ function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions,
  */
 export function nextMotion({ inFlight, ended }: MessagesView, at: number, minFlightUs: number): number {
   let next = Number.POSITIVE_INFINITY;
-  const consider = ({ sentAt, due }: MessageView): void => {
+  const considerMessage = ({ sentAt, due }: MessageView): void => {
     if (due > at && due - sentAt >= minFlightUs) next = Math.min(next, Math.max(at, sentAt));
   };
-  for (const flight of inFlight.values()) consider(flight);
+  for (const flight of inFlight.values()) considerMessage(flight);
   for (let i = ended.length - 1; i >= 0; i--) {
     const flight = ended[i];
     if (flight?.end === undefined || flight.end.at < at - MAX_DROPPED_TRAVEL_US) break;
-    consider(flight);
+    considerMessage(flight);
   }
   return next;
 }
@@ -104,7 +104,7 @@ export function spriteOf(flight: MessageView, options: SpriteOptions): MessageSp
   const { at, lingerUs } = options;
   if (at < flight.sentAt) return undefined;
   const { end } = flight;
-  if (end === undefined || at < end.at) return flying(flight, maxProgress(flight, options), options);
+  if (end === undefined || at < end.at) return inFlightSprite(flight, maxProgress(flight, options), options);
   if (end.how === 'delivered') {
     const strength = 1 - (at - end.at) / (flight.type === 'DeliverHint' ? HINT_LINGER * lingerUs : lingerUs);
     return strength <= 0 ? undefined : { flight, along: 1, phase: 'arrived', strength };
@@ -115,12 +115,12 @@ export function spriteOf(flight: MessageView, options: SpriteOptions): MessageSp
     end.at,
     flight.sentAt + Math.min(MAX_DROPPED_TRAVEL_US, reach * (flight.due - flight.sentAt)),
   );
-  if (at < diesAt) return flying(flight, reach, options);
+  if (at < diesAt) return inFlightSprite(flight, reach, options);
   const strength = 1 - (at - diesAt) / lingerUs;
   return strength <= 0 ? undefined : { flight, along: reach, phase: 'lost', strength };
 }
 
-function flying(flight: MessageView, reach: number, { at, steps }: SpriteOptions): MessageSprite {
+function inFlightSprite(flight: MessageView, reach: number, { at, steps }: SpriteOptions): MessageSprite {
   const along = Math.min(fractionAt(flight, at), reach);
   return { flight, along: steps ? stepOf(along) : along, phase: 'flying', strength: 1 };
 }

@@ -15,9 +15,9 @@ export function BloomBits({
 }) {
   const columns = 8 * Math.ceil(Math.sqrt(ASPECT[size] * bits.length) / 8);
   const rows = Math.ceil(bits.length / columns);
-  const corner = (bit: number) => [bit % columns, Math.floor(bit / columns)] as const;
-  const cells = (value: string) =>
-    [...bits].map((bit, i) => (bit === value ? `M${corner(i).join(' ')}m.12 .12h.76v.76h-.76z` : '')).join('');
+  const bitPosition = (bit: number) => [bit % columns, Math.floor(bit / columns)] as const;
+  const cellsPath = (value: string) =>
+    [...bits].map((bit, i) => (bit === value ? `M${bitPosition(i).join(' ')}m.12 .12h.76v.76h-.76z` : '')).join('');
   // Tested bits stay visible in a filter with thousands of bits.
   const mark = Math.max(1.15, columns / 36);
   const tested = [...new Set(probes)];
@@ -33,10 +33,10 @@ export function BloomBits({
         viewBox={`0 0 ${columns} ${rows}`}
         className="block w-full overflow-visible"
       >
-        <path d={cells('0')} fill="var(--line)" />
-        <path d={cells('1')} fill="var(--ink-2)" />
+        <path d={cellsPath('0')} fill="var(--line)" />
+        <path d={cellsPath('1')} fill="var(--ink-2)" />
         {tested.map((bit) => {
-          const [x, y] = corner(bit);
+          const [x, y] = bitPosition(bit);
           const isSet = bits[bit] === '1';
           return (
             <rect

@@ -48,8 +48,8 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
   const em = isLarge ? 0.875 : 0.75;
   if (!isWide) return { isWide, isLarge, columns: 1, lines: read ? 0 : 4 };
   const widest = Math.max(3, ...levels.map(({ tables }) => tables.length));
-  const fitting = (cardWidth: number) => Math.min(widest, Math.floor((room.width / em - 11) / cardWidth));
-  const columns = fitting(MIN_CARD_WIDTH);
+  const cardsPerRow = (cardWidth: number) => Math.min(widest, Math.floor((room.width / em - 11) / cardWidth));
+  const columns = cardsPerRow(MIN_CARD_WIDTH);
   let [rows, used] = [1, FRAME + CARD + (hasTrail ? 3 : 0) + (read ? NOTE : 0)];
   const searches = levels.map(
     ({ tables }) => tables.filter(({ table }) => read?.steps.some(({ place }) => place === table)).length,
@@ -65,8 +65,8 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
     return { isWide, isLarge, columns, lines: Math.max(ROOMY_LINES - 1, Math.min(12, roomy)) };
   }
   // When space is short, the steps of a read matter more than the entries that it passed.
-  const forSteps = Math.min(Math.max(2, ...searches), fitting(COMPACT_WIDTH.least));
-  return { isWide, isLarge, columns: Math.max(forSteps, fitting(COMPACT_WIDTH.preferred)), lines: 0 };
+  const forSteps = Math.min(Math.max(2, ...searches), cardsPerRow(COMPACT_WIDTH.least));
+  return { isWide, isLarge, columns: Math.max(forSteps, cardsPerRow(COMPACT_WIDTH.preferred)), lines: 0 };
 }
 
 export function EngineDiagram({ node, at, storage, picture, room, onFollow }: EngineDiagramProps) {

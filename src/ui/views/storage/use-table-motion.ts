@@ -81,8 +81,8 @@ function animate(root: HTMLElement, cards: ReadonlyMap<string, HTMLElement>, bef
     const to = outputs[i % outputs.length] ?? from;
     const motion = outline.animate(
       [
-        { ...pixels(from), opacity: 1 },
-        { ...pixels(to), opacity: 0.1 },
+        { ...toPixelKeyframe(from), opacity: 1 },
+        { ...toPixelKeyframe(to), opacity: 0.1 },
       ],
       TIMING,
     );
@@ -90,4 +90,5 @@ function animate(root: HTMLElement, cards: ReadonlyMap<string, HTMLElement>, bef
   });
 }
 
-const pixels = (box: Box): Keyframe => Object.fromEntries(Object.entries(box).map(([side, px]) => [side, `${px}px`]));
+const toPixelKeyframe = (box: Box): Keyframe =>
+  Object.fromEntries(Object.entries(box).map(([side, px]) => [side, `${px}px`]));

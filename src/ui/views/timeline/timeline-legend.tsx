@@ -28,7 +28,7 @@ const MEANINGS: Readonly<Record<SymbolName, string>> = {
   lost: 'Lost message',
 };
 
-const items = (entries: readonly (readonly [SymbolName, string])[]) =>
+const legendItems = (entries: readonly (readonly [SymbolName, string])[]) =>
   entries.map(([symbol, meaning]) => (
     <li key={symbol} className="flex items-center gap-1">
       <MessageSymbol symbol={symbol} />
@@ -42,12 +42,12 @@ export const TimelineLegend = memo(Legend);
 function Legend() {
   return (
     <div className="ml-auto flex shrink-0 items-center gap-3.5 text-xs">
-      <ul className="flex gap-3.5 @max-xl:hidden">{items(COMMON)}</ul>
+      <ul className="flex gap-3.5 @max-xl:hidden">{legendItems(COMMON)}</ul>
       <Popover label="Timeline legend" className="w-72 p-3" trigger={<Button look="link">Legend</Button>}>
         {() => (
           <>
             <p className="mb-2 text-ink-2">Each lane is a node. Each line between lanes is a message.</p>
-            <ul className="space-y-1">{items(Object.entries(MEANINGS) as [SymbolName, string][])}</ul>
+            <ul className="space-y-1">{legendItems(Object.entries(MEANINGS) as [SymbolName, string][])}</ul>
           </>
         )}
       </Popover>

@@ -109,12 +109,17 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
       selectedRequest,
       hovered: hovered?.kind === 'arrow' ? hovered.drawn.arrow : hovered?.kind === 'span' ? hovered.span : undefined,
     };
-    const all = (on: CanvasRenderingContext2D): void => drawTimeline(on, scene, options);
+    const drawAllLayers = (on: CanvasRenderingContext2D): void => drawTimeline(on, scene, options);
     // While paused or viewing history the base layers are static, so use the cache.
     const composite: CompositeLayer = (name, layer, alpha) =>
       layers[name].drawOn(context, layout, [...deps, theme], layer, alpha);
     const isStatic = !live || pace === 0;
-    drawOn(canvas.current, context, all, isStatic ? () => drawTimeline(context, scene, options, composite) : all);
+    drawOn(
+      canvas.current,
+      context,
+      drawAllLayers,
+      isStatic ? () => drawTimeline(context, scene, options, composite) : drawAllLayers,
+    );
     clearTimeout(cacheTimer.current);
     if (isNew && isStatic) cacheTimer.current = setTimeout(redraw, CACHE_DELAY_MS);
   };

@@ -35,7 +35,7 @@ export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyM
     return explanation(`Why ${a.label} is a false sibling`, [
       ...writes,
       truncationOf(a, model),
-      meetingOf(a, b, model),
+      firstMeetingCause(a, b, model),
     ]);
   const separation = separationOf(a, b, model);
   if (loser === undefined)
@@ -43,7 +43,7 @@ export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyM
       contextSourceOf(b, model),
       separation,
       ...writes,
-      meetingOf(a, b, model),
+      firstMeetingCause(a, b, model),
     ]);
   const winner = loser === a ? b : a;
   return explanation(`Why ${winner.label} overwrote ${loser.label}`, [
@@ -123,7 +123,7 @@ function faultBetween(from: NodeId, to: NodeId, at: LabTime, { past }: KeyModel)
   return stopped && { at: stopped.at, text: `${node} ${stopped.how === 'down' ? 'went down' : 'was paused'}.` };
 }
 
-function meetingOf(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
+function firstMeetingCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   for (const { lanes } of framesFrom(b.mintedAt, model))
     for (const { node, holds, at, owner } of lanes.values())
       if (owner === undefined && holds.includes(a.id) && holds.includes(b.id))

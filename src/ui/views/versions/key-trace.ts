@@ -130,10 +130,10 @@ export class KeyTrace {
 
   private applyToKey(event: LabEvent, node: NodeId): void {
     const { at } = event;
-    const drop = (how: Arrival) => this.hold({ node, owner: undefined, holds: [], how, at });
+    const drop = (how: Arrival) => this.updateHolding({ node, owner: undefined, holds: [], how, at });
     if (event.kind === 'VersionStored') {
       if (event.cause === 'recovered') this.recoveryOf(node).hasKey = true;
-      this.hold({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
+      this.updateHolding({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
     } else if (event.kind === 'TombstoneReaped') drop('purged');
     else if (event.kind === 'KeyHandedOff' && event.hintFor === undefined) drop('moved');
     else if (event.kind === 'RecordUnreadable' && event.what === 'copy') drop('lost');
@@ -196,13 +196,13 @@ export class KeyTrace {
   private finishRecovery(event: EventOf<'HintsRecovered'>, node: NodeId): void {
     const { keys, hasKey } = this.recoveryOf(node);
     if (!hasKey && keys < MAX_TRACED_KEYS_AT_START)
-      this.hold({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
+      this.updateHolding({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
     this.applyToHints({ ...event, hints: event.hints.filter(({ key }) => key === this.key) });
   }
 
   private wipe(event: EventOf<'DiskWiped' | 'NodeLeft' | 'NodeStarted'>): void {
     const how = event.kind === 'NodeLeft' ? 'moved' : 'wiped';
-    this.hold({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
+    this.updateHolding({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
     this.applyToHints(event);
   }
 
@@ -211,9 +211,9 @@ export class KeyTrace {
     hintsProjection.apply(this.hints, event, NO_VIEW);
     const { at } = event;
     for (const [id, { holder, owner }] of before)
-      if (!this.hints.held.has(id)) this.hold({ node: holder, owner, holds: [], how: 'hint-delivery', at });
+      if (!this.hints.held.has(id)) this.updateHolding({ node: holder, owner, holds: [], how: 'hint-delivery', at });
     for (const { holder, owner, holds } of this.hints.held.values())
-      this.hold({ node: holder, owner, holds, how: 'hint', at });
+      this.updateHolding({ node: holder, owner, holds, how: 'hint', at });
   }
 
   private respond(event: EventOf<'RequestAnswered'>): void {
@@ -237,7 +237,7 @@ export class KeyTrace {
       this.clues.push({ kind: 'loss', index: this.next, at: event.at, request, to: event.to });
   }
 
-  private hold(holding: Holding): void {
+  private updateHolding(holding: Holding): void {
     const id = laneId(holding.node, holding.owner);
     if (sameIds(this.state.lanes.get(id)?.holds ?? [], holding.holds)) return;
     this.state = { ...this.state, lanes: new Map(this.state.lanes).set(id, holding) };

@@ -84,7 +84,7 @@ export function layoutLanes(model: KeyModel, width: number): LaneLayout {
   const edges = [0];
   for (const each of widths) edges.push((edges.at(-1) ?? 0) + (each + spare) / Math.max(width, total));
   const nodes = [...new Set(lanes.map(({ node }) => node))];
-  const cuts = runs(steps, (a, b) => a.cut === b.cut).flatMap(({ from, to, first }) =>
+  const cuts = groupConsecutive(steps, (a, b) => a.cut === b.cut).flatMap(({ from, to, first }) =>
     first.cut.size === 0
       ? []
       : { from, to, label: cutText(first.cut, nodes, ((edges[to] ?? 1) - (edges[from] ?? 0)) * width) },
@@ -135,7 +135,7 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
   const id = laneId(node, owner);
   const isSame = (a: Step, b: Step) =>
     a.lanes.get(id) === b.lanes.get(id) && a.stopped.get(node) === b.stopped.get(node);
-  return runs(steps, isSame).flatMap(({ from, to, first }) => {
+  return groupConsecutive(steps, isSame).flatMap(({ from, to, first }) => {
     const holding = first.lanes.get(id);
     const holds = holding?.holds ?? [];
     if (holds.length === 0 && (owner !== undefined || !home.includes(node))) return [];
@@ -152,7 +152,7 @@ const arrivalText = (holding: Holding | undefined): string =>
   holding === undefined ? '' : holding.owner === undefined ? ARRIVALS[holding.how] : `hint for ${holding.owner}`;
 
 /** Splits the steps into maximal runs of equal ones. */
-function runs(steps: readonly Step[], isSame: (a: Step, b: Step) => boolean) {
+function groupConsecutive(steps: readonly Step[], isSame: (a: Step, b: Step) => boolean) {
   const found: { from: number; to: number; first: Step }[] = [];
   for (const [i, step] of steps.entries()) {
     const last = found.at(-1);
@@ -164,11 +164,12 @@ function runs(steps: readonly Step[], isSame: (a: Step, b: Step) => boolean) {
 
 /** Describes the cuts as they affect the given nodes: `partition: n1 n2 | n5`, or `2 links cut`. */
 function cutText(cut: Step['cut'], nodes: readonly NodeId[], width: number): string {
-  const reach = (node: NodeId) => nodes.filter((other) => !cut.has(`${node}>${other}`) || !cut.has(`${other}>${node}`));
-  const sides = [...new Set(nodes.map((node) => reach(node).join(' ')))];
+  const reachableNodes = (node: NodeId) =>
+    nodes.filter((other) => !cut.has(`${node}>${other}`) || !cut.has(`${other}>${node}`));
+  const sides = [...new Set(nodes.map((node) => reachableNodes(node).join(' ')))];
   const isSplit = sides.length > 1 && sides.join(' ').split(' ').length === nodes.length;
-  const fitting = (...texts: string[]) => texts.find((text) => widthOf(text) - 12 <= width) ?? 'cut';
-  if (isSplit) return fitting(`partition: ${sides.join(' | ')}`, sides.join(' | '), 'partition');
+  const firstFittingText = (...texts: string[]) => texts.find((text) => widthOf(text) - 12 <= width) ?? 'cut';
+  if (isSplit) return firstFittingText(`partition: ${sides.join(' | ')}`, sides.join(' | '), 'partition');
   const links = [...new Set([...cut.keys()].map((link) => link.split('>').sort().join('–')))];
-  return fitting(`${links.slice(0, 20).join(', ')} cut`, `${countText(links.length, 'link')} cut`);
+  return firstFittingText(`${links.slice(0, 20).join(', ')} cut`, `${countText(links.length, 'link')} cut`);
 }

@@ -70,8 +70,9 @@ function concurrency(a: VersionNode, b: VersionNode, rows: Relation['rows']) {
     rows.flatMap(({ actor, left, right }) => (Math.sign(left - right) === sign ? actor : []));
   const [left, right] = [aheadOf(1), aheadOf(-1)];
   if (left.length > 0 && right.length > 0) {
-    const at = (actors: readonly string[]) => (actors.length > 3 ? `${actors.length} nodes` : joinWithAnd(actors));
-    const explanation = `${a.label} is ahead at ${at(left)}, and ${b.label} at ${at(right)}, so neither descends from the other.`;
+    const actorsText = (actors: readonly string[]) =>
+      actors.length > 3 ? `${actors.length} nodes` : joinWithAnd(actors);
+    const explanation = `${a.label} is ahead at ${actorsText(left)}, and ${b.label} at ${actorsText(right)}, so neither descends from the other.`;
     return { kind: 'concurrent', explanation } as const;
   }
   const [small, large] = left.length > 0 ? [b, a] : [a, b];

@@ -82,20 +82,21 @@ function partsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
 }
 
 function flatten(value: unknown, path: string, into: Map<string, string>): void {
-  const labelled = (part: unknown) => `${path === '' ? '' : `${path}: `}${JSON.stringify(part)}`;
-  const inside = (name: string) => (path === '' ? name : `${path}.${name}`);
-  if (typeof value !== 'object' || value === null) into.set(path, labelled(value));
-  else if (!Array.isArray(value)) for (const [name, field] of Object.entries(value)) flatten(field, inside(name), into);
+  const labelWithPath = (part: unknown) => `${path === '' ? '' : `${path}: `}${JSON.stringify(part)}`;
+  const childPath = (name: string) => (path === '' ? name : `${path}.${name}`);
+  if (typeof value !== 'object' || value === null) into.set(path, labelWithPath(value));
+  else if (!Array.isArray(value))
+    for (const [name, field] of Object.entries(value)) flatten(field, childPath(name), into);
   else {
     const field = findIdentityField([value]);
     const counts = new Map<string, number>();
     for (const item of value) {
       if (field !== undefined && Object.keys(item).length > 1) {
         const { [field]: _, ...rest } = item;
-        flatten(rest, inside(itemIdentity(item, field)), into);
+        flatten(rest, childPath(itemIdentity(item, field)), into);
         continue;
       }
-      const text = labelled(item);
+      const text = labelWithPath(item);
       counts.set(text, (counts.get(text) ?? 0) + 1);
       into.set(`${text}\n${counts.get(text)}`, text);
     }

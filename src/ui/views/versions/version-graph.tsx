@@ -57,12 +57,12 @@ export function VersionGraph(props: VersionGraphProps) {
     const { x, y } = grid.corner(shown.cells.get(id));
     return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: BOX.height * unit };
   };
-  const texts = (versions: readonly (VersionNode | undefined)[]) =>
+  const versionTexts = (versions: readonly (VersionNode | undefined)[]) =>
     versions.flatMap((one) => (one && textOf(one)) ?? []);
   const changes = (version: VersionNode) => {
     const value = textOf(version);
-    const parents = texts(version.parents.map((id) => key.versions.get(id)));
-    const rivals = parents.length > 0 ? [] : texts(shown.versions.filter((one) => one.parents.length === 0));
+    const parents = versionTexts(version.parents.map((id) => key.versions.get(id)));
+    const rivals = parents.length > 0 ? [] : versionTexts(shown.versions.filter((one) => one.parents.length === 0));
     return value && changesOf(value, parents, rivals, characters);
   };
   const merge = mergeOf(key, summary.siblings);
@@ -164,21 +164,21 @@ function Edges({
   readonly isSideways: boolean;
 }) {
   const [length, breadth] = isSideways ? [grid.boxWidth, BOX.height] : [BOX.height, grid.boxWidth];
-  const point = (along: number, across: number) => (isSideways ? `${along} ${across}` : `${across} ${along}`);
-  const entry = (id: string) => {
+  const pointText = (along: number, across: number) => (isSideways ? `${along} ${across}` : `${across} ${along}`);
+  const entryPoint = (id: string) => {
     const { x, y } = grid.corner(shown.cells.get(id));
     return isSideways ? { along: x, across: y + breadth / 2 } : { along: y, across: x + breadth / 2 };
   };
-  const edge = (parent: string, child: string) => {
-    const [from, to] = [entry(parent), entry(child)];
+  const edgePath = (parent: string, child: string) => {
+    const [from, to] = [entryPoint(parent), entryPoint(child)];
     const start = from.along + length;
     const bend = start + GAP.rank / 2;
-    const curve = `C${point(bend, from.across)} ${point(bend, to.across)} ${point(start + GAP.rank, to.across)}`;
-    return `M${point(start, from.across)}${curve}L${point(to.along, to.across)}`;
+    const curve = `C${pointText(bend, from.across)} ${pointText(bend, to.across)} ${pointText(start + GAP.rank, to.across)}`;
+    return `M${pointText(start, from.across)}${curve}L${pointText(to.along, to.across)}`;
   };
   const pathOf = (isMerge: boolean) =>
     shown.nodes
-      .flatMap(({ id, parents }) => ((id === MERGE) === isMerge ? parents.map((parent) => edge(parent, id)) : []))
+      .flatMap(({ id, parents }) => ((id === MERGE) === isMerge ? parents.map((parent) => edgePath(parent, id)) : []))
       .join('');
   return (
     <svg aria-hidden="true" viewBox={`0 0 ${grid.width} ${grid.height}`} className="absolute inset-0 size-full">

@@ -63,10 +63,10 @@ function useConflictAction(key: string) {
     const base = await actions.put(first, key, ['pen'], {});
     if (base?.context === undefined) return;
     const [via, otherVia = via] = base.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : []));
-    const through = (node: string | undefined) => ({ context: base.context as string, ...(node && { via: node }) });
+    const optionsVia = (node: string | undefined) => ({ context: base.context as string, ...(node && { via: node }) });
     await Promise.all([
-      actions.put(first, key, ['pen', 'ink'], through(via)),
-      actions.put(second, key, ['pen', 'cup'], through(otherVia)),
+      actions.put(first, key, ['pen', 'ink'], optionsVia(via)),
+      actions.put(second, key, ['pen', 'cup'], optionsVia(otherVia)),
     ]);
   };
   const keepsSiblings = config.consistency !== 'cp' && config.conflicts !== 'last-write-wins';
