@@ -79,14 +79,14 @@ test('the same commands with other settings give a different result; names rende
     await lab.partition([['n1']]);
     await lab.put('k', 'v', { via: 'n1' });
   });
-  await expect(operations(page).first()).toContainText('unknown · 1 of W=2');
+  await expect(operations(page).first()).toContainText('unknown · 1 ack (W=2)');
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
   await page.getByLabel('W: write quorum').fill('1');
   await page.getByRole('button', { name: 'Rerun' }).click();
   const name = page.getByRole('textbox', { name: 'Name of this run' });
   await expect(name).toHaveValue('rerun with W = 1');
-  await expect(operations(page).first()).toContainText('ok · 1 of W=1');
+  await expect(operations(page).first()).toContainText('ok · 1 ack (W=1)');
   await name.fill('<b>one</b>');
   await expect(tracks(page).nth(1)).toHaveText('<b>one</b>');
 

@@ -28,7 +28,7 @@ test('two clients create siblings by mouse (get, partition, put), and the resolv
   await via('n1');
   await value.fill('["pen","ink"]');
   await press('Put');
-  await expect(operations(page).first()).toContainText(/^put.*ok · 2 of W=2.*laptop/);
+  await expect(operations(page).first()).toContainText(/^put.*ok · 2 acks \(W=2\).*laptop/);
   await clientTab(page, 'phone').click();
   await expect(value).toHaveValue('["pen"]'); // each client has its own form fields
   await via('n4');

@@ -34,7 +34,7 @@ for (const [what, line] of Object.entries(WITHOUT_STORAGE)) {
       await expect(liveNodes(page)).toHaveCount(5);
       await inPage(page, (lab) => lab.speed(2));
       await putByHand(page, 'k', 'v');
-      await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+      await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
     } finally {
       broken.close();
     }
@@ -72,9 +72,9 @@ test('markup, non-Latin text and long names render as text and are never execute
     const key = await client(page).getByLabel('Key').inputValue(); // a single-line input drops line breaks
     const row = operations(page).first();
     await expect(row.getByTitle(key, { exact: true })).toHaveText(key);
-    await expect(row).toContainText('ok · 2 of W=2');
+    await expect(row).toContainText('ok · 2 acks (W=2)');
     await client(page).getByRole('button', { name: 'Get' }).click();
-    await expect(row).toContainText(/^get.*ok · 2 of R=2/);
+    await expect(row).toContainText(/^get.*ok · 2 replies \(R=2\)/);
     expect(await inPage(page, async (lab, name) => (await lab.get(name)).siblings, key)).toEqual([text]);
     for (const tab of ['Storage', 'Events', 'Gossip', 'Versions']) await inspectorTab(page, tab).click();
     await expect(
@@ -238,7 +238,7 @@ test('an uncaught error in a node’s worker stops the lab with a message, and h
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   const worker = await nodeWorker(page, 'n3');
   await worker.evaluate(() => {
     setTimeout(() => {
@@ -263,7 +263,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   const session = await context.newCDPSession(page);
   const origin = new URL(page.url()).origin;
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
@@ -281,7 +281,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
       .click();
   await expect(liveNodes(page)).toHaveCount(5);
   await putByHand(page, 'k', 'x');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
 });
 
 test('a worker that exits silently is reported as a stall that names the node', async ({ page }) => {

@@ -25,7 +25,7 @@ test('after a put and a get by mouse during playback, the text, ring and version
   await openPage(page);
   await putByHand(page, 'cart:bob', '["pen"]');
   const put = operations(page).first();
-  await expect(put).toContainText(/^putcart:bobok · 2 of W=2/);
+  await expect(put).toContainText(/^putcart:bobok · 2 acks \(W=2\)/);
   await expect(put).toContainText(/n\dcoordinator✓.*n\dreplica✓/); // the replicas that responded
 
   const preference = await inPage(page, (lab) =>
@@ -40,7 +40,7 @@ test('after a put and a get by mouse during playback, the text, ring and version
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1["pen"]');
 
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getcart:bobok · 2 of R=2.*\["pen"\]/);
+  await expect(operations(page).first()).toContainText(/^getcart:bobok · 2 replies \(R=2\).*\["pen"\]/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
   await client(page).getByLabel('Value').fill('["pen","ink"]');
   await client(page).getByRole('button', { name: 'Put' }).click();
@@ -59,14 +59,14 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await page.keyboard.type('only k? and 1 c');
   await client(page).getByLabel('Key').focus();
   await page.keyboard.press('Enter');
-  await expect(operations(page).first()).toContainText(/^putkeysok · 2 of W=2/);
+  await expect(operations(page).first()).toContainText(/^putkeysok · 2 acks \(W=2\)/);
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1"only k? and 1 c"');
 
   await client(page).getByRole('button', { name: 'Put' }).focus();
   await page.keyboard.press('Tab');
   await expect(client(page).getByRole('button', { name: 'Get' })).toBeFocused();
   await page.keyboard.press(' ');
-  await expect(operations(page).first()).toContainText(/^getkeysok · 2 of R=2/);
+  await expect(operations(page).first()).toContainText(/^getkeysok · 2 replies \(R=2\)/);
   expect(await inPage(page, (lab) => lab.status().transport)).toBe('on-demand');
   await expect(page.getByRole('dialog')).toBeHidden();
 });
@@ -77,9 +77,9 @@ test('a deleted key is reported as not found', async ({ page }) => {
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByRole('button', { name: 'Delete' }).click();
-  await expect(operations(page).first()).toContainText(/^deletegoneok · 2 of W=2/);
+  await expect(operations(page).first()).toContainText(/^deletegoneok · 2 acks \(W=2\)/);
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getgonenot found · 2 of R=2/);
+  await expect(operations(page).first()).toContainText(/^getgonenot found · 2 replies \(R=2\)/);
 });
 
 test('the sample data fills six keys, on the ring and in the list of keys', async ({ page }) => {
@@ -87,7 +87,7 @@ test('the sample data fills six keys, on the ring and in the list of keys', asyn
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
   await expect(page.locator('[data-ring] [data-key]')).toHaveCount(6);
-  await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /^put.*ok · 2 of W=2/));
+  await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /^put.*ok · 2 acks \(W=2\)/));
   await page.getByRole('tabpanel', { name: 'Versions' }).getByRole('heading', { level: 2 }).getByRole('button').click();
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');
@@ -174,7 +174,7 @@ test('a write that misses its quorum shows which replicas responded and how many
   await putByHand(page, 'alone', '1');
   const row = operations(page).first();
   await expect(row).toContainText(/^putalone(unknown|failed|unavailable)/);
-  await expect(row).toContainText(/1 of W=2|needs 2/);
+  await expect(row).toContainText(/1 ack \(W=2\)|needs 2/);
   await expect(row.getByRole('img', { name: '1 of 2 required responses' })).toBeVisible();
 });
 
@@ -235,7 +235,7 @@ test('a partition by lasso, a write on each side, and the siblings resolved in t
     await client(page).getByRole('button', { name: /^via / }).click();
     await page.getByRole('menuitemcheckbox', { name: node }).click();
     await putByHand(page, 'cart:alice', value);
-    await expect(operations(page).filter({ hasText: 'ok · 2 of W=2' })).toHaveCount(node === 'n1' ? 1 : 2);
+    await expect(operations(page).filter({ hasText: 'ok · 2 acks (W=2)' })).toHaveCount(node === 'n1' ? 1 : 2);
   }
   await page.getByRole('button', { name: 'heal 6 links' }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
@@ -336,7 +336,7 @@ test('the executor switches to Simulation and back after confirmation, without a
     await expect(executor.getByRole('radio', { name })).toBeChecked();
     await expect(liveNodes(page)).toHaveCount(5);
     await putByHand(page, 'where', name);
-    await expect(operations(page).first()).toContainText(/^putwhereok · 2 of W=2/);
+    await expect(operations(page).first()).toContainText(/^putwhereok · 2 acks \(W=2\)/);
     await expect.poll(() => page.workers().filter((each) => each.url().includes('node.worker')).length).toBe(workers);
   }
   expect(await page.evaluate(() => (window as typeof window & { alarms: string[] }).alarms)).toEqual([]);

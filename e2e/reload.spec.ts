@@ -46,7 +46,7 @@ test('a reload keeps values, cut links, dead nodes and the clock; incarnations r
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'kept', 'before');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   await inPage(page, (lab) => lab.whenIdle());
   await clickOnRing(page, ringLink(page, 'n1-n2'));
   await expect(ringLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
@@ -71,11 +71,11 @@ test('a reload keeps values, cut links, dead nodes and the clock; incarnations r
   await expect(client(page).getByLabel('Key')).toHaveValue('kept');
   await expect(client(page).getByLabel('Value')).toHaveValue('before');
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getkeptok · 2 of R=2.*"before"/);
+  await expect(operations(page).first()).toContainText(/^getkeptok · 2 replies \(R=2\).*"before"/);
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByLabel('Value').fill('after');
   await client(page).getByRole('button', { name: 'Put' }).click();
-  await expect(operations(page).first()).toContainText(/^putkeptok · 2 of W=2/);
+  await expect(operations(page).first()).toContainText(/^putkeptok · 2 acks \(W=2\)/);
   await inPage(page, (lab) => lab.whenIdle());
   expect(await valuesOf(page, 'kept')).toEqual(['after']);
   await nodeRow(page, 'n5').getByRole('button', { name: 'Start n5' }).click();
@@ -207,7 +207,7 @@ test('the page works without localStorage, and data survives a reload', async ({
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeHidden();
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);

@@ -125,5 +125,5 @@ test('in an insecure context it reports the unavailable browser features and run
   await expect(liveNodes(page)).toHaveCount(5);
   await page.evaluate(() => window.ringside?.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
 });

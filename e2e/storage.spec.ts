@@ -99,7 +99,7 @@ test('a delete concurrent with a write is shown as a sibling and can be resolved
   await openQuiet(page);
   const press = (name: string) => client(page).getByRole('button', { name, exact: true }).click();
   await press('Put');
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   await client(page).getByRole('button', { name: 'Options' }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
   await press('Delete');

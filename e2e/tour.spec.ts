@@ -19,12 +19,12 @@ test('every step of the documented tour works', async ({ page }) => {
   const put = async (text: string): Promise<void> => {
     await value.fill(text);
     await tourButton(client(page), 'Put').click();
-    await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+    await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   };
   await openQuiet(page);
 
   await tourButton(client(page), 'Put').click();
-  await expect(operations(page).first()).toContainText('ok · 2 of W=2');
+  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
   const third = await inPage(page, (lab) =>
     lab.events({ kind: 'CoordinationStarted' }).flatMap((event) => ('preference' in event ? event.preference : [])),
   ).then(([, , node]) => node ?? '');

@@ -60,18 +60,25 @@ const fallback = (node: typeof n1, standsInFor: typeof n1, over: Partial<Replica
 
 describe('request outcome text', () => {
   it('counts the responses so far while pending', () => {
-    expect(verdictOf(request({ answered: 1 }))).toEqual({ text: 'waiting · 1 of W=2', tone: 'running' });
+    expect(verdictOf(request({ answered: 1 }))).toEqual({ text: 'waiting · 1 ack (W=2)', tone: 'running' });
   });
 
   it('does not count responses beyond the quorum', () => {
-    expect(verdictOf(request({ outcome: 'ok', answered: 3 })).text).toBe('ok · 2 of W=2');
+    expect(verdictOf(request({ outcome: 'ok', answered: 3 })).text).toBe('ok · 2 acks (W=2)');
+  });
+
+  it('names PW when it sets the number of acknowledgements', () => {
+    const missed = (quorum: NonNullable<RequestView['quorum']>) =>
+      verdictOf(request({ outcome: 'unknown', answered: 1, quorum })).text;
+    expect(missed({ pw: 'quorum' })).toBe('unknown · 1 ack (PW=2)');
+    expect(missed({ pw: 1 })).toBe('unknown · 1 ack (W=2)');
   });
 
   it('reports automatically merged siblings', () => {
     const value = { type: 'json', preview: '{}', sizeBytes: 2, digest: '' } as const;
     const siblings = [1, 2].map((counter) => ({ dot: { actor: 'n1', counter }, value }));
     const got = request({ op: 'get', outcome: 'ok', answered: 2, siblings, merged: { value } });
-    expect(verdictOf(got)).toEqual({ text: 'ok · merged 2 · 2 of R=2', tone: 'ok' });
+    expect(verdictOf(got)).toEqual({ text: 'ok · merged 2 siblings', tone: 'ok' });
   });
 
   it('reports siblings and missing keys', () => {
@@ -80,9 +87,9 @@ describe('request outcome text', () => {
     const got = (siblings: RequestView['siblings']) =>
       verdictOf(request({ op: 'get', outcome: 'ok', answered: 2, siblings })).text;
     expect(got([sibling, sibling])).toBe('2 siblings');
-    expect(got([sibling])).toBe('ok · 2 of R=2');
-    expect(got([])).toBe('not found · 2 of R=2');
-    expect(got([{ dot: sibling.dot, value: undefined }])).toBe('not found · 2 of R=2');
+    expect(got([sibling])).toBe('ok · 2 replies (R=2)');
+    expect(got([])).toBe('not found · 2 replies (R=2)');
+    expect(got([{ dot: sibling.dot, value: undefined }])).toBe('not found · 2 replies (R=2)');
   });
 
   it('distinguishes unavailable, failed and unknown outcomes', () => {
@@ -96,7 +103,7 @@ describe('request outcome text', () => {
       ).text,
     ).toBe('unavailable');
     expect(verdictOf(request({ outcome: 'failed' })).text).toBe('failed');
-    expect(verdictOf(request({ outcome: 'unknown', answered: 1 })).text).toBe('unknown · 1 of W=2');
+    expect(verdictOf(request({ outcome: 'unknown', answered: 1 })).text).toBe('unknown · 1 ack (W=2)');
   });
 });
 

@@ -9,11 +9,21 @@ export interface Verdict {
   readonly tone: Tone;
 }
 
-// Responses beyond the quorum arrive after the outcome is decided and are not counted.
-const quorumText = (request: RequestView): string =>
-  `${Math.min(request.answered, request.needed)} of ${request.op === 'get' ? 'R' : 'W'}=${request.needed}`;
+/** Names the option that sets the number of responses needed: R or W, or PR or PW if that needs as many. */
+export function quorumName({ op, quorum, needed, preference: { length } }: RequestView): string {
+  const [name, level] = op === 'get' ? ['R', quorum?.pr] : ['W', quorum?.pw];
+  const named: Readonly<Record<string, number>> = { one: 1, quorum: Math.floor(length / 2) + 1, all: length };
+  return (typeof level === 'string' ? named[level] : level) === needed ? `P${name}` : name;
+}
 
-/** Summarises the outcome, e.g. `ok · 2 of W=2`, `2 siblings` or `unavailable`. */
+function quorumText(request: RequestView): string {
+  // Responses beyond the quorum arrive after the outcome is decided and are not counted.
+  const count = Math.min(request.answered, request.needed);
+  const [one, many] = request.op === 'get' ? ['reply', 'replies'] : ['ack', 'acks'];
+  return `${count} ${count === 1 ? one : many} (${quorumName(request)}=${request.needed})`;
+}
+
+/** Summarises the outcome, e.g. `ok · 2 acks (W=2)`, `2 siblings` or `unavailable`. */
 export function verdictOf(request: RequestView): Verdict {
   switch (request.outcome) {
     case 'running':
@@ -30,8 +40,7 @@ export function verdictOf(request: RequestView): Verdict {
 function okVerdict(request: RequestView): Verdict {
   if (request.op !== 'get') return { text: `ok · ${quorumText(request)}`, tone: 'ok' };
   const found = valuesFound(request);
-  if (found > 1 && request.merged !== undefined)
-    return { text: `ok · merged ${found} · ${quorumText(request)}`, tone: 'ok' };
+  if (found > 1 && request.merged !== undefined) return { text: `ok · merged ${found} siblings`, tone: 'ok' };
   if (found > 1) return { text: `${found} siblings`, tone: 'warn' };
   if (found === 1 && request.merged === undefined && hasDeletion(request))
     return { text: '1 value, 1 deletion', tone: 'warn' };

@@ -1,19 +1,30 @@
 // The latest requests as their clients saw them, oldest first.
+import { useContext } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import { useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { summaryText } from '../../format/values';
 import { anomalyOf } from '../../selectors/request-anomalies';
-import { type Verdict, verdictOf } from '../../selectors/request-summary';
-import { useShownLesson } from '../../state/lesson-player';
+import { quorumName, type Verdict, verdictOf } from '../../selectors/request-summary';
+import { currentScene, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
+import { HiddenParts } from '../../views/common/view-frame';
 import { TONE_CLASSES } from '../request-details/tone-classes';
 
 const MAX_LANES = 4;
 const MAX_VALUES = 3;
 
 const clientOf = ({ client }: RequestView): string => client ?? 'client';
+
+export function useIsHighlighted(part: string): boolean {
+  const lesson = useShownLesson();
+  return lesson !== undefined && currentScene(lesson).highlight.includes(part);
+}
+
+/** The largest text at which the requests fit the stage, whose height and width are 100 cqh and 100 cqw. */
+const fontSizeFor = (rows: number, lanes: number): string =>
+  `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (23 * Math.max(1, lanes))}cqw), 2rem)`;
 
 interface RequestHistoryProps {
   readonly limit: number;
@@ -25,9 +36,12 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
   const { view } = useView();
   const selected = useUiStore((ui) => ui.selectedRequest);
   const lesson = useShownLesson();
+  const from = lesson?.story.steps[lesson.step]?.from ?? 0;
+  const hasBars = useIsHighlighted('latency');
+  const hidesEarlier = useContext(HiddenParts)?.includes('earlier') === true;
   const all = [...view.requests.recent.values()];
-  const inStep = all.filter(({ startedAt }) => startedAt >= (lesson?.story.steps[lesson.step]?.from ?? 0)).length;
-  const limit = look !== 'panel' || inStep === 0 ? most : Math.min(most, inStep);
+  const inStep = all.filter(({ startedAt }) => startedAt >= from).length;
+  const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
   // Later requests do not push the selected one out.
   const index = all.findIndex(({ request }) => request === selected);
   const shown = index !== -1 && index < all.length - limit ? all.slice(index, index + limit) : all.slice(-limit);
@@ -36,15 +50,12 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
   return (
     <section
       aria-label="Requests"
-      className={
-        look !== 'panel'
-          ? 'flex min-h-0 flex-1 flex-col overflow-y-auto p-3.5 @2xl:p-6 @2xl:text-lg [@container(min-height:40rem)]:@2xl:text-xl'
-          : 'px-3.5 py-2.5'
-      }
+      className={look === 'panel' ? 'px-3.5 py-2.5' : 'flex min-h-0 flex-1 flex-col overflow-y-auto p-3.5'}
+      style={look === 'panel' ? {} : { fontSize: fontSizeFor(shown.length, lanes.length) }}
     >
       {shown.length === 0 && <p className="text-ink-2">No requests yet.</p>}
       <div
-        className="m-auto grid w-full max-w-5xl gap-x-2 gap-y-1.5 @2xl:gap-x-6 @2xl:gap-y-3"
+        className="m-auto grid w-full max-w-5xl gap-x-[0.75em] gap-y-[0.5em]"
         style={{ gridTemplateColumns: `repeat(${Math.max(1, lanes.length)}, minmax(0, 1fr))` }}
       >
         {lanes.map((client, i) => (
@@ -56,33 +67,37 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
           >
             <span className="max-w-full truncate font-semibold">{client}</span>
             <span className="w-0.5 flex-1 bg-line-strong" />
-            <span className="text-xs text-ink-2">↓ time</span>
+            <span className="text-[max(0.75rem,0.65em)] text-ink-2">↓ time</span>
           </div>
         ))}
         {lanes.length > 0 && <span className="h-[1.5em]" style={{ gridArea: '1 / 1' }} />}
-        {lanes.length > 0 && <span className="h-6" style={{ gridArea: `${shown.length + 2} / 1` }} />}
+        {lanes.length > 0 && <span className="h-[1.5em]" style={{ gridArea: `${shown.length + 2} / 1` }} />}
         <ol className="contents">
           {shown.map((request, i) => {
             const verdict = outcomeOf(request, all, anomalyOf(request, view)?.label);
+            const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
+            const isEarlier = !hasBars && inStep > 0 && request.startedAt < from;
             return (
               <li
                 key={request.request}
                 data-part={request.op === 'get' ? 'read' : 'write'}
                 style={lanes.length > 0 ? { gridArea: `${i + 2} / ${lanes.indexOf(clientOf(request)) + 1}` } : {}}
-                className={`mx-auto w-full max-w-xl rounded-lg border bg-panel px-2.5 py-1.5 wrap-anywhere ${request.request === selected ? 'border-accent ring-1 ring-accent' : 'border-line'}`}
+                className={`mx-auto w-full max-w-[28em] rounded-lg border px-[0.7em] py-[0.4em] wrap-anywhere ${isEarlier ? 'bg-stage text-[max(0.75rem,0.8em)] text-ink-2' : 'bg-panel'} ${request.request === selected ? 'border-accent ring-1 ring-accent' : 'border-line'}`}
               >
                 <p>
                   <span className={lanes.length > 0 ? 'sr-only' : ''}>{clientOf(request)}: </span>
-                  {request.op} {request.key}
+                  {request.op} <span className="font-mono">{request.key}</span>
                   {quorumOptionsText(request.quorum)}{' '}
                   <strong className="inline-block font-mono font-semibold">{valueText(request)}</strong>
                 </p>
-                <p className="text-[max(0.75rem,0.8em)] text-ink-2">
+                <p data-part="outcome" className="text-[max(0.75rem,0.8em)] text-ink-2">
                   <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span> · via{' '}
                   {request.via}
-                  {request.answeredAt !== undefined &&
-                    ` · ${durationText((request.answeredAt - request.startedAt) / 1000)}`}
+                  {ms !== undefined && !hasBars && ` · ${durationText(ms)}`}
                 </p>
+                {ms !== undefined && hasBars && (
+                  <LatencyBar ms={ms} fullMs={view.cluster.settings?.replicaTimeoutMs ?? ms} />
+                )}
               </li>
             );
           })}
@@ -92,7 +107,16 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
   );
 }
 
-function valueText({ op, value, outcome, siblings = [], merged }: RequestView): string {
+/** `fullMs` is a setting, so that compared clusters share a scale. */
+const LatencyBar = ({ ms, fullMs }: { readonly ms: number; readonly fullMs: number }) => (
+  <p className="mt-[0.3em] flex items-center gap-[0.4em] text-[1.3em] font-semibold whitespace-nowrap">
+    <span className="h-[1em] rounded-sm bg-accent" style={{ width: `${75 * Math.min(1, ms / fullMs)}%` }} />
+    {durationText(ms)}
+  </p>
+);
+
+/** What a put wrote or a get returned. */
+export function valueText({ op, value, outcome, siblings = [], merged }: RequestView): string {
   if (op !== 'get') return op === 'put' ? `= ${summaryText(value)}` : '';
   const found = (merged === undefined ? siblings : [merged]).flatMap((sibling) => sibling.value ?? []);
   if (outcome !== 'ok' || found.length === 0) return '';
@@ -101,7 +125,11 @@ function valueText({ op, value, outcome, siblings = [], merged }: RequestView): 
 
 /** Also flags a read that misses a version which an earlier read returned, even if its write was never acknowledged. */
 function outcomeOf(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
+  const missed = all.find(({ request: id }) => id === request.missed?.request);
+  if (missed?.op === 'put') return { text: `stale: missed ${summaryText(missed.value)}`, tone: 'warn' };
   if (anomaly !== undefined) return { text: anomaly, tone: 'warn' };
+  if (request.outcome === 'failed' && request.needed > request.answered && request.quorum !== undefined)
+    return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);
   const isNewer = ({ context }: RequestView): boolean =>
     covers(context, request.context) && !covers(request.context, context);

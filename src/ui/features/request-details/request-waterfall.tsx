@@ -4,6 +4,7 @@ import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useLab, useView } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
+import { quorumName } from '../../selectors/request-summary';
 import { useTheme } from '../../views/common/use-theme';
 import { waterfallOf } from '../../views/waterfall/waterfall';
 import { WaterfallDrawing } from '../../views/waterfall/waterfall-drawing';
@@ -19,7 +20,7 @@ export function useEventsDuring({ startedAt, closedAt }: RequestView): readonly 
 
 export function RequestWaterfall({ request }: { readonly request: RequestView }) {
   const lab = useLab();
-  const { at } = useView();
+  const { at, view } = useView();
   const events = useEventsDuring(request);
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
@@ -28,15 +29,15 @@ export function RequestWaterfall({ request }: { readonly request: RequestView })
       <div ref={container} data-diagram="request">
         {size !== undefined && (
           <WaterfallDrawing
-            waterfall={waterfallOf(request, events, at)}
+            waterfall={waterfallOf(request, events, at, view)}
             width={size.width}
             scale={scale}
-            quorum={`${request.op === 'get' ? 'R' : 'W'} = ${request.needed}`}
+            quorum={`${quorumName(request)} = ${request.needed}`}
             indexOf={(node) => colourIndexOf(lab, node)}
           />
         )}
       </div>
-      <p className="mt-2 text-xs text-ink-2">thin bar: message in flight · thick bar: disk read or write</p>
+      <p className="mt-2 text-xs text-ink-2">arrow: message · bar: disk read or write</p>
     </>
   );
 }

@@ -28,10 +28,12 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   outdated: 'var(--ink-2)',
 };
 
-/** Drops the quorum's name before it truncates, so that `unknown · 1 of W=2` keeps its numbers. */
+/** Drops the quorum's name before it truncates, so that `unknown · 1 ack (W=2)` keeps its numbers. */
 const fitResponse = (response: string, room: number): string =>
   fitText(
-    textWidth(response) > room ? response.replace(/returns /, '').replace(/ of [RW]=(?=\d+$)/, ' of ') : response,
+    textWidth(response) > room
+      ? response.replace(/returns /, '').replace(/ \w+ \(P?[RW]=(\d+)\)$/, ' of $1')
+      : response,
     room,
   );
 

@@ -1,4 +1,5 @@
-// Draws a request waterfall: one row per node, time on the x axis, and a line where the quorum was reached.
+// Draws a request waterfall: one line per node, time on the x axis, an arrow for each message, and a marker where the
+// quorum was reached.
 import type { NodeId } from '../../../base/ids';
 import { nodeColour, nodeTextColour } from '../../format/node-colours';
 import { durationText } from '../../format/numbers';
@@ -16,19 +17,28 @@ interface WaterfallDrawingProps {
   readonly indexOf: (node: NodeId) => number;
 }
 
-const ROW = 40;
-const HEAD = 34;
-const FOOT = 20;
+export const WATERFALL_SIZE = { row: 44, frame: 46 } as const;
+const ROW = WATERFALL_SIZE.row;
+const FOOT = 16;
+const HEAD = WATERFALL_SIZE.frame - FOOT;
 const CHARACTER = 6.2;
+/** In a drawing at least this wide, the outcomes have their own column. Otherwise they are below the lines. */
+const WIDE = 480;
+const OUTCOME_WIDTH = 160;
 
 export function WaterfallDrawing({ waterfall, width, scale, quorum, indexOf }: WaterfallDrawingProps) {
+  const { rows, from, to, quorumAt, answeredAt, isOk } = waterfall;
   const inner = width / scale;
-  const left = Math.min(104, inner * 0.28);
-  const plot = inner - left - 8;
-  const span = Math.max(1, waterfall.to - waterfall.from);
-  const x = (at: number): number => left + ((at - waterfall.from) / span) * plot;
-  const height = HEAD + waterfall.rows.length * ROW + FOOT;
-  const { quorumAt, answeredAt } = waterfall;
+  const left = Math.min(84, inner * 0.24);
+  const right = inner - (inner >= WIDE ? OUTCOME_WIDTH : 8);
+  const span = Math.max(1, to - from);
+  const height = HEAD + rows.length * ROW + FOOT;
+  const axes: Axes = {
+    x: (at = to) => left + ((at - from) / span) * (right - left),
+    y: (node) => HEAD + (rows.findIndex((row) => row.node === node) + 0.4) * ROW,
+  };
+  const marker = { height, width: inner };
+  const reached = isOk && quorumAt === answeredAt ? 'reached, response sent' : 'reached';
   return (
     <svg
       role="img"
@@ -38,82 +48,80 @@ export function WaterfallDrawing({ waterfall, width, scale, quorum, indexOf }: W
       viewBox={`0 0 ${inner} ${height}`}
       className="block"
     >
+      {rows.map((row, i) => (
+        <NodeLine
+          key={row.node}
+          {...{ row, axes, left, right }}
+          width={inner}
+          index={indexOf(row.node)}
+          above={rows[i - 1]}
+        />
+      ))}
       {quorumAt !== undefined && (
         <TimeMarker
-          at={x(quorumAt)}
+          {...marker}
+          at={axes.x(quorumAt)}
           y={11}
-          height={height}
-          width={inner}
-          text={`${quorum} reached · ${since(waterfall, quorumAt)}`}
+          text={`${quorum} ${reached} · ${since(waterfall, quorumAt)}`}
         />
       )}
       {answeredAt !== undefined && answeredAt !== quorumAt && (
         <TimeMarker
-          at={x(answeredAt)}
+          {...marker}
+          at={axes.x(answeredAt)}
           y={25}
-          height={height}
-          width={inner}
-          text={`response sent · ${since(waterfall, answeredAt)}`}
+          isError={!isOk}
+          text={`${isOk ? 'response' : 'error'} sent · ${since(waterfall, answeredAt)}`}
         />
       )}
-      {waterfall.rows.map((row, i) => (
-        <Row
-          key={row.node}
-          row={row}
-          y={HEAD + i * ROW}
-          x={x}
-          left={left}
-          width={inner}
-          until={waterfall.to}
-          from={waterfall.from}
-          index={indexOf(row.node)}
-        />
+      {rows.map(({ node, legs }) => (
+        <g key={node} data-part={`node:${node}`}>
+          {legs.map((leg) => (
+            <LegShape key={`${leg.what} ${leg.from} ${leg.peer}`} {...{ leg, node, axes }} index={indexOf(node)} />
+          ))}
+        </g>
       ))}
-      <text x={left} y={height - 5} fontSize="10.5" fill="var(--ink-2)">
+      {rows.map((row) => (
+        <Outcomes key={row.node} {...{ row, from, left, right }} y={axes.y(row.node)} width={inner} />
+      ))}
+      <text x={left} y={height - 3} fontSize="10.5" fill="var(--ink-2)">
         0 ms
       </text>
-      <text x={inner - 8} y={height - 5} fontSize="10.5" textAnchor="end" fill="var(--ink-2)">
+      <text x={right} y={height - 3} fontSize="10.5" textAnchor="end" fill="var(--ink-2)">
         {durationText(span / 1000)}
       </text>
     </svg>
   );
 }
 
+interface Axes {
+  /** Without a time, the right edge. */
+  readonly x: (at: number | undefined) => number;
+  readonly y: (node: NodeId) => number;
+}
+
+/** Keeps text legible where an arrow crosses it. */
+const HALO = { stroke: 'var(--halo, var(--panel))', strokeWidth: 3, paintOrder: 'stroke' } as const;
+
 const since = ({ from }: Waterfall, at: number): string => durationText((at - from) / 1000);
 
-function TimeMarker({
-  at,
-  y,
-  height,
-  width,
-  text,
-}: {
+interface TimeMarkerProps {
   readonly at: number;
   readonly y: number;
   readonly height: number;
   readonly width: number;
   readonly text: string;
-}) {
-  const isLeft = at + text.length * CHARACTER > width;
+  readonly isError?: boolean;
+}
+
+function TimeMarker({ at, y, height, width, text, isError = false }: TimeMarkerProps) {
+  const length = text.length * CHARACTER;
+  const colour = isError ? 'var(--bad)' : 'var(--accent)';
+  const x = Math.max(0, Math.min(width - length, at - length / 2));
   return (
     <g>
-      <line
-        x1={at}
-        y1={y - 8}
-        x2={at}
-        y2={height - FOOT}
-        stroke="var(--accent)"
-        strokeWidth="1.5"
-        strokeDasharray="4 3"
-      />
-      <text
-        x={isLeft ? at - 5 : at + 5}
-        y={y}
-        fontSize="11"
-        fontWeight="600"
-        textAnchor={isLeft ? 'end' : 'start'}
-        fill="var(--accent)"
-      >
+      <line x1={at} y1={y + 3} x2={at} y2={height - FOOT} stroke={colour} strokeWidth="1.5" strokeDasharray="4 3" />
+      <text x={x + length / 2} y={y} fontSize="11" fontWeight="600" textAnchor="middle" fill={colour} {...HALO}>
         {text}
       </text>
     </g>
@@ -122,54 +130,63 @@ function TimeMarker({
 
 interface RowProps {
   readonly row: WaterfallRow;
-  readonly y: number;
-  readonly x: (at: number) => number;
+  /** The edges of the plot. */
   readonly left: number;
+  readonly right: number;
   readonly width: number;
-  readonly from: number;
-  readonly until: number;
+}
+
+interface NodeLineProps extends RowProps {
+  readonly above: WaterfallRow | undefined;
+  readonly axes: Axes;
   readonly index: number;
 }
 
-function Row({ row: { node, role, legs, marks }, y, x, left, width, from, until, index }: RowProps) {
-  const maxCharacters = Math.floor((left - 8) / CHARACTER);
-  const label = marks.map((mark) => markText(mark, from)).join(' · ');
+function NodeLine({ row: { node, role, dc }, above, axes, left, right, width, index }: NodeLineProps) {
+  const characters = Math.floor((left - 4) / CHARACTER);
+  const y = axes.y(node);
+  const top = y - 0.4 * ROW;
   return (
     <g data-row={node}>
-      <line x1="0" y1={y} x2={width} y2={y} stroke="var(--line)" />
-      <text x="0" y={y + 16} fontSize="12" fontWeight="650" fill={nodeTextColour(Math.max(0, index))}>
-        <title>{node}</title>
-        {truncateMiddle(node, maxCharacters)}
+      {above !== undefined && above.dc !== dc && <line x2={width} y1={top} y2={top} stroke="var(--ink-2)" />}
+      <line x1={left} y1={y} x2={right} y2={y} stroke="var(--line-strong)" />
+      <text y={y + 3} fontSize="12" fontWeight="650" fill={nodeTextColour(Math.max(0, index))}>
+        <title>{dc === undefined ? node : `${node} in ${dc}`}</title>
+        {truncateMiddle(node, characters)}
+        {dc !== undefined && node.length + 4 <= characters && (
+          <tspan fill="var(--ink)"> {truncateMiddle(dc, characters - node.length - 1)}</tspan>
+        )}
       </text>
-      <text x="0" y={y + 31} fontSize="10.5" fill="var(--ink-2)">
-        {truncateMiddle(role, maxCharacters)}
-      </text>
-      <g data-part={`node:${node}`}>
-        {legs.map((leg) => (
-          <LegShape
-            key={`${leg.what} ${leg.from}`}
-            leg={leg}
-            y={y + 12}
-            x={x}
-            until={until}
-            colour={nodeColour(Math.max(0, index))}
-          />
-        ))}
-      </g>
-      <text
-        x={left}
-        y={y + 31}
-        fontSize="10.5"
-        fill={toneOf(marks)}
-        stroke="var(--panel)"
-        strokeWidth="3"
-        paintOrder="stroke"
-      >
-        <title>{label}</title>
-        {truncateMiddle(label, Math.floor((width - left) / 5.6))}
+      <text y={y + 16} fontSize="10.5" fill="var(--ink-2)">
+        {truncateMiddle(role, characters)}
       </text>
     </g>
   );
+}
+
+const MAX_OUTCOME_LINES = 3;
+
+function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly from: number; readonly y: number }) {
+  const isColumn = width >= WIDE;
+  const texts = outcomesOf(row, from);
+  const lines = isColumn ? texts.slice(-MAX_OUTCOME_LINES) : [texts.join(' · ')];
+  const x = isColumn ? right + 10 : left;
+  const first = isColumn ? y + 10 - 6 * lines.length : y + 17;
+  return (
+    <text fontSize="10.5" fill={toneOf(row.marks)} {...HALO}>
+      <title>{texts.join(' · ')}</title>
+      {lines.map((line, i) => (
+        <tspan key={line} x={x} y={first + 12 * i}>
+          {truncateMiddle(line, Math.floor((width - x) / 5.1))}
+        </tspan>
+      ))}
+    </text>
+  );
+}
+
+function outcomesOf({ marks, legs }: WaterfallRow, from: number): readonly string[] {
+  if (marks.length > 0) return marks.map((mark) => markText(mark, from));
+  return legs.some(({ to }) => to === undefined) ? ['no response yet'] : [];
 }
 
 const markText = ({ what, at, text }: Mark, from: number): string => {
@@ -177,45 +194,64 @@ const markText = ({ what, at, text }: Mark, from: number): string => {
   return what === 'skipped' ? `skipped: ${text}` : `${sign}${durationText((at - from) / 1000)}, ${text}`;
 };
 
-const toneOf = (marks: readonly Mark[]): string =>
-  marks.some(({ what }) => what === 'timed-out' || what === 'refused') ? 'var(--bad)' : 'var(--ink-2)';
+function toneOf(marks: readonly Mark[]): string {
+  if (marks.some(({ what }) => what === 'timed-out' || what === 'refused')) return 'var(--bad)';
+  return marks.some(({ what }) => what === 'counted') ? 'var(--ink)' : 'var(--ink-2)';
+}
 
 /** A message on a cut link is lost instantly and needs a minimum width to be visible. */
-const MIN_LOSS_WIDTH = 18;
+const MIN_LOSS_WIDTH = 30;
+/** How far a lost message is drawn towards its recipient. */
+const LOSS_SHARE = 0.7;
+const CAPTIONS: Partial<Readonly<Record<Leg['what'], string>>> = { forwarded: 'forward', repaired: 'read repair' };
 
 interface LegShapeProps {
   readonly leg: Leg;
-  readonly y: number;
-  readonly x: (at: number) => number;
-  readonly until: number;
-  readonly colour: string;
+  readonly node: NodeId;
+  readonly axes: Axes;
+  readonly index: number;
 }
 
-/** Draws a line for a message in flight or a bar for processing. A lost message ends in a cross. */
-function LegShape({ leg: { what, from, to, isLost }, y, x, until, colour }: LegShapeProps) {
-  const start = x(from);
-  const end = isLost ? Math.max(x(to ?? until), start + MIN_LOSS_WIDTH) : x(to ?? until);
-  if (what === 'works')
-    return <rect x={start} y={y - 5} width={Math.max(2, end - start)} height="10" rx="2" fill={colour} />;
+/** Draws a bar for processing or an arrow for a message. A lost message ends in a cross, and one in flight is faint. */
+function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y }, index }: LegShapeProps) {
+  const colour = nodeColour(Math.max(0, index));
+  const x1 = x(from);
+  if (peer === undefined)
+    return <rect x={x1} y={y(node) - 5} width={Math.max(2, x(to) - x1)} height="10" rx="2" fill={colour} />;
+  const [y1, target] = what === 'answers' ? [y(node), y(peer)] : [y(peer), y(node)];
+  const [x2, y2] = isLost ? [Math.max(x(to), x1 + MIN_LOSS_WIDTH), y1 + LOSS_SHARE * (target - y1)] : [x(to), target];
+  const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  const caption = CAPTIONS[what] ?? (isLost ? `${what === 'answers' ? 'response' : 'request'} lost` : undefined);
+  const label = isLost ? { x: x2 + 8, y: y2 + 3.5 } : { x: (x1 + x2) / 2, y: (y1 + y2) / 2 + 3.5 };
   return (
-    <g stroke={isLost ? 'var(--bad)' : colour} strokeWidth="2" strokeLinecap="round">
+    <g data-leg={what} stroke={isLost ? 'var(--bad)' : colour} strokeWidth="1.75" strokeLinecap="round" fill="none">
       <line
-        x1={start}
-        y1={y}
-        x2={end}
-        y2={y}
-        strokeDasharray={isLost ? '4 4' : what === 'repaired' ? '1 4' : undefined}
+        {...{ x1, y1, x2, y2 }}
+        strokeDasharray={isLost || to === undefined ? '3 4' : undefined}
+        opacity={to === undefined ? 0.5 : 1}
       />
-      {isLost && <path d={`M${end - 4} ${y - 4}l8 8m0 -8l-8 8`} />}
-      {!isLost && to !== undefined && what !== 'answers' && <path d={`M${end - 4} ${y - 4}l4 4l-4 4`} fill="none" />}
+      {isLost && <path d={`M${x2 - 4} ${y2 - 4}l8 8m0 -8l-8 8`} />}
+      {!isLost && to !== undefined && (
+        <path d="M-7 -3.5L0 0L-7 3.5" transform={`translate(${x2} ${y2}) rotate(${degrees})`} />
+      )}
+      {caption !== undefined && (
+        <text
+          {...label}
+          {...HALO}
+          fontSize="10.5"
+          fontWeight="600"
+          textAnchor={isLost ? 'start' : 'middle'}
+          fill={isLost ? 'var(--bad)' : 'var(--ink)'}
+        >
+          {isLost && what === 'forwarded' ? 'forward lost' : caption}
+        </text>
+      )}
     </g>
   );
 }
 
 function describeWaterfall(waterfall: Waterfall, quorum: string): string {
-  const rows = waterfall.rows.map(
-    ({ node, marks }) => `${node}: ${marks.map((mark) => markText(mark, waterfall.from)).join(', ') || 'asked'}`,
-  );
+  const rows = waterfall.rows.map((row) => `${row.node}: ${outcomesOf(row, waterfall.from).join(', ') || row.role}`);
   const reached =
     waterfall.quorumAt === undefined
       ? `${quorum} not reached`

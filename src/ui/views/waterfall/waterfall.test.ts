@@ -7,7 +7,10 @@ import { waterfallOf } from './waterfall';
 function waterfallFor(lab: ObservableLab, { request }: OperationResult) {
   const view = lab.view('requests').recent.get(request);
   if (view === undefined) throw new Error('the request is not in the trace');
-  return waterfallOf(view, lab.events({ from: view.startedAt }), lab.now());
+  return waterfallOf(view, lab.events({ from: view.startedAt }), lab.now(), {
+    nodes: lab.view('nodes'),
+    cluster: lab.view('cluster'),
+  });
 }
 
 const marksOf = ({ rows }: ReturnType<typeof waterfallOf>, node: string | undefined) =>
@@ -27,6 +30,26 @@ describe('a request as a waterfall', () => {
       expect(legs.map(({ what }) => what)).toEqual(node === first ? ['works'] : ['asked', 'works', 'answers']);
       expect(legs.every(({ from, to = -1 }) => from >= fall.from && to >= from && to <= fall.to)).toBe(true);
     }
+    await lab.close();
+  });
+
+  it('starts with the entry node, which forwards the write to the primary', async () => {
+    const lab = await create({ nodes: 3, replication: 'primary-secondary' });
+    const [primary, , entry = ''] = preferenceListOf(lab.config, 'cart');
+    const { rows } = waterfallFor(lab, await lab.put('cart', 1, { via: entry }));
+    expect(rows.slice(0, 2)).toMatchObject([
+      { node: entry, role: 'secondary' },
+      { node: primary, role: 'primary' },
+    ]);
+    expect(rows[1]?.legs[0]).toMatchObject({ what: 'forwarded', peer: entry });
+    await lab.close();
+  });
+
+  it('groups the nodes by datacenter, starting with the local one', async () => {
+    const nodes = ['east', 'west', 'east', 'west'].map((dc, i) => ({ id: `n${i + 1}`, dc }));
+    const lab = await create({ nodes, replicasPerDc: { east: 2, west: 2 } });
+    const { rows } = waterfallFor(lab, await lab.put('cart', 1, { via: 'n2', w: 'all' }));
+    expect(rows.map(({ dc }) => dc)).toEqual(['west', 'west', 'east', 'east']);
     await lab.close();
   });
 

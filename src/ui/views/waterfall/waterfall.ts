@@ -2,14 +2,15 @@
 // read repair.
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { LabEvent, MessageKind } from '../../../trace/events/event';
-import type { RequestView } from '../../../trace/views/views';
+import type { ClusterView, RequestView } from '../../../trace/views/views';
 
 /**
- * A segment of a row. `asked` is the request in flight, `works` is processing on the node, and `answers` is the
- * response in flight.
+ * Something that takes time on a node. `works` is processing. The others are messages: `answers` goes from the node to
+ * its `peer`, and the rest come from the peer.
  */
 export interface Leg {
-  readonly what: 'asked' | 'works' | 'answers' | 'repaired';
+  readonly what: 'forwarded' | 'asked' | 'works' | 'answers' | 'repaired';
+  readonly peer?: NodeId;
   readonly from: LabTime;
   /** Undefined while in progress. */
   readonly to: LabTime | undefined;
@@ -26,26 +27,29 @@ export interface Mark {
 export interface WaterfallRow {
   readonly node: NodeId;
   readonly role: string;
+  readonly dc: string | undefined;
   readonly legs: readonly Leg[];
   readonly marks: readonly Mark[];
 }
 
 export interface Waterfall {
+  /** The entry node comes first, and the nodes of a datacenter are adjacent. */
   readonly rows: readonly WaterfallRow[];
   readonly from: LabTime;
   readonly to: LabTime;
   /** When the required number of responses had arrived. */
   readonly quorumAt: LabTime | undefined;
   readonly answeredAt: LabTime | undefined;
+  readonly isOk: boolean;
 }
 
-/** Messages shown on the receiver's row. All others appear on the sender's row. */
-const OUTWARD: ReadonlySet<MessageKind> = new Set<MessageKind>([
-  'CoordinateWrite',
-  'ReplicatePut',
-  'ReadReplica',
-  'RepairReplica',
-]);
+/** Messages that belong to the receiver's row. All others are responses, and belong to the sender's row. */
+const OUTWARD: Partial<Readonly<Record<MessageKind, Leg['what']>>> = {
+  CoordinateWrite: 'forwarded',
+  ReplicatePut: 'asked',
+  ReadReplica: 'asked',
+  RepairReplica: 'asked',
+};
 
 type OpenLeg = { -readonly [Field in keyof Leg]: Leg[Field] };
 
@@ -54,9 +58,16 @@ interface Row {
   readonly marks: Mark[];
 }
 
+type Layout = Pick<ClusterView, 'nodes' | 'cluster'>;
+
 /** `events` must be in order and span from the request's start to `until`, the displayed time. */
-export function waterfallOf(request: RequestView, events: readonly LabEvent[], until: LabTime): Waterfall {
-  const builder = new WaterfallBuilder(request);
+export function waterfallOf(
+  request: RequestView,
+  events: readonly LabEvent[],
+  until: LabTime,
+  view: Layout,
+): Waterfall {
+  const builder = new WaterfallBuilder(request, view);
   for (const event of events) builder.apply(event);
   return builder.result(until);
 }
@@ -69,7 +80,11 @@ class WaterfallBuilder {
   private quorumAt: LabTime | undefined;
   private lastAt: LabTime;
 
-  constructor(private readonly request: RequestView) {
+  constructor(
+    private readonly request: RequestView,
+    private readonly view: Layout,
+  ) {
+    if (request.via !== 'lab') this.row(request.via);
     this.lastAt = request.startedAt;
   }
 
@@ -83,11 +98,14 @@ class WaterfallBuilder {
     const { at, id, type, to, key } = event;
     const isRepair = type === 'RepairReplica' && key === this.request.key && this.repairs.delete(to);
     if (!isRepair && event.request !== this.request.request) return;
-    const isOutward = OUTWARD.has(type);
-    const row = this.row(isOutward ? to : sender);
-    if (!isOutward) end(row, at);
+    const outward = OUTWARD[type];
+    const [node, peer] = outward === undefined ? [sender, to] : [to, sender];
+    this.row(peer);
+    const row = this.row(node);
+    if (outward === undefined) end(row, at);
     const leg: OpenLeg = {
-      what: isRepair ? 'repaired' : isOutward ? 'asked' : 'answers',
+      what: isRepair ? 'repaired' : (outward ?? 'answers'),
+      peer,
       from: at,
       to: undefined,
       isLost: false,
@@ -103,7 +121,8 @@ class WaterfallBuilder {
     this.lastAt = event.at;
     flight.leg.to = event.at;
     flight.leg.isLost = event.kind === 'MessageLost';
-    if (flight.leg.what === 'asked' && !flight.leg.isLost) begin(flight.row, event.at);
+    const isRequest = flight.leg.what === 'asked' || flight.leg.what === 'forwarded';
+    if (isRequest && !flight.leg.isLost) begin(flight.row, event.at);
   }
 
   private decide(event: LabEvent): void {
@@ -118,11 +137,11 @@ class WaterfallBuilder {
         break;
       case 'ReplicaAnswered': {
         const isLate = this.quorumAt !== undefined;
-        const counted = `${event.answered} of ${event.needed}`;
+        const counted = `${this.request.op === 'get' ? 'reply' : 'ack'} ${event.answered} of ${event.needed}`;
         this.mark(event.replica, {
           at,
           what: isLate ? 'late' : 'counted',
-          text: isLate ? 'after the response' : counted,
+          text: isLate ? 'not waited for' : counted,
         });
         if (event.answered >= event.needed) this.quorumAt ??= at;
         break;
@@ -131,7 +150,7 @@ class WaterfallBuilder {
         this.mark(event.replica, { at, what: 'timed-out', text: `no response${fallbackText(event.replacement)}` });
         break;
       case 'CoordinatorSilent':
-        this.mark(event.asked, { at, what: 'timed-out', text: `did not coordinate${fallbackText(event.next)}` });
+        this.mark(event.asked, { at, what: 'timed-out', text: `no response${fallbackText(event.next)}` });
         break;
       case 'ReplicaRefused':
         this.mark(event.replica, { at, what: 'refused', text: `rejected${fallbackText(event.replacement)}` });
@@ -148,7 +167,7 @@ class WaterfallBuilder {
         this.mark(event.to, {
           at,
           what: 'repaired',
-          text: event.had === undefined ? 'repair sent' : `${event.had === 'nothing' ? 'missing' : 'stale'}: repaired`,
+          text: `${event.had === undefined ? '' : event.had === 'nothing' ? 'missing, ' : 'stale, '}repair sent`,
         });
         break;
       default:
@@ -174,15 +193,18 @@ class WaterfallBuilder {
     const rows = [...this.rows].map(([node, { legs, marks }]) => ({
       node,
       role: this.roleOf(node),
+      dc: this.view.nodes.get(node)?.dc,
       legs: legs.filter(({ what, from, to }) => what !== 'works' || from !== to), // the node only forwarded a message
       marks,
     }));
+    const dcs = rows.map(({ dc }) => dc);
     return {
-      rows,
+      rows: rows.sort((a, b) => dcs.indexOf(a.dc) - dcs.indexOf(b.dc)),
       from: startedAt,
       to: isOver ? (Math.max(this.lastAt, closedAt) as LabTime) : until,
       quorumAt: this.quorumAt,
       answeredAt,
+      isOk: this.request.outcome === 'ok',
     };
   }
 
@@ -190,6 +212,8 @@ class WaterfallBuilder {
     const { coordinator, via, replicas, preference } = this.request;
     const standsInFor = replicas.find((each) => each.node === node)?.standsInFor;
     const own = preference.includes(node) ? 'replica' : standsInFor === undefined ? '' : `for ${standsInFor}`;
+    if (own === 'replica' && this.view.cluster.settings?.replication === 'primary-secondary')
+      return node === preference[0] ? 'primary' : 'secondary';
     if (node === coordinator) return 'coordinator';
     return own === '' && node === via ? 'entry node' : own;
   }
