@@ -91,6 +91,15 @@ describe('the version graph', () => {
     expect(cart(trace)?.versions.get('n1:202')?.label).toBe('D202');
   });
 
+  it('keeps every stored sibling, even beyond 200', () => {
+    const trace = new TraceBuilder();
+    const siblings = Array.from({ length: MAX_VERSIONS + 30 }, (_, i) => sibling(`n1:${i + 1}`, 'x'));
+    for (let i = 1; i <= siblings.length; i++)
+      mint(trace, 'cart', `n1:${i}`).by('n1', stored('cart', `n1:${i}`, siblings.slice(0, i)));
+    const labels = [...(cart(trace)?.versions.values() ?? [])].map(({ label }) => label);
+    expect(labels).toEqual(siblings.map((_, i) => `D${i + 1}`));
+  });
+
   it('keeps fewer versions per key when there are many keys', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i < 500; i++) mint(trace, `k${i}`, 'n1:1');

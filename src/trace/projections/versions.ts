@@ -13,7 +13,6 @@ import {
   type Holding,
   heldBy,
   keepAtMost,
-  MAX_VERSIONS,
   maxVersionsPerKey,
   parentsOf,
   relinkParents,
@@ -160,8 +159,8 @@ function applyVersionCreated(
     client: recent.get(request)?.client,
   };
   const versions = new Map(view.versions);
-  // Stored versions are the key's siblings, so the limit that shrinks with the number of keys must not evict them.
-  const needed = Math.min(MAX_VERSIONS, heldBy(view.holders).size + MAX_WRITES_IN_FLIGHT);
+  // Stored versions are the key's siblings, so no limit evicts them.
+  const needed = heldBy(view.holders).size + MAX_WRITES_IN_FLIGHT;
   keepAtMost(versions, view.holders, Math.max(limit, needed) - 1);
   versions.set(id, version);
   return { ...view, seen, versions };
@@ -183,8 +182,7 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
 }
 
 // Adds versions whose creation was not traced (from before the trace or from metrics-only load), evicting versions that
-// no node holds. Skipped when nodes hold more than MAX_VERSIONS, because unknown versions are then ones that were
-// evicted.
+// no node holds.
 function withUntracedVersions(
   view: KeyView,
   event: EventOf<'VersionStored'>,
@@ -195,7 +193,6 @@ function withUntracedVersions(
   if (unknown.length === 0) return view;
   const holders = new Map<NodeId, Holding>(view.holders).set(event.node as NodeId, holding);
   const held = heldBy(holders).size;
-  if (held > MAX_VERSIONS) return view;
   const versions = new Map(view.versions);
   let seen = view.seen;
   for (const sibling of unknown) {
