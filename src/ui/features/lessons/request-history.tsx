@@ -24,7 +24,7 @@ export function useIsHighlighted(part: string): boolean {
 
 /** The largest text at which the requests fit the stage, whose height and width are 100 cqh and 100 cqw. */
 const fontSizeFor = (rows: number, lanes: number): string =>
-  `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (23 * Math.max(1, lanes))}cqw), 2rem)`;
+  `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (8 + 15 * Math.max(1, lanes))}cqw), 2rem)`;
 
 interface RequestHistoryProps {
   readonly limit: number;

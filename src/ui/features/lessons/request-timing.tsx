@@ -1,31 +1,24 @@
 // The waterfall of the selected request at full size. Highlighting `earlier` adds the request before it.
 import { quorumOptionsText } from '../../../trace/text/shared-text';
-import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
 import { verdictOf } from '../../selectors/request-summary';
 import { useUiStore } from '../../state/ui-store';
-import { LabelScale } from '../../views/common/use-theme';
-import { WATERFALL_SIZE } from '../../views/waterfall/waterfall-drawing';
 import { RequestWaterfall } from '../request-details/request-waterfall';
 import { TONE_CLASSES } from '../request-details/tone-classes';
 import { useIsHighlighted, valueText } from './request-history';
 
-/** The drawing's width in px at scale 1, with its padding. */
-const MIN_WIDTH = 530;
 /** The title, legend and padding, in px. */
-const TEXT_HEIGHT = 74;
+const TEXT_HEIGHT = 80;
 
 export function RequestTiming() {
   const { recent } = useView().view.requests;
-  const [frame, { width, height } = { width: 0, height: 0 }] = useSize<HTMLDivElement>();
+  const [frame, { height } = { height: 0 }] = useSize<HTMLDivElement>();
   const id = useUiStore((ui) => ui.selectedRequest);
   const count = useIsHighlighted('earlier') ? 2 : 1;
   const all = [...recent.values()];
   const shown = all.slice(0, all.findIndex(({ request }) => request === id) + 1).slice(-count);
-  const rows = Math.max(1, ...shown.map(nodeCount));
   const room = height / Math.max(1, shown.length) - TEXT_HEIGHT;
-  const scale = Math.min(width / MIN_WIDTH, room / (WATERFALL_SIZE.frame + rows * WATERFALL_SIZE.row));
   return (
     <div ref={frame} className="flex min-h-0 flex-1 flex-col overflow-y-auto [--halo:var(--stage)]">
       {shown.length === 0 && <p className="m-auto text-ink-2">The request has not started yet.</p>}
@@ -38,15 +31,10 @@ export function RequestTiming() {
               {quorumOptionsText(request.quorum)} <span className="font-mono">{valueText(request)}</span> ·{' '}
               <span className={TONE_CLASSES[tone]}>{text}</span>
             </h3>
-            <LabelScale value={Math.max(1, Math.min(2.2, scale))}>
-              <RequestWaterfall request={request} />
-            </LabelScale>
+            <RequestWaterfall request={request} room={room} />
           </div>
         );
       })}
     </div>
   );
 }
-
-const nodeCount = ({ via, silent, replicas }: RequestView): number =>
-  new Set([via, ...silent, ...replicas.map(({ node }) => node)]).size;

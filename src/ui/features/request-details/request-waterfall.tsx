@@ -1,4 +1,5 @@
 // The waterfall of one request up to the playhead, with its legend.
+import { useContext } from 'react';
 import type { LabEvent } from '../../../trace/events/event';
 import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
@@ -6,6 +7,7 @@ import { useLab, useView } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { quorumName } from '../../selectors/request-summary';
 import { useTheme } from '../../views/common/use-theme';
+import { HiddenParts } from '../../views/common/view-frame';
 import { waterfallOf } from '../../views/waterfall/waterfall';
 import { WaterfallDrawing } from '../../views/waterfall/waterfall-drawing';
 
@@ -18,10 +20,12 @@ export function useEventsDuring({ startedAt, closedAt }: RequestView): readonly 
   return useLab().trace.events({ from: startedAt, to: Math.min(at, (closedAt ?? at) + READ_REPAIR_MARGIN_US) });
 }
 
-export function RequestWaterfall({ request }: { readonly request: RequestView }) {
+/** `room` is the height to fill, in px. */
+export function RequestWaterfall({ request, room }: { readonly request: RequestView; readonly room?: number }) {
   const lab = useLab();
   const { at, view } = useView();
-  const events = useEventsDuring(request);
+  const end = (useContext(HiddenParts)?.includes('late') && request.answeredAt) || Number.POSITIVE_INFINITY;
+  const events = useEventsDuring(request).filter((event) => event.kind !== 'MessageSent' || event.at < end);
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   return (
@@ -31,6 +35,7 @@ export function RequestWaterfall({ request }: { readonly request: RequestView })
           <WaterfallDrawing
             waterfall={waterfallOf(request, events, at, view)}
             width={size.width}
+            room={room}
             scale={scale}
             quorum={`${quorumName(request)} = ${request.needed}`}
             indexOf={(node) => colourIndexOf(lab, node)}

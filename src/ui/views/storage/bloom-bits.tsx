@@ -4,7 +4,8 @@ import type { TableSearch } from '../../../trace/views/views';
 type Bloom = NonNullable<TableSearch['bloom']>;
 
 /** The grid has about this many columns for each row. */
-const ASPECT = { large: 3.5, small: 20 } as const;
+const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
+const WIDTHS = { featured: 'mx-auto max-w-[22em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
 
 export function BloomBits({
   bloom: { bits, probes },
@@ -22,11 +23,12 @@ export function BloomBits({
   const mark = Math.max(1.15, columns / 36);
   const tested = [...new Set(probes)];
   return (
-    <div
-      data-part="bloom"
-      data-bits={bits}
-      className={`mt-1 px-2 py-1 ${size === 'large' ? 'max-w-[20em]' : 'max-w-[30em]'}`}
-    >
+    <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
+      {size === 'featured' && (
+        <p className="mb-1 font-semibold">
+          Bloom filter <span className="font-normal text-ink-2">dark = 1, light = 0</span>
+        </p>
+      )}
       <svg
         role="img"
         aria-label={`Bloom filter of ${bits.length} bits, of which ${bits.replaceAll('0', '').length} are 1`}

@@ -21,6 +21,8 @@ interface EngineCardProps {
   readonly range?: readonly [string, string];
   /** A card with no lines for entries has a button that shows them. */
   readonly list: EntryListProps;
+  /** Whether the Bloom filter is the card's subject, and so is large and captioned. */
+  readonly isFeatured?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -38,7 +40,7 @@ const LOOKS: Readonly<Record<ReadStep['outcome'], { frame: string; badge: string
   'over-limit': { frame: 'border-line-strong', badge: 'bg-ink-2', text: '' },
 };
 
-export function EngineCard({ card, place, read, passedOver, tag, range, list, children }: EngineCardProps) {
+export function EngineCard({ card, place, read, passedOver, tag, range, list, isFeatured, children }: EngineCardProps) {
   const [isOpened, setOpened] = useState(false);
   const isCompact = list.lines === 0;
   const keys = range && (
@@ -71,6 +73,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, ch
         {isCompact && card.listing !== undefined && (
           <Button
             look="link"
+            data-optional=""
             aria-expanded={isOpened}
             aria-label={`Keys in ${card.title}`}
             onClick={() => setOpened(!isOpened)}
@@ -82,7 +85,12 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, ch
       {children}
       <EntryList {...list} lines={isCompact && isOpened ? OPENED_LINES : list.lines} />
       <div className="mt-auto">
-        {step?.bloom && <BloomBits bloom={step.bloom} size={list.lines >= ROOMY_LINES ? 'large' : 'small'} />}
+        {step?.bloom && (
+          <BloomBits
+            bloom={step.bloom}
+            size={isFeatured ? 'featured' : list.lines >= ROOMY_LINES ? 'large' : 'small'}
+          />
+        )}
         {step && <StepOutcome number={index + 1} step={step} />}
         {read && !step && passedOver && <p className="px-2 pt-1 text-ink-2 italic">{passedOver}</p>}
       </div>

@@ -1,7 +1,9 @@
 // Draws one engine: the log and the memtables on top, and a row of SSTables for each level below them.
+import { useContext } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
+import { HiddenParts } from '../common/view-frame';
 import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
 import { type Entry, isClientTombstone } from './read-steps';
@@ -26,6 +28,8 @@ interface Layout {
   readonly columns: number;
   /** Lines of entries in a card; 0 for compact cards. */
   readonly lines: number;
+  /** Set in a lesson, whose few cards fill the stage. */
+  readonly lesson?: { readonly hidden: readonly string[]; readonly rem: number };
 }
 
 type PartProps = Pick<EngineDiagramProps, 'storage' | 'picture' | 'onFollow'> & { readonly layout: Layout };
@@ -69,25 +73,70 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
   return { isWide, isLarge, columns: Math.max(forSteps, cardsPerRow(COMPACT_WIDTH.preferred)), lines: 0 };
 }
 
+/** Chooses the largest text at which the parts that a lesson step shows fit its stage. */
+function lessonLayoutOf(
+  picture: StoragePicture,
+  room: EngineDiagramProps['room'],
+  hasTrail: boolean,
+  hidden: readonly string[],
+): Layout {
+  const { log, memtable, levels, read } = picture;
+  const lines = hidden.includes('entries') ? 0 : 8;
+  const linesOf = (cards: readonly (Card | undefined)[]) =>
+    Math.min(
+      lines || 1,
+      Math.max(...cards.map((card) => (card?.listing && 'entries' in card.listing ? card.listing.entries.length : 1))),
+    );
+  const top = [...(hidden.includes('log') ? [] : [log]), ...(hidden.includes('memtable') ? [] : [memtable])];
+  const columns = Math.min(3, Math.max(1, ...levels.map(({ tables }) => tables.length)));
+  let height = (top.length === 0 ? 0 : CARD + LINE * linesOf(top) + (read ? NOTE : 0)) + (hasTrail ? 3 : 0) + 4;
+  for (const { tables } of levels) {
+    const isSearched = tables.some(({ table }) => read?.steps.some(({ place }) => place === table));
+    height += CARD + 1 + LINE * linesOf(tables) + (isSearched ? BLOOM_STEP + LARGE_BLOOM + 2 : read ? NOTE : 0);
+  }
+  const fitting = Math.min((room.width - 4) / (15 * Math.max(2, columns)), (room.height - 6) / height);
+  const isWide = room.width >= 36;
+  const rem = isWide ? Math.max(0.75, Math.min(1.6, fitting)) : 0.75;
+  return {
+    isWide,
+    isLarge: true,
+    columns: isWide ? columns : 1,
+    lines: isWide ? lines : Math.min(lines, 5),
+    lesson: { hidden, rem },
+  };
+}
+
 export function EngineDiagram({ node, at, storage, picture, room, onFollow }: EngineDiagramProps) {
   const ref = useTableMotion(node, at, picture);
   const merge = isLatestChange(storage) && picture.read === undefined ? storage.lastMerge : undefined;
-  const layout = layoutOf(picture, room, merge !== undefined);
+  const hidden = useContext(HiddenParts);
+  const hasTrail = merge !== undefined;
+  const layout = hidden ? lessonLayoutOf(picture, room, hasTrail, hidden) : layoutOf(picture, room, hasTrail);
+  const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
+  const topColumns = !layout.isWide ? 1 : hidden === undefined ? 3 : Number(hasLog) + Number(hasMemory);
   const parts = { storage, picture, layout, onFollow };
   const { levels, read } = picture;
   const trailBefore = merge && (levels.find(({ level }) => level >= merge.outputLevel) ?? levels.at(-1));
   // In one column, the log would come between the steps of a read.
   const isLogLast = !layout.isWide && read !== undefined;
   return (
-    <div ref={ref} className={`relative flex flex-col gap-2 leading-[1.4] ${layout.isLarge ? 'text-sm' : 'text-xs'}`}>
-      <div className={`grid gap-2 ${layout.isWide ? 'grid-cols-3' : 'grid-cols-1'}`}>
-        {!isLogLast && <Log {...parts} />}
-        <Memory {...parts} />
+    <div
+      ref={ref}
+      className={`relative flex flex-col gap-2 leading-[1.4] ${layout.isLarge ? 'text-sm' : 'text-xs'}`}
+      style={layout.lesson && { fontSize: `${layout.lesson.rem}rem` }}
+    >
+      <div className="grid gap-2 empty:hidden" style={{ gridTemplateColumns: `repeat(${topColumns}, minmax(0, 1fr))` }}>
+        {hasLog && !isLogLast && <Log {...parts} />}
+        {hasMemory && <Memory {...parts} />}
       </div>
       <div className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
-        <p className="-mb-1 text-ink-2">
-          <strong className="font-semibold text-ink">Disk</strong> ·{' '}
-          {levels.length === 0 ? 'no SSTables yet' : 'SSTables are sorted by record type, then key, and never modified'}
+        <p className={`text-ink-2 ${hidden ? '' : '-mb-1'}`}>
+          <strong className="font-semibold text-ink">Disk</strong>
+          {levels.length === 0 ? (
+            ' · no SSTables yet'
+          ) : (
+            <span data-part="legend"> · SSTables are sorted by record type, then key, and never modified</span>
+          )}
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">
@@ -96,7 +145,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
           </div>
         ))}
       </div>
-      {isLogLast && <Log {...parts} />}
+      {hasLog && isLogLast && <Log {...parts} />}
       <Legend picture={picture} isCompact={layout.lines === 0} />
     </div>
   );
@@ -131,7 +180,8 @@ function Log(props: PartProps) {
 
 function Memory(props: PartProps) {
   const { memtable, immutable, read } = props.picture;
-  const { isWide } = props.layout;
+  const { lesson } = props.layout;
+  const isWide = props.layout.isWide && lesson === undefined;
   return (
     <div
       className={`flex min-w-0 flex-col gap-1 rounded-xl border border-dashed border-accent bg-accent/5 p-2 pt-1 ${isWide ? 'col-span-2' : ''}`}
@@ -173,13 +223,17 @@ const Vacancy = ({ text }: { readonly text: string }) => (
 );
 
 function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly level: Level }) {
-  const { isWide, columns } = props.layout;
-  const shown = shownTables(tables, props.picture, isWide ? columns : props.picture.read ? 0 : 3);
+  const { columns, lesson } = props.layout;
+  const isWide = props.layout.isWide && lesson === undefined;
+  const shown = shownTables(tables, props.picture, props.layout.isWide ? columns : props.picture.read ? 0 : 3);
   const omitted = tables.length - shown.length;
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
   return (
     <div data-level={level} data-part={`level:${level}`} className={`flex gap-x-2 gap-y-1 ${isWide ? '' : 'flex-col'}`}>
-      <p className={`flex shrink-0 gap-x-2 text-ink-2 ${isWide ? 'w-[5.5em] flex-col justify-center' : 'flex-wrap'}`}>
+      <p
+        hidden={lesson !== undefined && props.picture.levels.length === 1 && omitted === 0}
+        className={`flex shrink-0 gap-x-2 text-ink-2 ${isWide ? 'w-[5.5em] flex-col justify-center' : 'flex-wrap'}`}
+      >
         <strong className="font-semibold text-ink">Level {level}</strong>
         <span>
           {omitted > 0 && shown.length > 0
@@ -192,7 +246,7 @@ function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly
         )}
       </p>
       <div
-        className="grid min-w-0 grow gap-2 empty:hidden"
+        className={`grid min-w-0 grow empty:hidden ${lesson ? 'gap-3.5' : 'gap-2'}`}
         style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
       >
         {shown.map((table) => (
@@ -223,6 +277,7 @@ function Table({ table: card, ...props }: PartProps & { readonly table: TableCar
       read={read}
       passedOver={card.coversKey ? 'Not needed: the read ended earlier' : 'Skipped: the key is outside its range'}
       range={[smallest, largest]}
+      isFeatured={props.layout.lesson !== undefined && props.layout.isWide}
       list={listProps(props, card, table)}
       tag={read ? undefined : tagOf(props.storage, card)}
     >
@@ -270,7 +325,7 @@ function CompactionTrail({ merge }: { readonly merge: NonNullable<StorageView['l
   ];
   const LISTED = 8;
   return (
-    <p className="flex flex-wrap items-center gap-1.5">
+    <p data-part="compaction" className="flex flex-wrap items-center gap-1.5">
       {inputs.slice(0, LISTED).map(({ table }) => (
         <span
           key={table}
@@ -307,7 +362,7 @@ function Legend({ picture, isCompact }: { readonly picture: StoragePicture; read
   const entries = entriesIn(picture).filter(({ key, isShadowed }) => !isCompact || (key === read?.key && !isShadowed));
   const terms = TERMS.filter(([, , applies]) => entries.some(applies));
   return (
-    <p className="flex flex-wrap gap-x-4 text-ink-2 empty:hidden">
+    <p data-part="legend" className="flex flex-wrap gap-x-4 text-ink-2 empty:hidden">
       {read && levels.length > 0 && (
         <span>Bar: the table’s key range. Dot: the key. Grid: its Bloom filter, with the tested bits marked.</span>
       )}

@@ -97,7 +97,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';
   const tone = entry.value === undefined ? 'text-bad' : isTombstone ? 'text-warn' : 'text-ink-2';
   return (
-    <li data-entry={entry.key} data-part={isTombstone ? 'tombstone' : undefined}>
+    <li data-entry={entry.key} data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}>
       <button
         type="button"
         tabIndex={-1}
@@ -113,7 +113,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
           {name}
         </span>
         <span
-          className={`max-w-[13em] min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}
+          className={`max-w-[13em] in-[.lesson-stage]:max-w-none min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}
         >
           {value}
         </span>

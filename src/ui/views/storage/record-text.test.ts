@@ -6,6 +6,7 @@ it.each([
   ['d/a/b', 'a/b'],
   ['h/n3/cart/alice', 'hint for n3: cart/alice'],
   ['m/ring', 'metadata: ring'],
+  ['m/forgotten', 'metadata: counter floor'],
   ['something else', 'something else'],
 ])('names the record %s', (key, label) => {
   expect(recordText(key)).toBe(label);

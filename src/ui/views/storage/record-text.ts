@@ -14,6 +14,7 @@ export function dataKeyOf(key: string): string | undefined {
 export function recordText(key: string): string {
   const [prefix, rest] = [key.slice(0, 2), key.slice(2)];
   if (prefix === 'd/') return rest;
+  if (key === 'm/forgotten') return 'metadata: counter floor';
   if (prefix === 'm/' || prefix === 'a/') return `metadata: ${rest}`;
   if (prefix === 'r/') return `purged tombstone: ${rest}`;
   const slash = rest.indexOf('/');

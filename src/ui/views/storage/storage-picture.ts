@@ -95,6 +95,33 @@ export function pictureOf(
   };
 }
 
+/** Leaves out the `read`, the tables that it passed over (`unsearched`) or the node's own records (`metadata`). */
+export function withoutParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
+  const { log, memtable, immutable, levels } = picture;
+  const read = hidden.includes('read') ? undefined : picture.read;
+  const clean = <Kind extends Card>(card: Kind): Kind => {
+    const { listing } = card;
+    if (!hidden.includes('metadata') || listing === undefined || !('entries' in listing)) return card;
+    const entries = listing.entries.filter(({ key }) => /^[dh]\//.test(key));
+    const total = listing.total && listing.total - (listing.entries.length - entries.length);
+    const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
+    return { ...card, ...(largest && { largest }), listing: { ...listing, entries, total } };
+  };
+  const isShown = ({ table }: TableCard) =>
+    !hidden.includes('unsearched') || read === undefined || read.steps.some(({ place }) => place === table);
+  return {
+    ...picture,
+    read,
+    keyAt: read && picture.keyAt,
+    log: clean(log),
+    memtable: memtable && clean(memtable),
+    immutable: immutable && clean(immutable),
+    levels: levels
+      .map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(clean) }))
+      .filter(({ tables }) => tables.length > 0),
+  };
+}
+
 /** All listed entries. */
 export const entriesIn = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
   [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap((card) =>

@@ -74,7 +74,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
       controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={follow} />}
       action={hasTables || !isLive || snapshot === undefined ? undefined : canFill ? fill : samples}
     >
-      <div aria-busy={isBusy}>
+      <div aria-busy={isBusy} className="in-[.lesson-stage]:my-auto">
         <DiskNotices node={node} />
         {snapshot?.problem !== undefined && (
           <p className="mb-2 text-xs text-warn">Keys and Bloom bits are unavailable. {snapshot.problem}</p>

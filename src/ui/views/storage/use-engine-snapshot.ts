@@ -1,13 +1,14 @@
 // Inspects one engine and pairs the result with what the trace said at that moment. The previous snapshot stays on
 // screen until the next is complete, so the picture never mixes two times, nodes or keys.
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
+import { HiddenParts } from '../common/view-frame';
 import { dataKeyOf } from './record-text';
-import { pictureOf, type StoragePicture } from './storage-picture';
+import { pictureOf, type StoragePicture, withoutParts } from './storage-picture';
 import { currentRead } from './storage-subject';
 
 /** While time runs, the view moves on to another read at most this often. */
@@ -33,6 +34,7 @@ export interface EngineSnapshot {
 export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot | undefined; isBusy: boolean } {
   const lab = useLab();
   const views = useViewSource();
+  const hidden = useContext(HiddenParts);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
   const inspection = useInspection({ kind: 'Engine', node: asked.node, key: `d/${asked.key}` });
@@ -62,9 +64,10 @@ export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot |
     const read = currentRead(view, asked.node);
     const isTraced = read !== undefined && dataKeyOf(read.key) === asked.key;
     const follows = isTraced ? 'traced' : 'nothing';
-    const picture = storage && pictureOf(storage, result, asked.isChosen && result ? 'key' : follows);
+    const whole = storage && pictureOf(storage, result, asked.isChosen && result ? 'key' : follows);
+    const picture = whole && hidden ? withoutParts(whole, hidden) : whole;
     return { node: asked.node, at, engine: storage && picture && { storage, picture }, problem };
-  }, [inspection, asked, lab, views]);
+  }, [inspection, asked, lab, views, hidden]);
   const [kept, keep] = useState(fresh);
   if (fresh !== undefined && fresh !== kept) keep(fresh);
   return { snapshot: fresh ?? kept, isBusy: fresh === undefined || isBehind };

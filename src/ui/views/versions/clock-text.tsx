@@ -1,18 +1,16 @@
 // A vector clock on one line, in the nodes' colours. The dot, which identifies the version's own write, is underlined.
-import type { Clock, Dot } from '../../../trace/events/event';
 import { useLab } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { nodeTextColour } from '../../format/node-colours';
 import { contextText } from '../../format/values';
+import type { ShownClock } from './version-text';
 
-interface ClockTextProps {
-  readonly clock: Clock;
-  readonly dot?: Dot;
+interface ClockTextProps extends ShownClock {
   /** Entries that do not fit are counted instead, but the dot is always shown. */
   readonly characters: number;
 }
 
-export function ClockText({ clock, dot, characters }: ClockTextProps) {
+export function ClockText({ clock, dot, dropped = [], note, characters }: ClockTextProps) {
   const lab = useLab();
   const own = clock.filter(({ actor }) => actor === dot?.actor);
   const kept = [...own, ...clock.filter((entry) => !own.includes(entry))];
@@ -28,7 +26,13 @@ export function ClockText({ clock, dot, characters }: ClockTextProps) {
             <span key={actor}>
               {i > 0 && ' '}
               <span
-                className={actor === dot?.actor ? 'font-bold underline' : undefined}
+                className={
+                  dropped.includes(actor)
+                    ? 'line-through decoration-bad decoration-2'
+                    : actor === dot?.actor
+                      ? 'font-bold underline'
+                      : undefined
+                }
                 style={colour < 0 ? undefined : { color: nodeTextColour(colour) }}
               >
                 {`${actor}:${counter}`}
@@ -37,6 +41,7 @@ export function ClockText({ clock, dot, characters }: ClockTextProps) {
           );
         })}
       {kept.length < clock.length && <span className="text-ink-2"> +{clock.length - kept.length}</span>}
+      {note !== undefined && <span className="font-sans text-ink-2"> {note}</span>}
     </span>
   );
 }

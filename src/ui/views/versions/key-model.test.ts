@@ -4,12 +4,14 @@ import { randomStream } from '../../../base/random';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { create } from '../../../lab/node-lab';
 import { versionId } from '../../../trace/events/causality';
+import { contextText } from '../../format/values';
 import { explainPair, explainStaleRead } from './causes';
 import { headlineOf } from './headline';
 import { createModelSelector, interestingKey, type KeyModel } from './key-model';
 import { laneId } from './key-trace';
 import { layoutLanes } from './lane-layout';
 import { interestingPair, relationOf } from './relation';
+import { looksOrdered, shownClock } from './version-text';
 
 const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: false } as const;
 
@@ -17,6 +19,11 @@ async function open(config: Parameters<typeof create>[0], seed = 1, key = 'k') {
   const lab = await create(config, { seed });
   const select = createModelSelector(lab, key);
   return { lab, select, model: () => select(lab.trace.latest(), undefined) };
+}
+
+function clocksOf(model: KeyModel) {
+  const versions = [...model.key.versions.values()];
+  return versions.map((version) => shownClock(version, model, looksOrdered(versions), 22));
 }
 
 /** What the view says: the headline, the relation of the pair that it picks, and the causes. */
@@ -114,6 +121,20 @@ describe('the explanation of a key’s versions', () => {
       },
       causes: expect.arrayContaining(['phone wrote D2 via n2.', 'n2 truncated the clock and dropped n1:1.']),
     });
+    expect(clocksOf(model()).map(({ dropped }) => dropped)).toEqual([undefined, ['n1']]);
+    await lab.close();
+  });
+
+  it.each([
+    ['dotted', ['n1:2 saw nothing', 'n1:3 saw n1:1'], /dots .* decide/],
+    ['plain', ['n1:3 shared', 'n1:3 shared'], /siblings share one clock/],
+  ] as const)('shows the %s clocks of siblings from one coordinator', async (versioning, clocks, explanation) => {
+    const { lab, model } = await open({ ...QUIET, versioning });
+    for (const client of ['phone', 'laptop', 'phone']) await lab.client(client).put('k', client, { via: 'n1' });
+    await lab.whenIdle();
+    const shown = clocksOf(model()).map(({ clock, note }) => `${contextText(clock)} ${note}`);
+    expect(shown.slice(1)).toEqual(clocks);
+    expect(story(model()).relation?.explanation).toMatch(explanation);
     await lab.close();
   });
 

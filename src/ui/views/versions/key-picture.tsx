@@ -1,8 +1,9 @@
 // Arranges the parts of the Versions view: in two columns that fill a wide container, or else in one that scrolls.
-import { useState } from 'react';
+import { useContext, useState } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useTheme } from '../common/use-theme';
+import { HiddenParts } from '../common/view-frame';
 import { CauseList, useVisitedExplanation } from './cause-list';
 import { explainPair, explainStaleRead } from './causes';
 import { ClockComparison } from './clock-comparison';
@@ -21,15 +22,19 @@ const TWO_COLUMNS = 760;
 /** In a container larger than this, text grows with it. */
 const ROOMY = { width: 880, height: 480 } as const;
 const MAX_ZOOM = 1.25;
+/** Without the graph, the lanes grow until they are this many units wide. */
+const LANES_WIDTH = 640;
 
 export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   const [width, height] = [(size?.width ?? 0) / scale, (size?.height ?? 0) / scale];
-  const isWide = width >= TWO_COLUMNS;
-  const zoom = Math.max(1, Math.min(MAX_ZOOM, width / ROOMY.width, height / ROOMY.height));
+  const hidden = useContext(HiddenParts) ?? [];
+  const isWide = width >= TWO_COLUMNS || hidden.includes('details');
+  const fitting = Math.min(MAX_ZOOM, width / ROOMY.width, height / ROOMY.height);
+  const zoom = Math.max(1, hidden.includes('graph') ? width / LANES_WIDTH : fitting);
   return (
-    <div ref={container} className={`relative grow ${isWide ? 'min-h-96' : ''}`}>
+    <div ref={container} className={`relative grow ${width >= TWO_COLUMNS ? 'min-h-96' : isWide ? 'min-h-56' : ''}`}>
       {size !== undefined && (
         <div style={textSizes(scale * zoom)} className={isWide ? 'absolute inset-0 flex gap-6' : undefined}>
           <Parts
@@ -54,6 +59,7 @@ interface PartsProps {
 }
 
 function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsProps) {
+  const hidden = useContext(HiddenParts) ?? [];
   const [column, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / unit;
   const [pickedIds, setPickedIds] = useState<readonly string[]>([]);
@@ -69,8 +75,9 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const isCauseFirst = (visited ?? stale) !== undefined;
   // An ordinary update needs no explanation where room is scarce.
   const isCompared = isWide || picked.length > 0 || relation?.kind !== 'descends';
-  const compared = (isCompared && pair) || picked;
-  const graph = width > 0 && (
+  const compared = (isCompared && !hidden.includes('details') && pair) || picked;
+  const hasGraph = !hidden.includes('graph');
+  const graph = width > 0 && hasGraph && (
     <VersionGraph {...{ model, textOf, width, unit, isSideways, compared, picked }} fills={isWide} onPick={toggle} />
   );
   const lanes = width > 0 && <ReplicaLanes model={model} width={width} />;
@@ -81,7 +88,7 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const details = (
     <div
       data-part="details"
-      className={`flex flex-col gap-3 ${isWide ? '-m-1 w-77 shrink-0 overflow-y-auto p-1' : ''}`}
+      className={`flex flex-col gap-3 ${isWide ? '-m-1 w-77 shrink-0 overflow-y-auto p-1 in-[.lesson-stage]:justify-center-safe' : ''}`}
     >
       {isCauseFirst && causes}
       {!isComparisonFirst && comparison}
@@ -96,7 +103,13 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
       <div ref={column} className={`flex min-w-0 flex-1 flex-col ${isWide ? 'gap-2' : 'mb-3 gap-3'}`}>
         {graph}
         {isComparisonFirst && comparison}
-        <div className={isWide ? 'max-h-3/5 shrink-0 overflow-y-auto' : undefined}>{lanes}</div>
+        <div
+          className={
+            !hasGraph ? 'my-auto [&_li]:h-11 [&_li]:py-1' : isWide ? 'max-h-3/5 shrink-0 overflow-y-auto' : undefined
+          }
+        >
+          {lanes}
+        </div>
       </div>
       {details}
     </>

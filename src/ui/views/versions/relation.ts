@@ -31,11 +31,16 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
     if (!descends || loser === late) return { rows, loser, ...byTimestamp(winner, loser, descends) };
   }
   if (isTruncated(early, late, descends, key)) {
+    const title = `${a.label} and ${b.label} only look concurrent`;
+    if (settings.versioning === 'plain' && !key.notes.some(({ kind }) => kind === 'truncated')) {
+      const explanation = `${late.label} descends from ${early.label}, but with plain clocks all siblings share one clock, so the replica cannot tell.`;
+      return { kind: 'truncated', rows, title, explanation };
+    }
     const { actor } = early.dot;
     const lost = late === b ? { right: 0 } : { left: 0 };
     const explanation = `${late.label} descends from ${early.label}, but truncation dropped ${actor}’s entry from its clock. The order no longer shows, so a replica that gets both keeps both.`;
     const stored = rows.map((row) => (row.actor === actor ? { ...row, ...lost } : row));
-    return { kind: 'truncated', rows: stored, title: `${a.label} and ${b.label} only look concurrent`, explanation };
+    return { kind: 'truncated', rows: stored, title, explanation };
   }
   if (descends) {
     const explanation = `${late.label}’s context includes ${early.label}’s write ${early.id}, so ${late.label} replaces it.`;

@@ -1,18 +1,23 @@
-// One version in the graph: its label and writer, its vector clock, and what it changed.
+// One version in the graph: its label and writer, its vector clock, and its value or what it changed.
 import type { CSSProperties } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
 import { lostWritesIn } from '../../selectors/key-notes';
 import { graceLeft, graceText } from '../../selectors/tombstones';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import type { Change } from './value-change';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
-import { describeVersion } from './version-text';
+import { describeVersion, type ShownClock } from './version-text';
 
 interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
+  readonly clock: ShownClock | undefined;
+  /** The whole value, if it has a line of its own above the changes. */
+  readonly value: string | undefined;
+  readonly hasTimestamp: boolean;
   /** Undefined for a tombstone. */
   readonly changes: readonly Change[] | undefined;
   /** Whether this version is the common ancestor of the last merge. */
@@ -46,6 +51,9 @@ const MAX_CHANGES = 8;
 export function VersionBox({
   version,
   model,
+  clock,
+  value,
+  hasTimestamp,
   changes,
   isAncestor,
   isCompared,
@@ -61,6 +69,7 @@ export function VersionBox({
     .filter(Boolean)
     .join(' ');
   const tag = isAncestor ? 'ancestor' : TAGS[status];
+  const line = `w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`;
   const isSibling = status === 'sibling' || status === 'false-sibling';
   return (
     <button
@@ -83,8 +92,15 @@ export function VersionBox({
           {tag ?? version.client}
         </span>
       </span>
-      <ClockText clock={version.clock} dot={version.dot} characters={characters} />
-      <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
+      {clock !== undefined && <ClockText {...clock} characters={characters} />}
+      {hasTimestamp && version.writtenMs !== undefined && (
+        <span data-part="timestamp" className="w-full truncate font-mono">
+          {characters >= 18 && <span className="font-sans text-ink-2">timestamp </span>}
+          {clockText(Math.round(version.writtenMs * 1000))}
+        </span>
+      )}
+      {value !== undefined && <span className={line}>{value}</span>}
+      <span className={line}>
         {changes === undefined && <Tombstone version={version} model={model} status={status} />}
         {listed.map(({ kind, text, part }, i) => (
           <span key={part ?? kind} className={TONES[kind]}>

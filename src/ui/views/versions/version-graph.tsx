@@ -1,16 +1,18 @@
 // A key's latest versions as a graph: ancestry, current siblings, lost writes and the prospective merge.
-import { useLayoutEffect, useState } from 'react';
+import { useContext, useLayoutEffect, useState } from 'react';
+import { heldBy } from '../../../trace/projections/version-graph';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
 import { mergeOf } from '../../selectors/key-notes';
+import { HiddenParts } from '../common/view-frame';
 import { MergeBox } from './merge-box';
 import type { FollowedKey } from './use-key-model';
 import { changesOf } from './value-change';
 import { VersionBox } from './version-box';
-import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph } from './version-layout';
-import { textSizes } from './version-text';
+import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph, tileVersions } from './version-layout';
+import { looksOrdered, shownClock, textSizes } from './version-text';
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
   /** In units of `unit` px. */
@@ -25,29 +27,70 @@ interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
   readonly onPick: (version: VersionNode) => void;
 }
 
-const BOX = { height: 58, minWidth: 108, sidewaysWidth: 140, maxWidth: 180 } as const;
+const BOX = { frame: 10, line: 16, minWidth: 108, sidewaysWidth: 140, maxWidth: 180 } as const;
+const CHARACTER = 7.25;
+/** A history within these limits shows each whole value as well as its changes. */
+const SHORT = { versions: 8, characters: 32 } as const;
 const GAP = { rank: 24, track: 8 } as const;
 /** Room for the outline of a selected box. */
 const PAD = 4;
 /** The height available to a graph that does not fill its container. */
 const DEFAULT_HEIGHT = 320;
 const COMFORTABLE_WIDTH = 165;
-const MAX_ZOOM = 1.45;
+const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
+/** Decides which lines the boxes have, and returns their preferred size. */
+function boxOf({ model: { key, settings }, textOf }: VersionGraphProps, hidden: readonly string[]) {
+  const values =
+    key.versions.size > SHORT.versions ? [] : [...key.versions.values()].flatMap((one) => textOf(one) ?? []);
+  const longest = Math.max(0, ...values.map(({ text }) => text.length));
+  const isShort = values.length > 0 && longest <= SHORT.characters;
+  const isStructured = key.versions.size > 1 && values.some(({ text }) => /^[[{]/.test(text));
+  const has = {
+    clock: !hidden.includes('clock'),
+    timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
+    value: isShort && isStructured && !hidden.includes('change'),
+  };
+  const lines = 2 + Object.values(has).filter(Boolean).length;
+  const width = Math.max(COMFORTABLE_WIDTH, isShort ? Math.ceil(longest * CHARACTER) + 18 : 0);
+  return { has, width, height: BOX.frame + lines * BOX.line };
+}
+
+type Box = ReturnType<typeof boxOf>;
+
+function chooseVersions(
+  { model: { key, summary }, compared }: VersionGraphProps,
+  room: Room,
+  hidden: readonly string[],
+) {
+  const all = [...key.versions.values()];
+  if (hidden.includes('ancestry')) {
+    const held = heldBy(key.holders);
+    const stored = all.filter(({ id }) => held.has(id));
+    return tileVersions(stored, Math.max(room.tracks, Math.ceil(Math.sqrt(stored.length / 2))));
+  }
+  const mergeBox = mergeOf(key, summary.siblings) === undefined ? 'next-put' : 'merge';
+  return fitGraph(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
+}
+
 export function VersionGraph(props: VersionGraphProps) {
-  const { model, textOf, fills, isSideways, compared, picked } = props;
+  const { model, textOf, fills, compared, picked } = props;
   const { key, name, summary } = model;
+  const lessonHides = useContext(HiddenParts);
+  const hides = lessonHides ?? [];
+  const isSideways = props.isSideways && !hides.includes('ancestry');
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
   const width = props.width - 2 * PAD;
   const height = fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_HEIGHT;
-  const room = isExpanded ? EVERYTHING : roomIn(width, height, isSideways);
-  const shown = fitGraph([...key.versions.values()], summary.siblings, compared, room);
-  const zoom = fills ? zoomOf(shown, width, height, isSideways) : 1;
+  const box = boxOf(props, hides);
+  const shown = chooseVersions(props, isExpanded ? EVERYTHING : roomIn(box, width, height, isSideways), hides);
+  const maxZoom = fills ? MAX_ZOOM[lessonHides === undefined ? 'lab' : 'lesson'] : 1;
+  const zoom = Math.min(maxZoom, zoomOf(shown, box, width, height, isSideways));
   const unit = props.unit * zoom;
-  const grid = gridOf(shown, width / zoom, isSideways);
-  const characters = Math.floor((grid.boxWidth - 16) / 7.25);
+  const grid = gridOf(shown, box, width / zoom, isSideways);
+  const characters = Math.floor((grid.boxWidth - 16) / CHARACTER);
   // The current versions are at the end.
   useLayoutEffect(() => {
     const along = isSideways ? { left: grid.width * unit } : { top: grid.height * unit };
@@ -55,7 +98,7 @@ export function VersionGraph(props: VersionGraphProps) {
   }, [scroller, isSideways, grid.width, grid.height, unit]);
   const place = (id: string) => {
     const { x, y } = grid.corner(shown.cells.get(id));
-    return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: BOX.height * unit };
+    return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: box.height * unit };
   };
   const versionTexts = (versions: readonly (VersionNode | undefined)[]) =>
     versions.flatMap((one) => (one && textOf(one)) ?? []);
@@ -63,13 +106,18 @@ export function VersionGraph(props: VersionGraphProps) {
     const value = textOf(version);
     const parents = versionTexts(version.parents.map((id) => key.versions.get(id)));
     const rivals = parents.length > 0 ? [] : versionTexts(shown.versions.filter((one) => one.parents.length === 0));
-    return value && changesOf(value, parents, rivals, characters);
+    if (value !== undefined && hides.includes('change')) return [{ kind: 'value', text: value.text } as const];
+    return (
+      value && changesOf(value, parents, rivals, characters).filter(({ kind }) => !box.has.value || kind !== 'value')
+    );
   };
   const merge = mergeOf(key, summary.siblings);
-  const hidden = Math.max(key.seen, key.versions.size) - shown.versions.length;
+  const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
   // Siblings from one coordinator look like successive versions.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
-  const explainsDots = picked.length > 1 || new Set(actors).size < actors.length;
+  const hasDots = box.has.clock && model.settings.versioning !== 'plain';
+  const splitsDot = hasDots && looksOrdered(shown.versions);
+  const explainsDots = hasDots && (picked.length > 1 || new Set(actors).size < actors.length);
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
   return (
     <div className={`flex min-h-0 flex-col ${fills ? 'flex-1' : ''}`}>
@@ -89,6 +137,9 @@ export function VersionGraph(props: VersionGraphProps) {
               key={version.id}
               version={version}
               model={model}
+              clock={box.has.clock ? shownClock(version, model, splitsDot, characters) : undefined}
+              value={box.has.value ? textOf(version)?.text : undefined}
+              hasTimestamp={box.has.timestamp}
               changes={changes(version)}
               isAncestor={merge?.ancestor.includes(version.id) === true}
               isCompared={compared.includes(version)}
@@ -121,35 +172,44 @@ export function VersionGraph(props: VersionGraphProps) {
   );
 }
 
-function roomIn(width: number, height: number, isSideways: boolean): Room {
+function roomIn({ height: boxHeight }: Box, width: number, height: number, isSideways: boolean): Room {
   const count = (length: number, box: number, gap: number) => Math.max(2, Math.floor((length + gap) / (box + gap)));
   return isSideways
-    ? { ranks: count(width, BOX.sidewaysWidth, GAP.rank), tracks: count(height, BOX.height, GAP.track) }
+    ? { ranks: count(width, BOX.sidewaysWidth, GAP.rank), tracks: count(height, boxHeight, GAP.track) }
     : {
-        ranks: count(height, BOX.height, GAP.rank),
+        ranks: count(height, boxHeight, GAP.rank),
         tracks: count(width, width > 540 ? BOX.sidewaysWidth : BOX.minWidth, GAP.track),
       };
 }
 
 /** Enlarges a small graph. */
-function zoomOf(shown: ShownGraph, width: number, height: number, isSideways: boolean): number {
-  const least = gridOf(shown, 0, isSideways);
-  const needed = (least.width * COMFORTABLE_WIDTH) / least.boxWidth;
-  return Math.max(1, Math.min(MAX_ZOOM, width / needed, (0.9 * height) / least.height));
+function zoomOf(shown: ShownGraph, box: Box, width: number, height: number, isSideways: boolean): number {
+  const least = gridOf(shown, box, 0, isSideways);
+  const needed = (least.width * box.width) / least.boxWidth;
+  return Math.max(1, Math.min(width / needed, (0.9 * height) / least.height));
 }
 
 type Grid = ReturnType<typeof gridOf>;
 
-function gridOf({ ranks, tracks }: ShownGraph, width: number, isSideways: boolean) {
+function gridOf({ ranks, tracks }: ShownGraph, box: Box, width: number, isSideways: boolean) {
   const [columns, rows] = isSideways ? [ranks, tracks] : [tracks, ranks];
   const [gapX, gapY] = isSideways ? [GAP.rank, GAP.track] : [GAP.track, GAP.rank];
   const least = isSideways ? BOX.sidewaysWidth - 16 : BOX.minWidth;
-  const boxWidth = Math.max(least, Math.min(BOX.maxWidth, Math.floor((width + gapX) / columns - gapX)));
+  const boxWidth = Math.max(
+    least,
+    Math.min(Math.max(BOX.maxWidth, box.width), Math.floor((width + gapX) / columns - gapX)),
+  );
   const corner = ({ rank, track }: Cell = { rank: 0, track: 0 }) => ({
     x: (isSideways ? rank : track) * (boxWidth + gapX),
-    y: (isSideways ? track : rank) * (BOX.height + gapY),
+    y: (isSideways ? track : rank) * (box.height + gapY),
   });
-  return { boxWidth, corner, width: columns * (boxWidth + gapX) - gapX, height: rows * (BOX.height + gapY) - gapY };
+  return {
+    boxWidth,
+    boxHeight: box.height,
+    corner,
+    width: columns * (boxWidth + gapX) - gapX,
+    height: rows * (box.height + gapY) - gapY,
+  };
 }
 
 function Edges({
@@ -163,7 +223,7 @@ function Edges({
   readonly grid: Grid;
   readonly isSideways: boolean;
 }) {
-  const [length, breadth] = isSideways ? [grid.boxWidth, BOX.height] : [BOX.height, grid.boxWidth];
+  const [length, breadth] = isSideways ? [grid.boxWidth, grid.boxHeight] : [grid.boxHeight, grid.boxWidth];
   const pointText = (along: number, across: number) => (isSideways ? `${along} ${across}` : `${across} ${along}`);
   const entryPoint = (id: string) => {
     const { x, y } = grid.corner(shown.cells.get(id));

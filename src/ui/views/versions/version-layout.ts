@@ -88,6 +88,14 @@ export interface ShownGraph extends VersionLayout {
 /** Limits the graph, whatever the room. */
 export const MAX_VERSIONS = 40;
 
+/** Places the latest versions in rows of `tracks`, without their ancestry. */
+export function tileVersions(all: readonly VersionNode[], tracks: number): ShownGraph {
+  const versions = all.slice(-MAX_VERSIONS);
+  const cells = new Map(versions.map(({ id }, i) => [id, { rank: Math.floor(i / tracks), track: i % tracks }]));
+  const ranks = Math.ceil(versions.length / tracks);
+  return { ranks, tracks: Math.min(tracks, versions.length), cells, versions, nodes: [] };
+}
+
 /**
  * Shows the `pinned` versions, as many siblings as there are tracks, and then the latest other versions that fit.
  * REQUIRES: `all` is oldest first.
@@ -97,6 +105,7 @@ export function fitGraph(
   siblings: readonly VersionNode[],
   pinned: readonly VersionNode[],
   room: Room,
+  hasMergeBox = true,
 ): ShownGraph {
   const current = new Set(siblings.map(({ id }) => id));
   const newestFirst = all.toReversed();
@@ -109,7 +118,7 @@ export function fitGraph(
     const ids = new Set(versions.map(({ id }) => id));
     const nodes = versions.map(({ id, parents }) => ({ id, parents: parents.filter((parent) => ids.has(parent)) }));
     const merged = [...ids].filter((id) => current.has(id));
-    if (siblings.length > 1) nodes.push({ id: MERGE, parents: merged });
+    if (hasMergeBox && siblings.length > 1) nodes.push({ id: MERGE, parents: merged });
     return { ...layoutGraph(nodes, new Set(merged)), versions, nodes };
   };
   let shown = layOut();

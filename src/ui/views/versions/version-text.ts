@@ -1,9 +1,11 @@
 // Text for a version's vector clock, value and origin.
+import { covers } from '../../../trace/events/causality';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { contextText, summaryText } from '../../format/values';
 import { labelsOf } from '../../selectors/key-summary';
+import type { KeyModel } from './key-model';
 import type { VersionStatus } from './version-status';
 
 type Clock = VersionNode['clock'];
@@ -16,6 +18,43 @@ export function mergedClock(clocks: readonly Clock[]): Clock {
     if (known === undefined || pair.counter > known.counter) merged.set(pair.actor, pair);
   }
   return [...merged.values()].sort((a, b) => (a.actor < b.actor ? -1 : 1));
+}
+
+export interface ShownClock {
+  readonly clock: Clock;
+  readonly dot?: VersionNode['dot'];
+  /** The actors whose entries truncation removed from the stored clock. */
+  readonly dropped?: readonly string[];
+  readonly note?: string;
+}
+
+/** Whether one version's clock covers another that its writer had not seen, as with siblings from one coordinator. */
+export const looksOrdered = (versions: readonly VersionNode[]): boolean =>
+  versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
+
+/** Returns the clock that replicas compare. `splitsDot` writes it as dot and context if that fits in `characters`. */
+export function shownClock(
+  { id, clock, dot, context, mintedAt }: VersionNode,
+  { key, settings }: Pick<KeyModel, 'key' | 'settings'>,
+  splitsDot: boolean,
+  characters: number,
+): ShownClock {
+  if (settings.versioning === 'plain') {
+    const holder = [...key.holders.values()].find(({ holds }) => holds.length > 1 && holds.includes(id));
+    if (holder !== undefined) return { clock: holder.clock, note: 'shared' };
+  }
+  const isOwn = ({ actor, counter }: Clock[number]) => actor === dot.actor && counter === dot.counter;
+  const truncation = key.notes.find(
+    (note) => note.kind === 'truncated' && note.at >= mintedAt && note.kept.some(isOwn),
+  );
+  const lost = truncation?.kind === 'truncated' ? truncation.dropped.map(({ actor }) => actor) : [];
+  const dropped = lost.filter((actor) => clock.some((entry) => entry.actor === actor));
+  if (dropped.length > 0) return { clock, dot, dropped, note: 'dropped' };
+  const note = `saw ${context.length === 0 ? 'nothing' : contextText(context)}`;
+  const own = clock.filter(isOwn);
+  return splitsDot && own.length > 0 && `${id} ${note}`.length <= characters
+    ? { clock: own, dot, note }
+    : { clock, dot };
 }
 
 /** Returns labels such as `D3 D4`, or a count if there are more than three. */

@@ -1,12 +1,16 @@
 // The Versions view: one key's version graph, the comparison of two clocks, what each replica held, and the causes of
 // a conflict or a stale read.
-import { useActions, useLab } from '../../context/lab-context';
+import type { NodeId } from '../../../base/ids';
+import { NodeName } from '../../components/node-name';
+import { useActions, useLab, useViewSelector } from '../../context/lab-context';
+import { clockText, durationText } from '../../format/numbers';
 import { inspectKey } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { CauseList, useVisitedExplanation } from './cause-list';
 import { headlineOf, KEY } from './headline';
 import { KeyChooser } from './key-chooser';
+import type { KeyModel } from './key-model';
 import { KeyPicture } from './key-picture';
 import { PreferenceList } from './preference-list';
 import { useKeyModel, useShownKey } from './use-key-model';
@@ -47,9 +51,52 @@ function KeyVersions({ name }: { readonly name: string }) {
       detail={[detail, caveat].join(' ').trim() || undefined}
       action={isEmpty ? action : undefined}
     >
+      <WallClocks model={model} isLarge={isEmpty} />
       {!isEmpty && <KeyPicture key={name} followed={followed} />}
-      {isEmpty && (visited ? <CauseList name={name} explanation={visited} /> : <PreferenceList model={model} />)}
+      {isEmpty &&
+        (visited ? (
+          <CauseList name={name} explanation={visited} />
+        ) : (
+          <div data-part="details">
+            <PreferenceList model={model} />
+          </div>
+        ))}
     </ViewFrame>
+  );
+}
+
+const MAX_CLOCKS = 6;
+
+/** The replicas' wall clocks, if one of them is skewed and timestamps decide conflicts. */
+function WallClocks({ model: { home, settings }, isLarge }: { readonly model: KeyModel; readonly isLarge: boolean }) {
+  const nodes = home.slice(0, MAX_CLOCKS);
+  const isSkewed = useViewSelector(({ view }) => nodes.some((node) => view.nodes.get(node)?.clock !== undefined));
+  if (!isSkewed || settings.conflicts !== 'last-write-wins') return null;
+  const size = isLarge
+    ? 'my-auto text-[clamp(0.8125rem,3.4cqw,2rem)]'
+    : 'mb-2 in-[.lesson-stage]:text-[clamp(0.8125rem,2.2cqw,1.5rem)]';
+  return (
+    <ul aria-label="Wall clocks" data-part="wall-clocks" className={`flex flex-wrap justify-center gap-[1em] ${size}`}>
+      {nodes.map((node) => (
+        <WallClock key={node} node={node} />
+      ))}
+    </ul>
+  );
+}
+
+function WallClock({ node }: { readonly node: NodeId }) {
+  const at = useViewSelector((shown) => shown.at);
+  const clock = useViewSelector(({ view }) => view.nodes.get(node)?.clock);
+  const offsetMs = clock === undefined ? 0 : clock.offsetMs + ((at - clock.setAt) * clock.driftPpm) / 1e9;
+  return (
+    <li data-part={`node:${node}`} className="rounded-lg border border-line bg-panel px-[0.7em] py-[0.4em] text-center">
+      <NodeName node={node} className="font-semibold" />
+      ’s clock
+      <p className="font-mono text-[1.15em] font-semibold">{clockText(at + Math.round(offsetMs * 1000))}</p>
+      <p className={clock === undefined ? 'text-ink-2' : 'font-semibold text-warn'}>
+        {clock === undefined ? 'accurate' : `${durationText(Math.abs(offsetMs))} ${offsetMs < 0 ? 'behind' : 'ahead'}`}
+      </p>
+    </li>
   );
 }
 

@@ -10,34 +10,43 @@ interface WaterfallDrawingProps {
   readonly waterfall: Waterfall;
   /** In px. */
   readonly width: number;
-  /** Text scale factor; above 1 in projector mode. */
+  /** If given, the drawing grows towards this height, in px. */
+  readonly room: number | undefined;
+  /** The least text scale factor; above 1 in projector mode. */
   readonly scale: number;
   /** The quorum label, e.g. `W = 2`. */
   readonly quorum: string;
   readonly indexOf: (node: NodeId) => number;
 }
 
-export const WATERFALL_SIZE = { row: 44, frame: 46 } as const;
-const ROW = WATERFALL_SIZE.row;
+const ROW = { least: 42, most: 76 } as const;
+const HEAD = 30;
 const FOOT = 16;
-const HEAD = WATERFALL_SIZE.frame - FOOT;
+const MAX_SCALE = 2.2;
 const CHARACTER = 6.2;
 /** In a drawing at least this wide, the outcomes have their own column. Otherwise they are below the lines. */
 const WIDE = 480;
 const OUTCOME_WIDTH = 160;
 
-export function WaterfallDrawing({ waterfall, width, scale, quorum, indexOf }: WaterfallDrawingProps) {
+export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, ...props }: WaterfallDrawingProps) {
   const { rows, from, to, quorumAt, answeredAt, isOk } = waterfall;
+  const fitting = Math.min(MAX_SCALE, width / (WIDE + 20), room / (HEAD + rows.length * ROW.least + FOOT));
+  const scale = Math.max(props.scale, fitting);
+  const rowHeight = Math.max(
+    ROW.least,
+    Math.min(ROW.most, (room / scale - HEAD - ROW.least - FOOT) / Math.max(1, rows.length - 1)),
+  );
   const inner = width / scale;
-  const left = Math.min(84, inner * 0.24);
+  const left = Math.min(88, inner * 0.24);
   const right = inner - (inner >= WIDE ? OUTCOME_WIDTH : 8);
   const span = Math.max(1, to - from);
-  const height = HEAD + rows.length * ROW + FOOT;
+  const height = HEAD + (rows.length - 1) * rowHeight + ROW.least + FOOT;
   const axes: Axes = {
     x: (at = to) => left + ((at - from) / span) * (right - left),
-    y: (node) => HEAD + (rows.findIndex((row) => row.node === node) + 0.4) * ROW,
+    y: (node) => HEAD + 16 + rows.findIndex((row) => row.node === node) * rowHeight,
   };
   const marker = { height, width: inner };
+  const isLater = answeredAt !== undefined && answeredAt !== quorumAt;
   const reached = isOk && quorumAt === answeredAt ? 'reached, response sent' : 'reached';
   return (
     <svg
@@ -61,15 +70,16 @@ export function WaterfallDrawing({ waterfall, width, scale, quorum, indexOf }: W
         <TimeMarker
           {...marker}
           at={axes.x(quorumAt)}
-          y={11}
+          y={isLater ? 25 : 11}
+          isBefore={isLater}
           text={`${quorum} ${reached} · ${since(waterfall, quorumAt)}`}
         />
       )}
-      {answeredAt !== undefined && answeredAt !== quorumAt && (
+      {isLater && (
         <TimeMarker
           {...marker}
           at={axes.x(answeredAt)}
-          y={25}
+          y={11}
           isError={!isOk}
           text={`${isOk ? 'response' : 'error'} sent · ${since(waterfall, answeredAt)}`}
         />
@@ -112,12 +122,14 @@ interface TimeMarkerProps {
   readonly width: number;
   readonly text: string;
   readonly isError?: boolean;
+  /** Whether the text ends at the line, to leave room for a later marker. */
+  readonly isBefore?: boolean;
 }
 
-function TimeMarker({ at, y, height, width, text, isError = false }: TimeMarkerProps) {
+function TimeMarker({ at, y, height, width, text, isError = false, isBefore = false }: TimeMarkerProps) {
   const length = text.length * CHARACTER;
   const colour = isError ? 'var(--bad)' : 'var(--accent)';
-  const x = Math.max(0, Math.min(width - length, at - length / 2));
+  const x = Math.max(0, Math.min(width - length, at - (isBefore ? length - 6 : length / 2)));
   return (
     <g>
       <line x1={at} y1={y + 3} x2={at} y2={height - FOOT} stroke={colour} strokeWidth="1.5" strokeDasharray="4 3" />
@@ -145,7 +157,7 @@ interface NodeLineProps extends RowProps {
 function NodeLine({ row: { node, role, dc }, above, axes, left, right, width, index }: NodeLineProps) {
   const characters = Math.floor((left - 4) / CHARACTER);
   const y = axes.y(node);
-  const top = y - 0.4 * ROW;
+  const top = y - 16;
   return (
     <g data-row={node}>
       {above !== undefined && above.dc !== dc && <line x2={width} y1={top} y2={top} stroke="var(--ink-2)" />}
@@ -158,7 +170,7 @@ function NodeLine({ row: { node, role, dc }, above, axes, left, right, width, in
         )}
       </text>
       <text y={y + 16} fontSize="10.5" fill="var(--ink-2)">
-        {truncateMiddle(role, characters)}
+        {truncateMiddle(role.length > left / 5.4 ? role.replace('fallback ', '') : role, Math.floor(left / 5.4))}
       </text>
     </g>
   );
@@ -219,9 +231,12 @@ function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y },
   if (peer === undefined)
     return <rect x={x1} y={y(node) - 5} width={Math.max(2, x(to) - x1)} height="10" rx="2" fill={colour} />;
   const [y1, target] = what === 'answers' ? [y(node), y(peer)] : [y(peer), y(node)];
-  const [x2, y2] = isLost ? [Math.max(x(to), x1 + MIN_LOSS_WIDTH), y1 + LOSS_SHARE * (target - y1)] : [x(to), target];
+  const [x2, y2] = isLost
+    ? [Math.min(x(undefined), Math.max(x(to), x1 + MIN_LOSS_WIDTH)), y1 + LOSS_SHARE * (target - y1)]
+    : [x(to), target];
   const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
-  const caption = CAPTIONS[what] ?? (isLost ? `${what === 'answers' ? 'response' : 'request'} lost` : undefined);
+  const loss = x2 + 80 > x(undefined) ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
+  const caption = isLost ? loss : CAPTIONS[what];
   const label = isLost ? { x: x2 + 8, y: y2 + 3.5 } : { x: (x1 + x2) / 2, y: (y1 + y2) / 2 + 3.5 };
   return (
     <g data-leg={what} stroke={isLost ? 'var(--bad)' : colour} strokeWidth="1.75" strokeLinecap="round" fill="none">
@@ -243,7 +258,7 @@ function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y },
           textAnchor={isLost ? 'start' : 'middle'}
           fill={isLost ? 'var(--bad)' : 'var(--ink)'}
         >
-          {isLost && what === 'forwarded' ? 'forward lost' : caption}
+          {caption}
         </text>
       )}
     </g>

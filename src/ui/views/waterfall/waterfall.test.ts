@@ -62,7 +62,7 @@ describe('a request as a waterfall', () => {
     const fall = waterfallFor(lab, put);
     expect(marksOf(fall, third)).toEqual(['timed-out']);
     expect(fall.rows.find(({ node }) => node === third)?.legs).toMatchObject([{ what: 'asked', isLost: true }]);
-    expect(fall.rows.find(({ role }) => role === `for ${third}`)?.marks).toHaveLength(1);
+    expect(fall.rows.find(({ role }) => role === `fallback for ${third}`)?.marks).toHaveLength(1);
 
     await lab.heal(first, third);
     const get = await lab.get('cart', { via: first });

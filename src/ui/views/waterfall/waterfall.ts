@@ -98,6 +98,7 @@ class WaterfallBuilder {
     const { at, id, type, to, key } = event;
     const isRepair = type === 'RepairReplica' && key === this.request.key && this.repairs.delete(to);
     if (!isRepair && event.request !== this.request.request) return;
+    if (this.isBookkeeping(type, at)) return;
     const outward = OUTWARD[type];
     const [node, peer] = outward === undefined ? [sender, to] : [to, sender];
     this.row(peer);
@@ -112,6 +113,11 @@ class WaterfallBuilder {
     };
     row.legs.push(leg);
     this.inFlight.set(id, { row, leg });
+  }
+
+  /** A coordinator also confirms a forwarded write, and reports again when late replicas have responded. */
+  private isBookkeeping(type: MessageKind, at: LabTime): boolean {
+    return type === 'AcceptWrite' || (type === 'ReportWrite' && at > (this.quorumAt ?? at));
   }
 
   private arrive(event: Extract<LabEvent, { kind: 'MessageDelivered' | 'MessageLost' }>): void {
@@ -211,7 +217,7 @@ class WaterfallBuilder {
   private roleOf(node: NodeId): string {
     const { coordinator, via, replicas, preference } = this.request;
     const standsInFor = replicas.find((each) => each.node === node)?.standsInFor;
-    const own = preference.includes(node) ? 'replica' : standsInFor === undefined ? '' : `for ${standsInFor}`;
+    const own = preference.includes(node) ? 'replica' : standsInFor === undefined ? '' : `fallback for ${standsInFor}`;
     if (own === 'replica' && this.view.cluster.settings?.replication === 'primary-secondary')
       return node === preference[0] ? 'primary' : 'secondary';
     if (node === coordinator) return 'coordinator';
