@@ -31,7 +31,7 @@ const showSchema = exactObject('field', {
   /** Parts of the view, as named by their `data-part` attribute, such as `node:n1` or `hint`. */
   highlight: z.array(boundedText(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
-  hide: z.array(boundedText(60)).max(8).optional(),
+  hide: z.array(boundedText(60)).max(12).optional(),
   tab: z.enum(TABS).optional(),
   key: boundedText(1024).optional(),
   node: boundedText(200).optional(),
