@@ -216,7 +216,7 @@ describe('the storage view', () => {
         tables: [{ table: 5, level: 0, bytes: 900, smallest: 'a', largest: 'z' }],
         orphans: 0,
       });
-    expect(view(trace)).toMatchObject({ logRecords: 7, tables: [{ table: 5 }] });
+    expect(view(trace)).toMatchObject({ logRecords: 7, isReplayed: true, tables: [{ table: 5 }] });
     expect(view(trace.by('lab', { kind: 'DiskWiped', subject: node('n1') }))).toMatchObject({
       logRecords: 0,
       tables: [],

@@ -86,7 +86,15 @@ function advance(view: StorageView, event: LabEvent): StorageView {
     case 'MemtableRotated': {
       const { entries, bytes, at: since } = event;
       const immutable = { entries, bytes, since };
-      return { ...view, olderLogBytes: view.logBytes, logBytes: 0, logRecords: 0, memtableBytes: 0, immutable };
+      return {
+        ...view,
+        olderLogBytes: view.logBytes,
+        logBytes: 0,
+        logRecords: 0,
+        memtableBytes: 0,
+        isReplayed: false,
+        immutable,
+      };
     }
     case 'TableWritten': {
       const { table, level, entries, bytes, smallest, largest, at } = event;
@@ -187,6 +195,7 @@ function applyRecovery(view: StorageView, event: Extract<LabEvent, { kind: 'Engi
     imported: undefined,
     flipped: undefined,
     isOpen: true,
+    isReplayed: memtableBytes > 0,
     olderLogBytes: 0,
     logRecords,
     logBytes,

@@ -63,6 +63,8 @@ export interface StorageView {
   readonly logRecords: number;
   readonly memtableBytes: number;
   readonly memtableLimitBytes: number;
+  /** Whether start-up rebuilt the current memtable from the log. */
+  readonly isReplayed?: boolean;
   /** The full memtable, which a later write flushes to a table. */
   readonly immutable: { readonly entries: number; readonly bytes: number; readonly since: LabTime } | undefined;
   /** In the order they were written. */

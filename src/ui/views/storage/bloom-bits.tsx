@@ -26,7 +26,8 @@ export function BloomBits({
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
       {size === 'featured' && (
         <p className="mb-1 font-semibold">
-          Bloom filter <span className="font-normal text-ink-2">dark = 1, light = 0</span>
+          Bloom filter
+          <span className="block text-[0.75em] font-normal text-ink-2">dark: 1 · light: 0 · coloured: tested bit</span>
         </p>
       )}
       <svg

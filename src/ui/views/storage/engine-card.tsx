@@ -68,7 +68,11 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
         <h3 className="text-[1.08em] font-semibold">{card.title}</h3>
         {tag && <span className="text-accent">{tag}</span>}
         {isCompact && keys}
-        {!(isCompact && keys) && <span className="ml-auto text-ink-2">{card.size}</span>}
+        {!(isCompact && keys) && (
+          <span data-optional={tag && ''} className="ml-auto text-ink-2">
+            {card.size}
+          </span>
+        )}
         {!isCompact && keys}
         {isCompact && card.listing !== undefined && (
           <Button
@@ -84,7 +88,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
       </div>
       {children}
       <EntryList {...list} lines={isCompact && isOpened ? OPENED_LINES : list.lines} />
-      <div className="mt-auto">
+      <div className={isFeatured && step ? undefined : 'mt-auto'}>
         {step?.bloom && (
           <BloomBits
             bloom={step.bloom}

@@ -113,7 +113,12 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
   const hasTrail = merge !== undefined;
   const layout = hidden ? lessonLayoutOf(picture, room, hasTrail, hidden) : layoutOf(picture, room, hasTrail);
   const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
-  const topColumns = !layout.isWide ? 1 : hidden === undefined ? 3 : Number(hasLog) + Number(hasMemory);
+  const topColumns =
+    !layout.isWide || (hidden && picture.levels.length === 0)
+      ? 1
+      : hidden === undefined
+        ? 3
+        : Number(hasLog) + Number(hasMemory);
   const parts = { storage, picture, layout, onFollow };
   const { levels, read } = picture;
   const trailBefore = merge && (levels.find(({ level }) => level >= merge.outputLevel) ?? levels.at(-1));
@@ -193,7 +198,13 @@ function Memory(props: PartProps) {
         {memtable === undefined ? (
           <Vacancy text="Memtable lost: node is down" />
         ) : (
-          <EngineCard card={memtable} place="memtable" read={read} list={listProps(props, memtable, 'memtable')}>
+          <EngineCard
+            card={memtable}
+            place="memtable"
+            read={read}
+            tag={props.storage.isReplayed && !read ? 'rebuilt from log' : undefined}
+            list={listProps(props, memtable, 'memtable')}
+          >
             <RangeBar span={[0, memtable.share]} />
           </EngineCard>
         )}

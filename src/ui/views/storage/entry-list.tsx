@@ -104,7 +104,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
         disabled={key === undefined}
         title={`${name}: ${value} (sequence number ${entry.sequence})`}
         onClick={() => key !== undefined && onFollow(key)}
-        className={`flex min-h-0! w-full gap-2 rounded-sm px-1 text-left whitespace-nowrap not-disabled:hover:bg-raised pointer-coarse:pointer-events-none ${look}`}
+        className={`flex min-h-0! w-full gap-[0.67em] rounded-sm px-1 text-left whitespace-nowrap not-disabled:hover:bg-raised pointer-coarse:pointer-events-none ${look}`}
       >
         {isLog && <span className="font-mono text-ink-2">#{entry.sequence}</span>}
         <span

@@ -20,9 +20,11 @@ export function KeyChooser({ shown }: { readonly shown: string }) {
           type="button"
           title={shown}
           aria-description="Choose another key"
-          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised"
+          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
         >
-          <bdi>{truncateMiddle(shown, 28)}</bdi>
+          <bdi className="in-[.lesson-stage]:before:content-['“'] in-[.lesson-stage]:after:content-['”']">
+            {truncateMiddle(shown, 28)}
+          </bdi>
           <ChevronDown aria-hidden data-controls="" data-optional="" className="ml-1 inline size-3.5 text-ink-2" />
         </button>
       }

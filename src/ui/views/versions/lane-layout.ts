@@ -142,7 +142,7 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
     const stopped = first.stopped.get(node);
     const label = holding === undefined && !past.isComplete ? 'unknown' : labelsWithValue(key, holds);
     const isUnchanged = from > 0 && steps[from - 1]?.lanes.get(id) === holding;
-    const arrival = isUnchanged && owner === undefined ? 'up again' : arrivalText(holding);
+    const arrival = isUnchanged && owner === undefined && holding?.how !== 'wiped' ? 'up again' : arrivalText(holding);
     const note = stopped === undefined ? arrival : owner === undefined ? stopped.how : `${arrival}, ${stopped.how}`;
     return { from, to, holds, label, note, since: holding?.at, isStopped: stopped !== undefined };
   });

@@ -1,10 +1,11 @@
 // One version in the graph: its label and writer, its vector clock, and its value or what it changed.
-import type { CSSProperties } from 'react';
+import { type CSSProperties, useContext } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { lostWritesIn } from '../../selectors/key-notes';
 import { graceLeft, graceText } from '../../selectors/tombstones';
+import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import type { Change } from './value-change';
@@ -62,6 +63,7 @@ export function VersionBox({
   characters,
   onPick,
 }: VersionBoxProps) {
+  const isNeutral = useContext(HiddenParts)?.includes('status') === true;
   const status = model.statusOf(version);
   const listed = changes?.slice(0, MAX_CHANGES) ?? [];
   const changed = listed.flatMap(({ kind, text }) => (kind === 'value' ? [] : text.slice(0, 80))).join(', ');
@@ -81,7 +83,7 @@ export function VersionBox({
       data-status={status}
       data-part={`version ${isSibling ? 'sibling' : status}${changes === undefined ? ' tombstone' : ''}`}
       style={place}
-      className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${LOOKS[status]} ${isPicked ? 'ring-3 ring-accent' : ''}`}
+      className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${LOOKS[isNeutral ? 'superseded' : status]} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => onPick(version)}
     >
       <span className="flex w-full items-baseline justify-between gap-2">
@@ -89,7 +91,7 @@ export function VersionBox({
           {version.label}
         </span>
         <span className={`truncate ${tag === undefined ? 'text-ink-2' : 'font-semibold'}`}>
-          {tag ?? version.client}
+          {(characters < 16 ? tag?.replace(' sibling', '') : tag) ?? version.client}
         </span>
       </span>
       {clock !== undefined && <ClockText {...clock} characters={characters} />}

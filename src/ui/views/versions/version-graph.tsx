@@ -155,7 +155,9 @@ export function VersionGraph(props: VersionGraphProps) {
         </fieldset>
       </div>
       <p className="flex min-h-4 flex-wrap justify-center gap-x-3 text-xs text-ink-2">
-        {explainsDots && <span>Underlined: the write’s own dot. It does not imply the lower counters.</span>}
+        {explainsDots && (
+          <span>Underlined: the write’s own ID, or dot. Unlike a context, it does not include the lower counters.</span>
+        )}
         {shown.versions.length > 1 && !explainsDots && (
           <span data-optional="" data-controls="">
             Select two versions to compare.

@@ -197,7 +197,7 @@ function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly fr
 }
 
 function outcomesOf({ marks, legs }: WaterfallRow, from: number): readonly string[] {
-  if (marks.length > 0) return marks.map((mark) => markText(mark, from));
+  if (marks.length > 0) return marks.flatMap((mark) => markText(mark, from).split('; '));
   return legs.some(({ to }) => to === undefined) ? ['no response yet'] : [];
 }
 

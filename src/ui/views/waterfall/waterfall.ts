@@ -237,4 +237,4 @@ function end(row: Row, at: LabTime): void {
   if (work !== undefined) work.to = at;
 }
 
-const fallbackText = (node: NodeId | undefined): string => (node === undefined ? '' : ` → ${node}`);
+const fallbackText = (node: NodeId | undefined): string => (node === undefined ? '' : `; tries ${node} instead`);
