@@ -1,8 +1,7 @@
 // The seeded fault schedule of a soak test: episodes that start and end in lab time. No fault destroys stored data, so
 // every guarantee must hold.
-import { type RandomStream, randomStream } from '../../src/base/random';
+import { pick, type RandomStream, randomStream } from '../../src/base/random';
 import type { Lab } from '../../src/lab/api/lab-api';
-import { pick } from '../../src/swarm/random-choice';
 
 type Call = 'kill' | 'start' | 'pauseNode' | 'resumeNode' | 'cut' | 'heal' | 'partition' | 'setLink' | 'setDisk';
 

@@ -4,7 +4,7 @@
 import { posix } from 'node:path';
 import { type Plugin, Visitor } from 'vite';
 
-/** As long as the keyword `import`, which it replaces, so source maps stay valid. */
+/** Has the same length as the keyword `import`, which it replaces, so source maps stay valid. */
 const LOADER = '$fetch';
 
 /** All chunks share one download per file. src/ui/browser/chunk-retry.ts recognises the error message. */

@@ -10,6 +10,6 @@ declare class TextDecoder {
 }
 declare function structuredClone<T>(value: T): T;
 
-/** Base64 of a text whose characters are all below 256. */
+/** Encodes a string of Latin-1 characters as base64. */
 declare function btoa(text: string): string;
 declare function atob(base64: string): string;

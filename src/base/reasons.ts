@@ -29,7 +29,7 @@ const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
     })
     .join('; ');
 
-const WITHOUT_MAJORITY = '; if too many nodes are dead for good, remove or replace each and then remove it again';
+const WITHOUT_MAJORITY = '; if too many nodes have failed permanently, remove or replace each and then remove it again';
 
 const TEXTS = {
   // Requests. A code starts with `unavailable` or `conflict` exactly if its text does.
@@ -143,8 +143,8 @@ const TEXTS = {
   'entry-type': (type: number | undefined) => `has an entry of the unknown type ${type}`,
   'entry-count': (count: number, found: number) => `has ${found} entries instead of ${count}`,
   'log-record': (fault: Reason, offset: number): string => `is damaged: ${describeReason(fault)} at byte ${offset}`,
-  'fragment-order': () => 'fragments do not join',
-  'fragment-torn': () => 'broken record',
+  'fragment-order': () => 'record fragments are out of sequence',
+  'fragment-torn': () => 'an incomplete record',
   'fragment-length': () => 'a record is longer than its block',
   'fragment-checksum': () => 'a checksum does not match',
   'fragment-type': (type: number) => `a record has the unknown type ${type}`,

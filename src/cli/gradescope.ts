@@ -32,7 +32,7 @@ const OUT_OF_TIME: Outcome = {
 interface Limits {
   /** For one item. */
   readonly timeoutSeconds: number;
-  /** For the whole submission. */
+  /** The default time limit for the whole submission. */
   readonly deadlineSeconds: number;
 }
 

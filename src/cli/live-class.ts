@@ -27,7 +27,7 @@ export const run: SubcommandMain = async (args, { as, usage }) => {
   const backend = values.redis === undefined ? memoryBackend() : await redisBackend(values.redis, log);
   let publicUrl: string | undefined;
   const classroom = await openClassroom({ backend, publicUrl: () => publicUrl, log });
-  // With --url, a proxy or the students expect this very port.
+  // With --url, a proxy or the students expect exactly this port.
   const listening = {
     host: values.host,
     isPortFixed: url !== undefined,

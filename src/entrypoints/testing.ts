@@ -34,7 +34,9 @@ export const runFile = async (lab: Lab, name?: string): Promise<string> => runTe
 const DEFAULT_PAGE = 'http://localhost:4173/';
 const MAX_LISTED_COMMANDS = 50;
 
-/** For `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. The cluster is closed when the test has ended. */
+/**
+ * Wraps a test: `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. The cluster is closed when the test ends.
+ */
 export function withCluster(
   config: SettingsInput,
   test: ClusterTest,

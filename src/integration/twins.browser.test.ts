@@ -1,5 +1,5 @@
-// One script through both executors: on workers with real databases, and in process on memory disks. The traces are the
-// same to the byte, and after healing nothing acknowledged is missing on any replica.
+// Runs each script on workers with real databases and in process on memory disks. The traces must be identical,
+// and after healing every replica must have every acknowledged write.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../base/testing/sweep';

@@ -1,4 +1,4 @@
-// A node's actor ID after disk damage (rule 15).
+// Tests the actor ID that a node chooses after disk damage (rule 15).
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../base/ids';
 import { randomStream } from '../base/random';

@@ -42,9 +42,9 @@ class FullNode {
   readonly node: ProtocolNode;
   readonly disk: Map<string, Uint8Array>;
   readonly started: readonly Output[];
-  /** Reads fail from now on. */
+  /** When set, reads fail. */
   isDamaged = false;
-  /** Writes succeed from now on. */
+  /** When set, writes succeed. */
   hasRoom = false;
   /** The batches that the node attempted to write. */
   readonly tried: (readonly WriteEntry[])[] = [];

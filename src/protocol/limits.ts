@@ -1,4 +1,4 @@
-// Bounds that only large runs reach. The swarm lowers them, so that its short runs reach them too.
+// Size limits that normally only large runs reach. The swarm lowers them, so that its short runs reach them too.
 
 export const DEFAULT_LIMITS = {
   /** Purged tombstones that a node remembers (purged-keys.ts). */

@@ -1,4 +1,4 @@
-// The seam through which a user's function (the `customFunction` setting) replaces one decision of the protocol.
+// The interface through which a user's function (the `customFunction` setting) replaces one decision of the protocol.
 import type { NodeId } from '../base/ids';
 import type { CoordinatedRequest } from './coordinator/coordinated-request';
 import type { ComparedNode } from './repair/comparison';

@@ -26,7 +26,7 @@ export const MAX_VALUE_BYTES = 1024 * 1024;
 export const PREVIEW_CHARACTERS = 240;
 const TYPE_TAGS = { string: 1, json: 2, bytes: 3 } as const;
 
-/** A value is encoded as a byte for its type, then the payload: a text in UTF-8, or bytes as they are. */
+/** A value is encoded as a type byte followed by the payload: UTF-8 text or raw bytes. */
 export interface EncodedParts {
   readonly tag: number;
   readonly payload: string | Uint8Array;

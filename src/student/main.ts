@@ -29,7 +29,7 @@ function saveToken(token: string | undefined): void {
 
 const input = (id: string): HTMLInputElement => element(id);
 
-/** From the QR code. A token begins with its room's invitation. */
+/** The invitation from the QR code. A token begins with its room's invitation. */
 let invitation = /^#([0-9a-f]{32})$/.exec(window.location.hash)?.[1];
 let client: StudentClient | undefined;
 let unacknowledged = 0;

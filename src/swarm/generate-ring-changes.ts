@@ -23,7 +23,7 @@ export interface RingChangeContext {
 
 export interface MemberChanges {
   readonly steps: readonly PlanStep[];
-  /** Members that die and are taken out of the ring without ever coming back. */
+  /** Members that fail permanently and are removed from the ring. */
   readonly gone: readonly NodeId[];
 }
 

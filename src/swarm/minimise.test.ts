@@ -1,4 +1,4 @@
-// A failing plan is cut down to what it takes to fail, and what is left fails in the same way.
+// Checks that a failing plan is reduced to its essential steps and still fails in the same way.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { generatePlan } from './generate-plan';

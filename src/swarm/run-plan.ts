@@ -148,7 +148,8 @@ class PlanRun implements PlanOutcome {
     return usFromMs(30 * suspectAfterMs + 100 * gossipIntervalMs + 20 * requestTimeoutMs);
   }
 
-  // Acts as the operator. Beyond the loss budget, `cp` also needs a second removal, which gives up the node's data.
+  // Acts as the operator. Beyond the loss budget, `cp` also needs a second removal, which accepts the loss of the
+  // node's data.
   #replaceDeadNodes(): void {
     const hosts = this.#ring.hosts;
     for (const node of this.#plan.staysDown ?? []) {

@@ -48,7 +48,7 @@ const linksOf = (node: NodeId, nodes: readonly NodeId[]) =>
         ],
   );
 
-/** A request from a client of its own, so that a delete uses the context of the preceding get. */
+/** A request from a dedicated client, so that a delete uses the context of the preceding get. */
 function request(
   time: number,
   id: string,
@@ -79,7 +79,7 @@ function tolerantCluster(random: RandomStream, { nodes }: Settings): SettingsInp
   return { nodes: count, n, r: random.integer(Math.min(2, n), n), w };
 }
 
-/** A minority dies for good, before or during other changes, and is removed or replaced. */
+/** A minority fails permanently, before or during other changes, and is removed or replaced. */
 const deadNodes: Scenario = {
   configure: tolerantCluster,
   script({ random, settings, nodes, start, suspectUs }) {
@@ -107,7 +107,9 @@ const deadNodes: Scenario = {
   },
 };
 
-/** So many nodes die for good during other changes that the ring, or the one after a removal, has no live majority. */
+/**
+ * So many nodes fail permanently during other changes that the ring, or the one after a removal, has no live majority.
+ */
 const lostMajority: Scenario = {
   configure: (random, settings) =>
     random.chance(0.3) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantCluster(random, settings),
@@ -130,7 +132,7 @@ const lostMajority: Scenario = {
   },
 };
 
-/** The node that accepted a change dies for good before the others have heard of it. */
+/** The node that accepted a change fails permanently before it has propagated the change. */
 const deadContact: Scenario = {
   configure(random, settings) {
     // Without spare partitions, a join is valid only after a removal.

@@ -1,4 +1,4 @@
-// Reads that missed a write which was acknowledged before they began. `ap` allows them (rule 17); the swarm counts them.
+// Counts reads that missed a write acknowledged before they began. `ap` allows such stale reads (rule 17).
 import type { RequestId } from '../base/ids';
 import type { LabEvent } from '../cluster/wire/lab-event';
 import { counterOf, type Dot } from '../protocol/versions/clock';

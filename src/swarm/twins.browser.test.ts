@@ -1,5 +1,5 @@
-// Seeds of the swarm through both executors: kills, pauses, cuts and changes of the ring as the swarm draws them, on
-// workers with real databases and in process. Faulty disks exist in process only and are left out.
+// Runs swarm seeds (kills, pauses, cuts and ring changes) on workers with real databases and in process.
+// Disk faults are omitted, because only the in-process executor has them.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../base/testing/sweep';

@@ -17,7 +17,7 @@ export function ordersOf(count: number): readonly (readonly number[])[] {
   return [...new Map(both.map((order) => [order.join(), order])).values()];
 }
 
-/** For siblings that all have the same base. */
+/** Applies to siblings that all have the same base. */
 export const ordersWithBase = ({ base, siblings }: Conflict): readonly MergeOrder[] =>
   ordersOf(siblings.length).map((order) => {
     const [first, ...others] = order.map((i) => siblings[i]);

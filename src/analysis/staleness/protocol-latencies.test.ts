@@ -1,5 +1,5 @@
-// The prediction for the lab's own latencies against what the protocol does: puts and gets through random nodes, the get a
-// random while after the put was answered.
+// Compares the predicted staleness with real requests: puts and gets go through random nodes, and each get
+// starts a random time after the put was acknowledged.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';

@@ -1,5 +1,5 @@
-// Wide sweeps over many seeds. `npm run sweep` plays them whole; other commands play the first of each, and how many those are is
-// said where the sweep stands. A file with one is called `….sweep.test.ts`.
+// Multi-seed tests, in files named `*.sweep.test.ts`. `npm run sweep` runs all seeds; other commands run only the
+// sample that each test specifies.
 import { inject } from 'vitest';
 
 declare module 'vitest' {

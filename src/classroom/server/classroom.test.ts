@@ -59,7 +59,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     settled((onChange) => new StudentClient(url, credentials, onChange));
   const join = (teacher: TeacherClient, name: string, url?: string) =>
     connect({ code: teacher.room?.code ?? '', name }, url);
-  /** A client that sends whatever the test tells it to. */
+  /** A client that sends arbitrary events for the test. */
   const rawSocket = async (auth: object, headers: Record<string, string> = { origin: network.url.slice(0, -1) }) => {
     const socket = io(network.url, {
       transports: ['websocket'],

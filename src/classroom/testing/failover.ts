@@ -12,7 +12,7 @@ import { lessonWith, OPEN_CART, pollWithId } from './states';
 
 const POLL = pollWithId(1);
 const REQUESTS_PER_STUDENT = 3;
-/** What has not arrived by then counts as lost. */
+/** Anything that has not arrived by this deadline counts as lost. */
 const PATIENCE_MS = 180_000;
 
 async function until(isDone: () => boolean): Promise<void> {

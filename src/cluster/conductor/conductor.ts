@@ -39,7 +39,7 @@ export class Conductor {
 
   /** Starts every node. Call it once, and wait for it. Rejects with a LabError when the lab cannot be opened. */
   async open(options: OpenOptions, listeners: ConductorListeners): Promise<OpenedSession> {
-    if (this.#opened !== undefined) throw new LabError('already-open', 'This conductor runs a cluster already.');
+    if (this.#opened !== undefined) throw new LabError('already-open', 'This conductor is already running a cluster.');
     const { opened, run, executor } = await openSession(options, this.#ports);
     const { clock, stallAfterMs = DEFAULT_STALL_MS } = this.#ports;
     this.#sessions = options.sessions;

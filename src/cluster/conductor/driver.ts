@@ -17,7 +17,7 @@ import { PendingCalls } from './scheduling/pending-calls';
 const SLICE_MS = 10;
 /** How often a paced clock moves while a request or repair is in progress: about once a frame. */
 const MIN_TICK_MS = 16;
-/** How often it moves otherwise. The page interpolates between ticks. */
+/** The tick interval at other times. The page interpolates between ticks. */
 const MAX_TICK_MS = 125;
 /** Maximum lab time per slice. Slices end at multiples of it. */
 const MAX_SLICE_US = 1_000_000;

@@ -83,7 +83,7 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
         .map(({ range, tree }) => ({ range, hash: hashText(tree.hash(0, 0)), keys: tree.keys }));
     case 'Tree': {
       const found = (yield* treesOf(node, query.changes)).find(({ range }) => range === query.range);
-      if (found === undefined) throw new LabError('bad-arguments', `${node.node} is no replica of ${query.range}.`);
+      if (found === undefined) throw new LabError('bad-arguments', `${node.node} is not a replica of ${query.range}.`);
       return describeTree(found.tree);
     }
     default:

@@ -1,5 +1,5 @@
-// Rules 22 to 24 in a cluster too large for whole tables, against the simulation of push gossip in
-// ../shared/vectors/gossip-rounds.json.
+// Tests rules 22 to 24 in a cluster too large for full-table gossip. Expected round counts come from a
+// simulation of push gossip (gossip-rounds.json).
 // @module-tag long
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

@@ -1,5 +1,5 @@
-// Rules 5, 32, 33: the ring changes under load, and everything goes wrong meanwhile. Once it is healed, every change is
-// done and nothing acknowledged is missing. A failing seed: `npx vitest run --project sweep src/integration/protocol/random-changes.sweep.test.ts -t 'seed 17$'`.
+// Rules 5, 32, 33: the ring changes under load, with random faults. After healing, every change completes and
+// nothing acknowledged is missing. A failing seed: `npx vitest run --project sweep src/integration/protocol/random-changes.sweep.test.ts -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';

@@ -17,7 +17,7 @@ import { isKeyName, keyColumn } from './key-column';
 import { guessNumbers, numbersOf } from './numbers';
 
 const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
-/** What a units row may have in a text column. */
+/** Matches the text that a units row may contain. */
 const UNIT_PLACEHOLDER = /^(?:|[-–—]+|units?:?|\(.*\)|\[.*\])$/i;
 
 /** Throws LabError `bad-data`. */

@@ -10,7 +10,7 @@ export const MAX_FILES = 20_000;
 const MAX_DOWNLOAD_MIB = 512;
 const MAX_TEXT_MIB = 8;
 const MAX_ZIP_DEPTH = 4;
-/** For each student, or for each nested zip whose uploader is unknown. */
+/** The limit per student, or per nested zip whose uploader is unknown. */
 const MAX_UPLOAD_MIB = 32;
 const MAX_UPLOAD_FILES = 2000;
 
@@ -35,7 +35,7 @@ interface Container {
   readonly prefix: string;
   readonly depth: number;
   readonly participant?: Participant | undefined;
-  /** Whose limits the contents count against. */
+  /** The upload whose limits the contents count against. */
   readonly owner?: string | undefined;
 }
 

@@ -127,7 +127,7 @@ function studentGrade(
   };
 }
 
-/** Tells students with the same name apart. */
+/** Returns a label that distinguishes students with the same name. */
 export const studentLabel = ({ name, id, participant }: StudentGrade): string =>
   participant === undefined ? `${name} (${id})` : `${participant.name || name} (${participantKey(participant)})`;
 

@@ -12,7 +12,7 @@ interface Match {
   /** Several for a group. If there is a `problem`, these are the rows that the submission might belong to. */
   readonly rows: Rows;
   readonly problem?: string | undefined;
-  /** Whether the problem suggests somebody else's work. */
+  /** Whether the problem suggests that the work is another student's. */
   readonly isSuspect?: boolean;
   /** The reading of the path that the sheet confirms. */
   readonly account?: Participant;

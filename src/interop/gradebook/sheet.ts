@@ -36,7 +36,7 @@ export interface Sheet {
   /** The rows below the header. */
   readonly rows: readonly Row[];
   readonly students: readonly SheetStudent[];
-  /** Whose accounts the rows have. Undefined for a Moodle gradebook export, which has none. */
+  /** The LMS whose accounts the rows identify. Undefined for a Moodle gradebook export, which has none. */
   readonly lms: Participant['lms'] | undefined;
 }
 

@@ -1,4 +1,4 @@
-// A put or delete on its way to its coordinator.
+// The state of a put or delete while it is routed to its coordinator.
 import type { NodeId, RequestId } from '../../base/ids';
 import type { RequestQuorum } from '../quorum-levels';
 import type { Value } from '../value';

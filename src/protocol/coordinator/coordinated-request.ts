@@ -24,7 +24,10 @@ export interface ReplicaSlot {
   purged: VersionSet | undefined;
 }
 
-/** `quorum`: the only phase of `ap` and `ca`. `cp` first learns the newest version from a majority, then makes a majority store it or its successor. */
+/**
+ * `quorum` is the only phase of `ap` and `ca`. `cp` first reads the newest version from a majority (`learn`), then
+ * writes it or its successor to a majority.
+ */
 export type Phase = 'quorum' | 'learn' | 'store';
 
 export interface CoordinatedRequest {
@@ -32,7 +35,7 @@ export interface CoordinatedRequest {
   readonly op: Operation;
   readonly key: string;
   readonly openedAt: LabTime;
-  /** W or R. */
+  /** The quorum size, W or R. */
   readonly needed: number;
   /** Set if the request has its own quorum. */
   readonly conditions: readonly KeyCondition[] | undefined;
@@ -46,7 +49,7 @@ export interface CoordinatedRequest {
   readonly newOwners: readonly NodeId[];
   /** `cp`, `ca`: the ring version used throughout the request. */
   readonly ring: RequestRing | undefined;
-  /** The newer ring version because of which a replica rejected the request, if any. */
+  /** The ring version of a replica that rejected the request for using an older ring, if any. */
   outdatedBy: string | undefined;
   /** The extended preference list, from which fallbacks are chosen, each at most once. */
   readonly extendedPreference: readonly NodeId[];
@@ -169,6 +172,6 @@ const noteOn = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Repli
   replicas.length === 0 ? [] : [reasonFor(code, namesOf(replicas))];
 
 // A request with its own quorum can fail while it waits for nodes that cannot help, such as a fallback under PW. They
-// may have only just been contacted, so they are not blamed.
+// may have only just been contacted, so they are not reported as timed out.
 const unresponsiveSlots = ({ slots, conditions }: CoordinatedRequest): ReplicaSlot[] =>
   slots.filter((slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined));

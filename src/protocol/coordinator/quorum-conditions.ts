@@ -19,7 +19,7 @@ function countFor({ option, eligible }: KeyCondition, responders: readonly Targe
   return Math.min(...eligible.map((list) => list.filter((node) => owners.includes(node)).length));
 }
 
-/** Returns how many more responses are needed at least; 0 if all conditions hold. */
+/** Returns the minimum number of further responses needed; 0 if all conditions hold. */
 export function missingResponses(conditions: readonly KeyCondition[], responders: readonly Target[]): number {
   let any = 0;
   let home = 0;

@@ -1,6 +1,6 @@
-// Strict quorums, linearizable per key (rule 18): the multi-writer register of Attiya, Bar-Noy and Dolev (1995), as by
-// Lynch and Shvartsman (1997). A write learns the highest timestamp from a majority and then stores a higher one at a
-// majority; a read learns the newest version and makes sure that a majority has it before it answers.
+// Strict quorums, linearizable per key (rule 18): the multi-writer register of Attiya, Bar-Noy and Dolev (1995), in the
+// form of Lynch and Shvartsman (1997). A write reads the highest timestamp from a majority, then stores a higher one on
+// a majority. A read finds the newest version and writes it back to a majority before it responds.
 
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';

@@ -29,7 +29,7 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     return;
   }
   if (kind === 'ReturnReplica' && isUnfilled(core, from)) {
-    onRefuseRead(core, from, id); // the replica does not know yet that it lacks data
+    onRefuseRead(core, from, id); // the replica has not yet detected its own data loss
     return;
   }
   recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});

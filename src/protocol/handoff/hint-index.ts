@@ -10,7 +10,7 @@ export interface HeldHint {
   readonly storedAt: LabTime;
   /** Deliveries sent since this node started. */
   attempts: number;
-  /** A delivery is under way: sent and neither acknowledged nor timed out. */
+  /** True while a delivery has been sent and is neither acknowledged nor timed out. */
   inFlight: boolean;
   /** Set while an overdue hint is being copied to the home replicas so that it can expire. */
   replication: HintReplication | undefined;
@@ -45,7 +45,7 @@ export class HintIndex {
     return this.#held;
   }
 
-  /** Deliveries under way. */
+  /** The number of deliveries in progress. */
   get inFlight(): number {
     return this.#inFlight;
   }

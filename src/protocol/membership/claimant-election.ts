@@ -8,7 +8,7 @@
 //
 // If a majority has lost or restored its disks, no such majority exists. Promises from all members then suffice,
 // because they cover all surviving state and leave no node that accepts a lower term. Nodes that the user has abandoned
-// are not asked, because they never vote again. That is the way out when a majority is dead for good.
+// are not asked, because they never vote again. This allows recovery when a majority has failed permanently.
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -46,7 +46,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringState } = core;
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
-  if (!voting) return true; // regain the vote now, before a majority can lose theirs
+  if (!voting) return true; // regain the vote now, before a majority of the members also lose theirs
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;

@@ -124,7 +124,7 @@ const isAmended = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment
 const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendment): Partial<RingConfiguration> =>
   'abandon' in amendment ? { abandoned: [...abandoned, amendment.abandon] } : { expired: amendment.expire };
 
-/** Asks the claimant for an amendment, unless the configuration has it. The caller repeats this until then. */
+/** Asks the claimant for an amendment that the configuration lacks. The caller retries until it is included. */
 export function requestAmendment(core: Core, amendment: Amendment): void {
   const { configuration } = core.ringState;
   if (isAmended(configuration, amendment)) return;

@@ -53,7 +53,7 @@ export const isUnacknowledged = ({ ringState: { followers, voteless } }: Core, n
 /** True if this node is in the current ring or in the new ring of a pending change. */
 export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 
-/** All other nodes that the configuration has as members, before or after the change under way. */
+/** Returns all other members of the current ring and of the ring after the change in progress. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
 
 /** Cached per configuration, because all nodes in a thread share the object and query it. */

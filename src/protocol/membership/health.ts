@@ -8,7 +8,7 @@ export const isHealthy = (core: Core, node: NodeId): boolean => node === core.se
 export const isDown = (core: Core, node: NodeId): boolean =>
   core.members.get(node)?.status === 'down' || (isAbandoned(core, node) && !isHealthy(core, node));
 
-/** True if the user has given the node up by removing it a second time. It never votes again (rule 33). */
+/** True if the user has abandoned the node by removing it a second time. It never votes again (rule 33). */
 export const isAbandoned = ({ ringState: { configuration, requests } }: Core, node: NodeId): boolean =>
   configuration.abandoned?.includes(node) === true || requests.some(({ abandons }) => abandons === node);
 

@@ -90,7 +90,7 @@ export function tickRingRequests(core: Core): void {
   }
 }
 
-// Returns the healthy members that stay in the ring, or none if this node is no backup or cannot reach a quorum.
+// Returns the healthy members that stay in the ring, or none if this node is not a backup or cannot reach a quorum.
 function backupsFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];

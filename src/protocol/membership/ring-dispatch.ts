@@ -145,7 +145,9 @@ function requestRingFromContact(core: Core): void {
   if (contact !== undefined) send(core, contact, { kind: 'AskRing' });
 }
 
-/** Drops data from a removed node that has expired, and tells it so. Returns true if the message was dropped. */
+/**
+ * Drops data sent by a removed node that has expired, and notifies that node. Returns true if the message was dropped.
+ */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
   const { configuration: ring } = core.ringState;
   if (!isExpired(ring, from) || ELECTION_MESSAGES.has(kind)) return false;

@@ -36,7 +36,7 @@ export interface ElectionPromise {
 
 export interface NodeRingState {
   configuration: RingConfiguration;
-  /** The version that is on the disk. */
+  /** The ring version that is persisted on disk. */
   durable: RingVersion;
   /** Claimant: the next epoch while it is being persisted. No node uses it before then, not even this one. */
   writing: RingConfiguration | undefined;
@@ -107,7 +107,7 @@ export interface NodeRingState {
 
 export interface RingRequest {
   readonly change: RingChange;
-  /** The leaving node, if the user has given up its data and its vote. */
+  /** The leaving node, if the user has abandoned it, accepting the loss of its data and its vote. */
   readonly abandons?: NodeId | undefined;
   /** With `abandons`: the highest term that any node has used, which the remaining members may not have seen. */
   readonly highestTerm?: number;
@@ -133,17 +133,17 @@ export interface JoinSpec {
   readonly change: RingChange;
 }
 
-/** What the lab tells a starting node about the ring. */
+/** Ring information that the lab passes to a starting node. */
 export interface RingBootSpec {
   /** Set for a node that was added after the cluster was created. */
   readonly joining: JoinSpec | undefined;
-  /** For such a node: the other nodes that it may join through. */
+  /** For an added node: the other nodes through which it may join. */
   readonly otherContacts?: readonly NodeId[];
   /** For a removed node: a member to ask for the current ring, in case all members known to it have left. */
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
   readonly ringRequests?: readonly RingRequest[];
-  /** True if the user has given this node up, so that the others may have changed the ring without its vote. */
+  /** True if the user has abandoned this node, so that the others may have changed the ring without its vote. */
   readonly isAbandoned?: boolean;
 }
 

@@ -14,7 +14,7 @@ export interface RangePeerPair {
 export type RoundRequest = Extract<Message, { readonly kind: 'CompareMerkle' | 'ListBucket' | 'ExchangeCopies' }>;
 
 export interface Round extends RangePeerPair {
-  /** `n1.2.7`: node, incarnation, number. */
+  /** The round's ID, such as `n1.2.7`: node, incarnation and round number. */
   readonly round: string;
   /** The ring when the round began. The round ends if the ring changes. */
   readonly ring: Ring;
@@ -27,7 +27,7 @@ export interface Round extends RangePeerPair {
   attempts: number;
   /** The Merkle tree nodes being compared. */
   nodes: readonly MerkleNode[];
-  /** Differing buckets that remain to be listed. The first one is done up to the key `after`. */
+  /** Differing buckets that remain to be listed. The first has been listed up to the key `after`. */
   buckets: readonly number[];
   after: string;
   /** The key after which the next listing starts; undefined at the end of the bucket. */

@@ -43,7 +43,7 @@ export const hashText = (hash: Hash): string => (hash === undefined ? '' : hexOf
 interface Bucket {
   /** The digest of each key. */
   readonly digests: Map<string, Uint8Array>;
-  /** Exclusive or of the digests. */
+  /** The XOR of the keys' digests. */
   readonly sum: Uint8Array;
 }
 

@@ -4,7 +4,7 @@ import type { Message } from '../messages';
 import { encodeSet } from '../records';
 import type { RoundRequest } from './anti-entropy-state';
 
-/** Kind, round, step, range and layout. */
+/** The size of the fields that every message has: kind, round, step, range and layout. */
 const HEADER_BYTES = 32;
 const INDEX_BYTES = 2;
 const HASH_BYTES = 32;

@@ -54,7 +54,10 @@ export function expiryNeededToPurge(core: Core): number | undefined {
   return oldest !== undefined && firstRemovalBefore(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
-/** Returns the needed entries for keys that may lose the last of the owners that purged them in the current change. */
+/**
+ * Returns the purge records that new owners must inherit, because the current change removes the last owner that has
+ * them.
+ */
 export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
   const { settings, ringState, nextRing } = core;
   const { changes } = ringState.configuration;

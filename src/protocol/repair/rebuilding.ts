@@ -109,7 +109,8 @@ function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings 
   if (isBehind(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
   // The change may have completed elsewhere, and this node may have acknowledged writes under the new ring alone. Those
-  // reached a previous owner, unless the range has several new ones. Once it learns the new ring, it rebuilds by that.
+  // writes also reached a previous owner, unless the range has several new owners. Once this node learns the new ring,
+  // it rebuilds for that ring.
   const hasAllSources = [...rangeTransfer.streams.values()].every(({ state }) => state === 'complete');
   return !hasAllSources || movesBetween(ring, nextRing, settings.n).maxNewOwners >= Math.min(settings.r, settings.w);
 }

@@ -39,9 +39,12 @@ export interface RingConfiguration extends RingVersion {
   readonly queue: readonly RingChange[];
   /** Nodes that became owners while they were down, and so lack data (blocked-change.ts). All are being removed. */
   readonly unfilled?: readonly NodeId[];
-  /** Nodes whose data the user has given up, so that no transfer or rebuild waits for them. */
+  /** Nodes whose data the user has accepted as lost, so that no transfer or rebuild waits for them. */
   readonly abandoned?: readonly NodeId[];
-  /** The nodes removed by this many of the first changes may no longer hand off their data (purged-keys.ts). */
+  /**
+   * The number of initial changes that have expired: the nodes that they removed may no longer hand off data
+   * (purged-keys.ts).
+   */
   readonly expired?: number;
 }
 
@@ -79,7 +82,7 @@ export const requestRingOf = (ring: RingConfiguration): RequestRing => ({ ...ver
 export const supersedesRequestRing = (configuration: RingConfiguration, ring: RequestRing): boolean =>
   isNewerRing(configuration, ring) && layoutOf(configuration) !== ring.layout;
 
-/** What the lab tells a starting node about the newest ring. */
+/** A summary of the newest ring, which the lab passes to a starting node. */
 export interface RingOutline extends RingVersion {
   /** The number of completed changes. */
   readonly changes: number;
@@ -191,8 +194,8 @@ const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
 ]);
 
 /**
- * True if the change is invalid only because it has overtaken another: a removal that makes room for it, or the join of
- * the node that it removes.
+ * True if the change is invalid only because it arrived before one that it depends on: a removal that makes room for
+ * it, or the join of the node that it removes.
  */
 export function isPremature(settings: Settings, known: readonly RingChange[], change: RingChange): boolean {
   const leavingNode = leavingNodeOf(change);

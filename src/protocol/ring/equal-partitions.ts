@@ -25,7 +25,7 @@ export const equalPartitionsPlacement = (
 interface Unit {
   node: NodeId;
   readonly name: string;
-  /** How many partitions it has; undefined once it has left. */
+  /** The number of partitions that this unit owns; undefined once it has left. */
   load: number | undefined;
 }
 

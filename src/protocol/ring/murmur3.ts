@@ -21,7 +21,7 @@ const h1: Word = { high: 0, low: 0 };
 const h2: Word = { high: 0, low: 0 };
 const k: Word = { high: 0, low: 0 };
 
-/** The token of some bytes: a signed 64-bit integer. */
+/** Returns the token of the bytes, a signed 64-bit integer. */
 export function murmur3Token(bytes: Uint8Array): bigint {
   const { length } = bytes;
   const tail = length - (length % BLOCK_BYTES);
@@ -70,7 +70,7 @@ const wordAt = (bytes: Uint8Array, at: number): number =>
   ((bytes[at + 2] as number) << 16) |
   ((bytes[at + 3] as number) << 24);
 
-// Up to eight bytes, each a signed number shifted to its place and XORed in: the quirk of Cassandra's tail.
+// Combines up to eight tail bytes. Each is sign-extended, shifted and XORed in, as in Cassandra.
 function takeTail(bytes: Uint8Array, from: number, to: number): void {
   set(k, 0, 0);
   for (let at = from; at < to; at++) {
@@ -83,7 +83,7 @@ function takeTail(bytes: Uint8Array, from: number, to: number): void {
   }
 }
 
-/** XORs the block or tail `k`, mixed, into the hash. */
+/** Mixes the block or tail `k` and XORs it into the hash. */
 function mixInto(hash: Word, first: Word, bits: number, second: Word): void {
   multiply(k, first);
   rotateLeft(k, bits);

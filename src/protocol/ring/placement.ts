@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import type { NodeSettings } from '../settings';
 
 export interface RingToken {
-  /** Signed 64 bits. The range that ends at it, (previous token, this token], is owned by `node`. */
+  /** A signed 64-bit token. `node` owns the range (previous token, this token]. */
   readonly token: bigint;
   readonly node: NodeId;
 }

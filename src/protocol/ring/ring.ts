@@ -42,7 +42,7 @@ const TOKEN_CACHE_KEYS = 4096;
 /** Limits the total entries in cached extended preference lists: enough for a few hundred nodes, and at most 32 MB. */
 const WALK_CACHE_NODES = 4_000_000;
 
-/** `0x` and 16 hex digits is taken as the token itself, two's complement (rule 2); anything else is hashed. */
+/** A key of `0x` and 16 hex digits is parsed as a two's complement token (rule 2). Any other key is hashed. */
 export function tokenOf(key: string): bigint {
   return HASH_LITERAL.test(key) ? BigInt.asIntN(64, BigInt(key)) : murmur3Token(utf8(key));
 }
@@ -158,14 +158,14 @@ function findHomeReplicas(
   return [...first, ...skipped].slice(0, n);
 }
 
-/** The share of the token space that each range has, 0 to 1, in the order of the tokens at which they end. */
+/** Returns each range's share of the token space, from 0 to 1, in token order. */
 export const rangeShares = ({ tokens }: Ring): readonly number[] =>
   tokens.map(({ token }, i) => {
     const previous = tokens.at(i - 1) ?? { token };
     return tokens.length === 1 ? 1 : Number(BigInt.asUintN(64, token - previous.token)) / 2 ** 64;
   });
 
-/** The share of the token space that each node owns, 0 to 1, nodes without a range included. */
+/** Returns each node's share of the token space, from 0 to 1, including nodes that own no range. */
 export function ownedShares(ring: Ring): ReadonlyMap<NodeId, number> {
   const shares = new Map<NodeId, number>(ring.nodes.map((node) => [node, 0]));
   for (const [i, share] of rangeShares(ring).entries()) {

@@ -9,7 +9,7 @@ const MAX_CACHED_RINGS = 64;
 
 const rings = new WeakMap<Settings, Map<string, Ring>>();
 
-/** The same object for the same settings and changes. */
+/** Returns the same ring object for the same settings and changes. */
 export function sharedRing(settings: Settings, changes: readonly RingChange[] = []): Ring {
   const ofCluster = rings.get(settings) ?? new Map<string, Ring>();
   rings.set(settings, ofCluster);

@@ -28,7 +28,9 @@ interface StoredTransfer {
 }
 
 interface StoredStream extends Pick<RangeStream, 'source' | 'after' | 'keys' | 'bytes' | 'ended'> {
-  /** Independent of wording, because the trace includes the size of every record. */
+  /**
+   * The stored value must not depend on the wording of messages, because the trace includes the size of every record.
+   */
   readonly damage: string | undefined;
 }
 

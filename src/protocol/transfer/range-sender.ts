@@ -70,7 +70,7 @@ export function scanReplicas(
   });
 }
 
-/** The node is new in the key's preference list. */
+/** True if the node is new in the key's preference list. */
 function isNewOwnerOf({ ring, nextRing, settings }: Core, node: NodeId, key: string): boolean {
   const token = ring.tokenOf(key);
   return (

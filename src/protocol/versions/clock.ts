@@ -1,4 +1,5 @@
-// Version vectors: which writes a version has seen (Dynamo §4.4; the pairs' times are for truncation, rule 14).
+// Version vectors record which writes a version has seen (Dynamo §4.4). Each entry also has a time, for truncation
+// (rule 14).
 
 /**
  * One clock entry: an actor (a node's ID for the lifetime of one disk), its counter, and the lab time in ms of its last
@@ -28,7 +29,7 @@ export function counterOf(clock: Clock, actor: string): number {
 
 export const covers = (clock: Clock, dot: Dot): boolean => counterOf(clock, dot.actor) >= dot.counter;
 
-/** True when `a` has seen everything that `b` has: every counter of `b` is ≤ its counter in `a`. Every clock descends itself. */
+/** True if every counter of `b` is at most its counter in `a`. Every clock descends from itself. */
 export function descends(a: Clock, b: Clock): boolean {
   let i = 0;
   for (const { actor, counter } of b) {

@@ -9,7 +9,7 @@ export interface MergeError {
   readonly message: string;
   /** The line in the function's source, counted from 1. */
   readonly line: number | undefined;
-  /** The source of `message`. Needed only if the error can reach a trace. */
+  /** The structured reason behind `message`. Needed only if the error can reach a trace. */
   readonly reasonData?: Reason;
 }
 

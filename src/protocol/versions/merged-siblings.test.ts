@@ -47,7 +47,7 @@ describe('conflicts: merge', () => {
     expect(valueIn(merge(left, right))).toEqual({ n: 16, who: 'y' });
   });
 
-  // Criss-cross: two clients merge the same two versions, each in its own way; then these are merged.
+  // A criss-cross merge: two clients merge the same two versions differently, and their results are then merged.
   it('merges several best ancestors into one first, as git does', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
     const both = mergeWithAncestors(put(base, 'a', { n: 11 }, base.clock), put(base, 'b', { n: 12 }, base.clock));

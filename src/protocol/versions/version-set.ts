@@ -1,5 +1,5 @@
-// What a replica holds for one key: the concurrent versions (siblings) and one clock that covers all it has
-// seen. Dotted version vectors after Preguiça et al. 2010 and Riak's use of them (rules 9–13).
+// A replica's state for one key: its concurrent versions (siblings) and one clock that covers every write it has seen.
+// These are dotted version vectors, after Preguiça et al. 2010 and Riak (rules 9–13).
 import type { RequestId } from '../../base/ids';
 import { digestOf, summarise, type Value, type ValueSummary } from '../value';
 import {

@@ -9,7 +9,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { classOf } from '../../trace/events/event-class';
 
 const PLAYING_INTERVAL_MS = 1000;
-/** With more events than this between two positions, asking is cheaper than checking them. */
+/** With more events than this between two positions, a new inspection is cheaper than checking the events. */
 const MAX_CHECKED_EVENTS = 20_000;
 
 export interface Inspection<Q extends Query> {

@@ -145,7 +145,7 @@ export class ViewSource {
     const position = this.position();
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
-      const moves = transport === 'playing' && phase === 'open' && !this.isLoaded(); // nobody can follow a load's messages
+      const moves = transport === 'playing' && phase === 'open' && !this.isLoaded(); // a load has too many messages to show individually
       frameClock.follow({
         motion: moves ? 'live' : 'still',
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,

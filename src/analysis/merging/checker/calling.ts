@@ -129,7 +129,7 @@ export function* withWrapper(signature: string, conflict: Conflict, code: Loaded
   return signature;
 }
 
-/** Describes why the function cannot be judged as it is called. Undefined if the call works. */
+/** Returns why the function cannot be checked with this signature, or undefined if the call works. */
 export function* callProblem(signature: string, check: MergeCheck, code: LoadedCode): Steps<string | undefined> {
   const { merge } = code.in(code.sandbox, signature);
   const [same, own] = probeConflicts(check);
@@ -142,7 +142,7 @@ export function* callProblem(signature: string, check: MergeCheck, code: LoadedC
     return result.kind === 'declined' && mayDecline(signature, check) ? undefined : `it failed (${result.error})`;
   });
   if (trivial !== undefined && real !== undefined)
-    return `The call does not seem to suit the function: even for two equal siblings, ${trivial}. Check the export, the signature and the form of the data.`;
+    return `The function seems to expect other arguments: even for two equal siblings, ${trivial}. Check the export, the signature and the form of the data.`;
   const needsBase = own.base === undefined && check.model.missingBase === undefined && trivial === undefined;
   const last = results.at(-1);
   return needsBase && last !== undefined && 'error' in last && last.kind === 'crashed'

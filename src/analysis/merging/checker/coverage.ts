@@ -19,7 +19,7 @@ export class Coverage {
   #hasDeclined = false;
   /** The function resolved a conflict in which two siblings had edits. */
   #hasResolved = false;
-  /** How many of them had a result that follows the model. */
+  /** The number of conflicts whose result matched the model. */
   valid = 0;
   /** The number of conflicts in which each situation occurred. */
   readonly situations: Record<string, number> = {};

@@ -1,4 +1,4 @@
-// For each common design, a correct merge is never accused and passes after at most one suggestion, and a bug in it is found.
+// For each common design, checks that a correct merge passes after at most one suggestion and that a bug is found.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';

@@ -193,7 +193,7 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   return advanceTimestamps(field, edited, name, context);
 }
 
-/** In one conflict of so many, all clients write under one id, as two tabs of a browser do. */
+/** Once in this many conflicts, all clients write under one id, as two tabs of a browser do. */
 const SHARED_WRITER_INTERVAL = 4;
 
 /** Advances the timestamps and sets the writer ids that follow an edit of the field `name`. */

@@ -153,7 +153,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'constant':
       return expect([ours, theirs], 'it is a constant');
     case 'writer':
-      return expect([ours, theirs], 'it names one of the writers');
+      return expect([ours, theirs], 'it must name one of the writers');
     case 'register':
       return checkRegister(field, at, merge);
     case 'text': {
@@ -168,7 +168,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
       return fieldError(
         field,
         at,
-        `is ${valueText(merged)} but should be at least ${valueText(latest)}: it never goes back`,
+        `is ${valueText(merged)} but should be at least ${valueText(latest)}: a version never decreases`,
       );
     }
     case 'max':
@@ -204,7 +204,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
   }
 }
 
-/** Of two sides that are equally entitled to win, those that the model allows. */
+/** Returns the sides that the model allows to win a tie. */
 function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): readonly OptionalJson[] {
   return winner === undefined ? [ours, theirs] : [winner === 'local' ? ours : theirs];
 }
@@ -273,7 +273,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
       laterSides(child, parts, mergeAtPath(clock)),
       `the later ${clock} wins`,
     );
-    // With one timestamp for the whole record, a function that has the base can do better than last write wins.
+    // With one timestamp for the whole record, a function that uses the base may keep more edits than last-write-wins.
     return wrong !== undefined && !record.spec.by?.includes('*') && checkField(child, path, parts) === undefined
       ? undefined
       : wrong;

@@ -98,7 +98,7 @@ function applySteps(
             tick: 100 * index + 2 * ownSteps + what.integer(1, 2),
             seed: what.chance(0.7) ? step.where : step.what,
           });
-    // The function is not to blame for a value that was invalid before the merge.
+    // A value that was invalid before the merge does not count as a violation.
     const rejection = code.checkInvariant(next, { base, siblings: [next, base ?? next] });
     if (rejection !== undefined && isPresent(base)) coverage?.addRejection(rejection);
     else {

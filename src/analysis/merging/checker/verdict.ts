@@ -9,7 +9,7 @@ import { hasSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
 import { findLostEdit, fitOf, ORDER_LAWS, runTrial, type Search, type Trial, withModel } from './search';
 
-/** For each of the two passes. */
+/** The limit for each of the two search passes. */
 const MAX_MODELS = 300;
 /** How much better another design must fit the function for its counterexample to be shown instead. */
 const FIT_MARGIN = 0.1;
@@ -131,7 +131,7 @@ function* explainOrder(
 
 const isAssumed = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
 
-/** What accepting a type means for the user's data. */
+/** Describes what accepting a type assumes about the user's data. */
 function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
   if (type === 'lww' || (type === 'record' && by?.includes('*') === false))
     return ' Last write wins: the earlier of two concurrent edits is lost, even in another field.';

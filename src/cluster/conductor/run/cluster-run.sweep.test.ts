@@ -1,4 +1,4 @@
-// What holds of every run: its trace follows from settings, seed and commands alone, and nothing is missing in it.
+// Checks that every trace is complete and depends only on the settings, seed and commands.
 // @module-tag long
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -27,7 +27,7 @@ export function describePendingWork(state: ClusterState): readonly string[] {
     ...(ring.blockedReason === undefined ? [] : [`a ring change is pending: ${ring.blockedReason}`]),
     ...roster.records
       .filter(({ busy }) => busy)
-      .map(({ node, paused }) => `${node} has work to do${paused ? ' and is paused' : ''}`),
+      .map(({ node, paused }) => `${node} has pending work${paused ? ' and is paused' : ''}`),
     ...revivals.map(({ record }) => `${record.node} is about to be started again`),
     ...(flights.work > 0 ? [`${flights.work} messages are in flight`] : []),
   ];

@@ -13,7 +13,7 @@ interface Purge {
   readonly clock: Clock;
   readonly dots: readonly Dot[];
   readonly at: LabTime;
-  /** How often the node had started by then. */
+  /** The node's start count at that time. */
   readonly starts: number | undefined;
 }
 

@@ -7,7 +7,7 @@ import { IconButton } from '../../../components/icon-button';
 interface DetailCardProps {
   readonly title: ReactNode;
   readonly label: string;
-  /** By name. Those that are undefined or false are left out. */
+  /** Fields by name. Those that are undefined or false are omitted. */
   readonly facts: Readonly<Record<string, ReactNode>>;
   readonly onClose: () => void;
   readonly children?: ReactNode;
