@@ -43,7 +43,7 @@ function findShell() {
 export const shellOf = (browser) => (browser === playwrightChromiumPath() ? undefined : findShell()) ?? browser;
 
 /** @param {readonly string[]} names */
-function onPath(names) {
+export function onPath(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
   return folders.flatMap((folder) => names.map((name) => join(folder, name)));
 }
@@ -132,22 +132,20 @@ function playwrightChromiumPath() {
   }
 }
 
-/** @param {string} path */
-function isBrowser(path) {
+/**
+ * Checks the output of `--version`, because some systems ship a stub that only prints installation instructions.
+ * @param {string} path
+ */
+export function isBrowser(path, version = /\d+\.\d+/) {
   try {
     accessSync(path, constants.X_OK);
-    return statSync(path).isFile() && reportsVersion(path);
+    if (!statSync(path).isFile()) return false;
   } catch {
     return false; // missing or not executable
   }
-}
-
-// Some systems ship a stub that only prints installation instructions. On Windows, `--version` would open a window.
-/** @param {string} path */
-function reportsVersion(path) {
-  if (isWindows) return true;
+  if (isWindows) return true; // `--version` would open a window
   const { status, stdout } = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: 30_000 });
-  return status === 0 && /\d+\.\d+/.test(stdout);
+  return status === 0 && version.test(stdout);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

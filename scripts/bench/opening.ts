@@ -5,12 +5,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { type Browser, chromium, type Page } from 'playwright';
-import { serve } from '../../src/cli/serve.mjs';
+import type { Browser, Page } from 'playwright';
+import { withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
-import { cpuOf } from './browser-cpu';
-import { createAndPut, openPage } from './page-startup';
+import { cpuOf, createAndPut, openPage } from './page-startup';
 import { median } from './variants';
 
 const SIZES = [32, 64];
@@ -27,33 +25,22 @@ const range = (measured: readonly number[]): string =>
 
 const { values } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
 if (!ensureBuild()) process.exit(1);
-const { port, close } = await serve(dist, 0);
-try {
-  const rounds: Marks[] = [];
-  for (let round = 0; round < Number(values.rounds); round++) rounds.push(await inFreshBrowser(measure));
-  for (const name of Object.keys(rounds[0] ?? {})) {
-    const measured = rounds.map((marks) => marks[name] ?? Number.NaN);
-    console.log(`${name.padEnd(44)}${Math.round(median(measured)).toString().padStart(8)}   ${range(measured)}`);
-  }
-} finally {
-  close();
+const rounds: Marks[] = [];
+await withSite(dist, async (address) => {
+  for (let round = 0; round < Number(values.rounds); round++)
+    rounds.push(await withBrowser((browser) => measure(browser, address)));
+});
+for (const name of Object.keys(rounds[0] ?? {})) {
+  const measured = rounds.map((marks) => marks[name] ?? Number.NaN);
+  console.log(`${name.padEnd(44)}${Math.round(median(measured)).toString().padStart(8)}   ${range(measured)}`);
 }
 
-async function inFreshBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
-  const browser = await chromium.launch(browserLaunchOptions());
-  try {
-    return await work(browser);
-  } finally {
-    await browser.close();
-  }
-}
-
-async function measure(browser: Browser): Promise<Marks> {
+async function measure(browser: Browser, address: string): Promise<Marks> {
   const page = await browser.newPage();
   const cpuMs = await cpuOf(browser);
   await waitForIdle(cpuMs);
   const before = await cpuMs();
-  const opened = await openPage(page, `http://localhost:${port}/`);
+  const opened = await openPage(page, address);
   const marks: Record<string, number> = {
     ...Object.fromEntries(Object.entries(opened).map(([name, ms]) => [`ms: ${name}`, ms])),
     'ms of CPU until then': (await cpuMs()) - before,

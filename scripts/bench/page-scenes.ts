@@ -1,13 +1,9 @@
 // The scenes of `npm run bench:page`. Each opens a checkout's built page in a new browser with a profile on disk, so
 // that IndexedDB does real I/O.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type Page } from 'playwright';
-import { serve } from '../../src/cli/serve.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
-import { cpuOf } from './browser-cpu';
-import { openPage } from './page-startup';
+import type { Page } from 'playwright';
+import { withProfile, withSite } from '../browsers/automation.mjs';
+import { cpuOf, openPage } from './page-startup';
 
 export type Figures = Readonly<Record<string, number>>;
 
@@ -24,43 +20,30 @@ interface Bench {
 const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 
-async function withBrowser(checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> {
-  const profile = mkdtempSync(join(tmpdir(), 'ringside-profile-'));
-  const { port, close } = await serve(join(checkout, 'dist'), 0);
-  const context = await chromium.launchPersistentContext(profile, {
-    ...browserLaunchOptions(),
-    viewport: { width: 1366, height: 768 },
-    serviceWorkers: 'block', // precaching the site would be counted as the scene's work
-  });
-  try {
-    const browser = context.browser();
-    if (browser === null) throw new Error('The profile has no browser.');
-    const [page, cpuMs] = [context.pages()[0] ?? (await context.newPage()), await cpuOf(browser)];
-    await page.addInitScript(`globalThis.__name = (named) => named; // tsx injects __name calls into evaluated functions
-      if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`);
-    const session = await context.newCDPSession(page);
-    await session.send('Performance.enable');
-    const read = async () => {
-      const { metrics } = await session.send('Performance.getMetrics');
-      const main = metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN;
-      return { wall: performance.now() / 1000, browser: (await cpuMs()) / 1000, main };
-    };
-    const measure: Bench['measure'] = async (work) => {
-      const before = await read();
-      await work();
-      const after = await read();
-      return {
-        wall: after.wall - before.wall,
-        browser: after.browser - before.browser,
-        main: after.main - before.main,
-      };
-    };
-    return await scene({ page, address: `http://localhost:${port}/`, measure });
-  } finally {
-    await context.close();
-    close();
-    rmSync(profile, { recursive: true, force: true });
-  }
+const withBench = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
+  withSite(join(checkout, 'dist'), (address) => withProfile(async (page) => scene(await benchOf(page, address))));
+
+async function benchOf(page: Page, address: string): Promise<Bench> {
+  const context = page.context();
+  const browser = context.browser();
+  if (browser === null) throw new Error('The profile has no browser.');
+  const cpuMs = await cpuOf(browser);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.addInitScript(`if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`);
+  const session = await context.newCDPSession(page);
+  await session.send('Performance.enable');
+  const read = async () => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    const main = metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN;
+    return { wall: performance.now() / 1000, browser: (await cpuMs()) / 1000, main };
+  };
+  const measure: Bench['measure'] = async (work) => {
+    const before = await read();
+    await work();
+    const after = await read();
+    return { wall: after.wall - before.wall, browser: after.browser - before.browser, main: after.main - before.main };
+  };
+  return { page, address, measure };
 }
 
 /** Puts the view on the stage. A build without a stage opens the view's tab instead. */
@@ -74,7 +57,7 @@ async function show(page: Page, view: View): Promise<void> {
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
 export const idleScene = (checkout: string, view: View): Promise<Figures> =>
-  withBrowser(checkout, async ({ page, address, measure }) => {
+  withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
     await show(page, view);
@@ -116,7 +99,7 @@ async function slowestClick(page: Page, work: Promise<void>): Promise<number> {
 }
 
 export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =>
-  withBrowser(checkout, async ({ page, address, measure }) => {
+  withBench(checkout, async ({ page, address, measure }) => {
     const noUi = { contentType: 'text/javascript', body: 'await new Promise(() => {});' };
     if (!hasUi) await page.route(/\/mount-[\w-]{8}\.js$/, (route) => route.fulfill(noUi));
     await page.goto(address);
@@ -133,7 +116,7 @@ export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =
   });
 
 export const loadScene = (checkout: string, executor: 'workers' | 'in-process'): Promise<Figures> =>
-  withBrowser(checkout, async ({ page, address, measure }) => {
+  withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(async (how) => void (await window.ringside?.create({}, { executor: how, seed: 1 })), executor);
     await page.waitForTimeout(SETTLE_MS);
@@ -142,7 +125,7 @@ export const loadScene = (checkout: string, executor: 'workers' | 'in-process'):
   });
 
 export const startScene = (checkout: string): Promise<Figures> =>
-  withBrowser(checkout, async ({ page, address }) => ({
+  withBench(checkout, async ({ page, address }) => ({
     'ms to five live nodes': (await openPage(page, address))['five live nodes drawn'],
   }));
 
@@ -161,7 +144,7 @@ async function buildScaledCluster(factor: number): Promise<void> {
 }
 
 export const scaleScene = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
-  withBrowser(checkout, async ({ page, address, measure }) => {
+  withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(buildScaledCluster, factor);
     await selectCart(page);

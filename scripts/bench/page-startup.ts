@@ -1,5 +1,6 @@
-// Measures page startup time and cluster creation time.
-import type { Page } from 'playwright';
+// Measures a page's startup time, cluster creation time and CPU time.
+import type { Browser, Page } from 'playwright';
+import { DEFINE_NAME } from '../browsers/automation.mjs';
 import { whenLabOpens } from '../browsers/when-lab-opens';
 
 /** Startup milestones, in ms since navigation. */
@@ -15,7 +16,7 @@ declare global {
 }
 
 export async function openPage(page: Page, address: string): Promise<StartupMarks> {
-  await page.addInitScript('globalThis.__name = (named) => named'); // tsx injects __name calls into evaluated functions
+  await page.addInitScript(DEFINE_NAME);
   await page.addInitScript(watchOpening);
   // Send the put before playback starts, because playback slows it to a watchable speed.
   await whenLabOpens(page, (lab) => {
@@ -52,3 +53,12 @@ export const createAndPut = (page: Page, nodes: number): Promise<number> =>
     await lab?.put('first', 'put');
     return performance.now() - begun;
   }, nodes);
+
+/** Returns a function that reads the total CPU time of all browser processes, in ms. It depends little on the machine's load. */
+export async function cpuOf(browser: Browser): Promise<() => Promise<number>> {
+  const session = await browser.newBrowserCDPSession();
+  return async () => {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
+  };
+}

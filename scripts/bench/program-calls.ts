@@ -1,4 +1,4 @@
-// Prints the requests per CPU second of a program that uses a built library. `traced.ts` runs it in a process of its
+// Prints the requests per CPU second of a program that uses a built library. `compare.ts` runs it in a process of its
 // own for each measurement, so that builds share neither a heap nor compiled code.
 // Arguments: the URL of lib/index.js, and the number of measured rounds.
 import type { create } from '../../src/lab/node-lab';

@@ -99,7 +99,7 @@ class Clients {
   }
 }
 
-function expectSync<T>(result: MaybePromise<T>): T {
+export function expectSync<T>(result: MaybePromise<T>): T {
   assert(!isPromise(result), 'memory disks must be synchronous');
   return result as T;
 }

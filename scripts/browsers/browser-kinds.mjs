@@ -1,9 +1,9 @@
 // The browsers that can run without an automation driver, and their IndexedDB backends. Chromium uses LevelDB, or
 // SQLite behind a feature flag in newer versions. The actual backend is detected from the profile's files.
-import { spawnSync } from 'node:child_process';
+
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { findBrowser } from '../find-browser.mjs';
+import { join } from 'node:path';
+import { findBrowser, isBrowser, onPath } from '../find-browser.mjs';
 
 /** @typedef {import('./plain-browser.mjs').BrowserKind} BrowserKind */
 /** @typedef {'LevelDB' | 'SQLite'} Backend */
@@ -38,20 +38,8 @@ export function findKind(name) {
 }
 
 /** The path of a Firefox that can be started, or undefined. */
-function findFirefox() {
-  const onPath = (process.env.PATH ?? '')
-    .split(delimiter)
-    .filter((folder) => folder !== '')
-    .flatMap((folder) => FIREFOX_NAMES.map((name) => join(folder, name)));
-  return [...onPath, ...FIREFOX_PATHS].find((path) => existsSync(path) && reportsVersion(path));
-}
-
-/** @param {string} path */
-function reportsVersion(path) {
-  if (process.platform === 'win32') return true;
-  const { status, stdout } = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: 30_000 });
-  return status === 0 && /Firefox.*\d+\.\d+/.test(stdout);
-}
+const findFirefox = () =>
+  [...onPath(FIREFOX_NAMES), ...FIREFOX_PATHS].find((path) => isBrowser(path, /Firefox.*\d+\.\d+/));
 
 /**
  * Detects a profile's IndexedDB backend from its files. Returns undefined if it finds neither or both.

@@ -3,12 +3,11 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type CDPSession, chromium, type Page } from 'playwright';
+import type { CDPSession, Page } from 'playwright';
 import { coveredNodes, horizontalOverflow, overlappingParts, overlappingTexts } from '../../e2e/support/layout';
 import { clippedTexts, interceptedTaps, smallTargets, smallTexts, watchCanvases } from '../../e2e/support/readable';
-import { serve } from '../../src/cli/serve.mjs';
+import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
 import { root } from '../install.mjs';
 import { CLUSTERS, setUp } from './clusters';
 import { nameOf, SIZES, type Theme, VIEWS, type View } from './views';
@@ -71,16 +70,16 @@ if (!ensureBuild()) process.exit(1);
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 
-const server = await serve(dist, 0);
-const browser = await chromium.launch(browserLaunchOptions());
 const screenshots: Screenshot[] = [];
-try {
-  const page = await browser.newPage();
-  await page.addInitScript('globalThis.__name = (work) => work'); // tsx injects __name calls into evaluated functions
+await withSite(dist, (address) => withBrowser(async (browser) => takeScreenshots(await browser.newPage(), address)));
+console.log(`${screenshots.length} screenshots: ${join(folder, 'index.html')}`);
+
+async function takeScreenshots(page: Page, address: string): Promise<void> {
+  await page.addInitScript(DEFINE_NAME);
   await watchCanvases(page);
   await page.addInitScript(() => localStorage.setItem('ringside.choices', '{"promptDismissed":true}'));
   const touch = await page.context().newCDPSession(page);
-  await page.goto(`http://localhost:${server.port}/`);
+  await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);
   for (const [id, cluster] of Object.entries(CLUSTERS)) {
     const views = VIEWS[id as keyof typeof CLUSTERS].filter((view) =>
@@ -104,11 +103,7 @@ try {
     }
     writeFileSync(join(folder, 'index.html'), indexPage(screenshots)); // written early so that partial results can be viewed
   }
-} finally {
-  await browser.close();
-  server.close();
 }
-console.log(`${screenshots.length} screenshots: ${join(folder, 'index.html')}`);
 
 async function show(page: Page, touch: CDPSession, { size, look, stage = 'ring' }: View): Promise<void> {
   const { width, height, touch: enabled } = SIZES[size];

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { Browser } from 'playwright';
 import type { Lab } from '../../src/lab/api/lab-api';
+import { DEFINE_NAME } from '../browsers/automation.mjs';
 
 /** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
 async function createSiblings(lab: Lab): Promise<void> {
@@ -24,7 +25,7 @@ export async function takePictures(browser: Browser, address: string, folder: st
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
     await page.locator('[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
   };
-  await page.addInitScript('globalThis.__name = (work) => work'); // tsx injects __name calls into evaluated functions
+  await page.addInitScript(DEFINE_NAME);
   await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);
   await page.evaluate(

@@ -5,10 +5,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decode } from 'fast-png';
 import gifenc from 'gifenc';
-import { chromium } from 'playwright';
-import { serve } from '../../src/cli/serve.mjs';
+import type { Browser } from 'playwright';
+import { withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
 import { root } from '../install.mjs';
 import { takePictures } from './pictures';
 
@@ -62,14 +61,14 @@ const END_CARD_MS = 4000;
 const SCREENSHOT_STEP = 4;
 
 if (!ensureBuild()) process.exit(1);
-const server = await serve(dist, 0);
-const browser = await chromium.launch(browserLaunchOptions());
-try {
-  await takePictures(browser, `http://localhost:${server.port}/`, join(root, 'docs/pictures'));
+await withSite(dist, (address) => withBrowser((browser) => record(browser, address)));
+
+async function record(browser: Browser, address: string): Promise<void> {
+  await takePictures(browser, address, join(root, 'docs/pictures'));
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);
   await page.clock.install();
-  await page.goto(`http://localhost:${server.port}/#lesson=demo`);
+  await page.goto(`${address}#lesson=demo`);
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   await card.getByRole('checkbox').uncheck();
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -88,7 +87,4 @@ try {
   const gif = encodeGif([...frames, { png: await page.screenshot(), ms: END_CARD_MS }]);
   writeFileSync(join(root, 'docs/demo.gif'), gif);
   console.log(`docs/demo.gif: ${(frames.length * FRAME_MS) / 1000} s, ${Math.round(gif.length / 1000)} kB`);
-} finally {
-  await browser.close();
-  server.close();
 }

@@ -68,8 +68,9 @@ const textOf = (selector: string) => page.evaluate((_, css) => document.querySel
 const waitFor = (selector: string) => expect.poll(() => textOf(selector), { message: selector }).toBeDefined();
 const waitForNode = (node: string, state: string) => waitFor(`[data-ring] [data-node=${node}][data-state=${state}]`);
 
-async function click(testId: string): Promise<void> {
-  const selector = `[data-testid=${testId}]:enabled`;
+const click = (testId: string): Promise<void> => tap(`[data-testid=${testId}]:enabled`);
+
+async function tap(selector: string): Promise<void> {
   await waitFor(selector);
   await page.evaluate((_, css) => document.querySelector<HTMLElement>(css)?.click(), selector);
 }
@@ -198,10 +199,6 @@ async function studentPage(): Promise<void> {
   await expect.poll(() => teacher.room).toBeDefined();
   const poll = pollWithId(1);
   await teacher.publish({ activity: lessonWith(poll) });
-  const tap = async (selector: string) => {
-    await waitFor(selector);
-    await page.evaluate((_, css) => document.querySelector<HTMLElement>(css)?.click(), selector);
-  };
   await page.load(teacher.room?.invitation, '/join.html');
   await page.evaluate(() => document.querySelector('#name')?.setAttribute('value', 'Ann'));
   await tap('#join:not([hidden]) button');

@@ -1,40 +1,18 @@
 // `npm run soak`: runs many workers in a real browser under full load and faults for 30 minutes. Fails on memory
 // growth, a hang or a violated guarantee.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { chromium } from 'playwright';
 import { thrownMessage } from '../../src/base/lab-error';
-import { serve } from '../../src/cli/serve.mjs';
+import { withProfile, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
 import { Soak, type SoakPlan } from './run';
 
 const plan = planFromArguments();
 if (!ensureBuild()) process.exit(1);
-const problems = await soak().catch((thrown: unknown) => [thrownMessage(thrown)]);
+const soak = (address: string) => withProfile((page) => new Soak(page, plan, console.log).run(address));
+const problems = await withSite(dist, soak).catch((thrown: unknown) => [thrownMessage(thrown)]);
 for (const problem of problems) console.error(`FAILED: ${problem}`);
 if (problems.length === 0) console.log('Passed.');
 process.exitCode = problems.length > 0 ? 1 : 0;
-
-async function soak(): Promise<readonly string[]> {
-  const profile = mkdtempSync(join(tmpdir(), 'ringside-soak-')); // on disk, so that IndexedDB is not held in memory
-  const { port, close } = await serve(dist, 0);
-  const context = await chromium.launchPersistentContext(profile, {
-    ...browserLaunchOptions(),
-    serviceWorkers: 'block',
-  });
-  try {
-    const page = await context.newPage();
-    await page.addInitScript('globalThis.__name = (work) => work'); // tsx injects __name calls into evaluated functions
-    return await new Soak(page, plan, console.log).run(`http://localhost:${port}/`);
-  } finally {
-    await context.close();
-    close();
-    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
-  }
-}
 
 function planFromArguments(): SoakPlan {
   try {

@@ -1,6 +1,8 @@
 // The browser side of `npm run bench:storage`: compares the engine, raw IndexedDB and browser-level in one run on one
 // disk.
+
 import { BrowserLevel } from 'browser-level';
+import { realClock } from '../../src/cluster/wall-clock';
 import { type Engine, openEngine } from '../../src/storage/engine/engine';
 import { indexedDbDisk } from '../../src/storage/indexeddb/indexeddb-disk';
 
@@ -55,13 +57,8 @@ async function measureInterleaved(slices: number, contenders: readonly Contender
   return contenders.map(({ name, count }, i) => ({ name, value: (1_000 * count) / (ms[i] ?? 0) }));
 }
 
-const startTimer = (delayMs: number, onDue: () => void): (() => void) => {
-  const timer = setTimeout(onDue, delayMs);
-  return () => clearTimeout(timer);
-};
-
 async function open(name: string, options: { memtableBytes?: number; cacheBytes?: number } = {}): Promise<Engine> {
-  const disk = indexedDbDisk({ name, startTimer, onError: () => undefined });
+  const disk = indexedDbDisk({ name, startTimer: realClock.after, onError: () => undefined });
   return openEngine(disk, { memtableBytes: MEMTABLE_BYTES, onEvent: () => undefined, ...options });
 }
 

@@ -1,12 +1,13 @@
 // Kills the browser with SIGKILL during or after a cluster change. After a restart, membership, faults, settings and
 // acknowledged writes must be intact, and new writes must persist.
+
 import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { type RandomStream, randomStream } from '../../src/base/random';
-import type { BrowserKind, PlainBrowser } from '../browsers/plain-browser.mjs';
-import type { Harness } from './harness';
+import type { BrowserKind } from '../browsers/plain-browser.mjs';
+import { BrowserSession, type Harness } from './harness';
 import { BEFORE, CHANGES, type ChangeName, type ClusterSnapshot } from './page/lab-changes';
-import type { PageMessage, Task } from './page/task';
 
 export interface ChangeSpec {
   readonly kind: BrowserKind;
@@ -27,8 +28,6 @@ interface Round {
   readonly delay: number;
 }
 
-/** Only catches hangs; a busy machine can be ten times slower. */
-const RESPONSE_TIMEOUT_MS = 14 * 60_000;
 /** The approximate duration of a change. A mid-change kill happens at a random time within it. */
 const CHANGE_MS = 1_500;
 
@@ -92,61 +91,3 @@ function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: b
   if (side !== undefined && Object.entries(seen.values).every(isKnown)) return undefined;
   return `${JSON.stringify(seen)} instead of ${JSON.stringify(after)}`;
 }
-
-/** One browser session on the test page. */
-class BrowserSession {
-  readonly #browser: PlainBrowser;
-  readonly #heard: PageMessage[] = [];
-  #isDying = false;
-  #hasEnded = false;
-  #look = (): void => undefined;
-
-  constructor(harness: Harness, kind: BrowserKind, profile: string, task: Task) {
-    this.#browser = harness.open(kind, profile, task, (message) => {
-      if (!this.#isDying || message.kind !== 'Wrong') this.#heard.push(message); // ignore errors caused by the kill itself
-      this.#look();
-    });
-    const end = (): void => {
-      this.#hasEnded = true;
-      this.#look();
-    };
-    this.#browser.ended.then(end, end);
-  }
-
-  has(kind: PageMessage['kind']): boolean {
-    return this.#heard.some((message) => message.kind === kind);
-  }
-
-  /** Waits for a message of this kind. Rejects on a page error, browser exit or timeout. */
-  hears<Kind extends PageMessage['kind']>(kind: Kind): Promise<Extract<PageMessage, { kind: Kind }>> {
-    return new Promise((resolve, reject) => {
-      const timer = setTimeout(
-        () => reject(new Error(`timed out waiting for the page to report ${kind}`)),
-        RESPONSE_TIMEOUT_MS,
-      );
-      this.#look = () => {
-        for (const message of this.#heard) {
-          if (message.kind === 'Wrong') reject(new Error(message.message));
-          if (isOfKind(message, kind)) resolve(message);
-          if (message.kind === 'Wrong' || message.kind === kind) clearTimeout(timer);
-        }
-        if (!this.#hasEnded) return;
-        clearTimeout(timer);
-        reject(new Error(`the browser exited before reporting ${kind}`));
-      };
-      this.#look();
-    });
-  }
-
-  kill(): Promise<void> {
-    this.#isDying = true;
-    return this.#browser.kill();
-  }
-}
-
-const isOfKind = <Kind extends PageMessage['kind']>(
-  message: PageMessage,
-  kind: Kind,
-): message is Extract<PageMessage, { kind: Kind }> => message.kind === kind;
-
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

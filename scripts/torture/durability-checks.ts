@@ -1,17 +1,16 @@
 // The durability checks that `npm run torture` runs in each browser. Each prints a summary or throws on the first
 // failure.
+
 import { backendOf, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
 import type { BrowserKind } from '../browsers/plain-browser.mjs';
 import { shellOf } from '../find-browser.mjs';
 import { type ChangeSpec, changeRounds } from './change-rounds';
-import type { Harness } from './harness';
-import type { PageMessage, Task } from './page/task';
+import { BrowserSession, type Harness } from './harness';
 import { sigkillRounds } from './sigkill-rounds';
 
 /** Rounds per database, limited so that a failure is easy to narrow down. */
 const ROUNDS_PER_DATABASE = 100;
 const PROGRESS_INTERVAL = 25;
-const TASK_LIMIT_MS = 15 * 60_000;
 
 export interface Plan {
   readonly browsers: readonly KindName[];
@@ -43,9 +42,8 @@ export async function terminate(harness: Harness, plan: Plan, { name, kind }: Ta
   for (let left = plan.terminate, seed = plan.seed; left > 0; left -= ROUNDS_PER_DATABASE, seed++) {
     const rounds = Math.min(left, ROUNDS_PER_DATABASE);
     const spec = { database: `terminated ${seed}`, seed, rounds };
-    const reply = await runTask(harness, { name, kind }, profile, { kind: 'Terminate', spec });
-    if (reply.kind !== 'Terminated') throw new Error(`unexpected page message: ${JSON.stringify(reply)}`);
-    const { result } = reply;
+    const session = new BrowserSession(harness, kind, profile, { kind: 'Terminate', spec });
+    const { result } = await session.hears('Terminated').finally(() => session.kill());
     if (result.wrong !== undefined) throw new Error(`round ${result.rounds + 1}: ${result.wrong}`);
     for (const field of ['rounds', 'killedWhileOpening', 'acknowledged', 'landed'] as const)
       sum[field] += result[field];
@@ -75,9 +73,9 @@ export async function visitAndReturn(harness: Harness, plan: Plan, { name, kind 
   const profile = harness.freshProfile();
   const visits: number[] = [];
   for (const again of [false, true]) {
-    const reply = await runTask(harness, { name, kind }, profile, { kind: 'VisitLab', again });
-    if (reply.kind !== 'LabVisited') throw new Error(`the built page: ${JSON.stringify(reply)}`);
-    visits.push(reply.steps.length);
+    const session = new BrowserSession(harness, kind, profile, { kind: 'VisitLab', again });
+    const { steps } = await session.hears('LabVisited').finally(() => session.kill());
+    visits.push(steps.length);
   }
   expectBackend(name, profile);
   report(name, 'the built page keeps its data across a reload and a SIGKILL', { steps: visits });
@@ -95,23 +93,6 @@ export async function change(harness: Harness, plan: Plan, { name, kind }: Targe
     throw new Error(`${failures.length} clusters were restored incorrectly:\n${failures.join('\n')}`);
   const rounds = changes.rounds * changes.changes.length * changes.delays.length;
   report(name, `${rounds} browsers killed during cluster changes; every cluster was restored`, { seed, ...changes });
-}
-
-/** Runs a task, returns the page's first message and kills the browser. Rejects on timeout. */
-async function runTask(harness: Harness, { kind }: TargetBrowser, profile: string, task: Task): Promise<PageMessage> {
-  let timer: NodeJS.Timeout | undefined;
-  let resolveReply = (_: PageMessage): void => undefined;
-  const reply = new Promise<PageMessage>((resolve, reject) => {
-    resolveReply = resolve;
-    timer = setTimeout(() => reject(new Error(`${task.kind} took longer than ${TASK_LIMIT_MS} ms`)), TASK_LIMIT_MS);
-  });
-  const browser = harness.open(kind, profile, task, (message) => resolveReply(message));
-  try {
-    return await reply;
-  } finally {
-    clearTimeout(timer);
-    await browser.kill();
-  }
 }
 
 function expectBackend(name: KindName, profile: string): void {

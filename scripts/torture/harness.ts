@@ -1,14 +1,18 @@
 // Builds and serves the torture test pages, launches browsers on them and receives their messages.
+
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { build } from 'vite';
+import { json } from 'node:stream/consumers';
 import { serve } from '../../src/cli/serve.mjs';
 import { type BrowserKind, type PlainBrowser, startPlainBrowser } from '../browsers/plain-browser.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
 import type { MessageBatch, PageMessage, PageTask, Task } from './page/task';
+
+/** Only catches hangs; a busy machine can be ten times slower. */
+const RESPONSE_TIMEOUT_MS = 15 * 60_000;
 
 export class Harness {
   readonly #folder: string;
@@ -24,6 +28,7 @@ export class Harness {
   static async start(): Promise<Harness> {
     const folder = mkdtempSync(join(tmpdir(), 'ringside-torture-'));
     const pages = join(folder, 'pages');
+    const { build } = await import('vite'); // slow to load, and the memory check needs no page
     await build({
       root: join(root, 'scripts', 'torture', 'page'),
       base: './',
@@ -68,17 +73,69 @@ export class Harness {
   }
 
   #handleReport(request: IncomingMessage, response: ServerResponse): void {
-    let body = '';
-    request.setEncoding('utf8');
-    request.on('data', (part: string) => {
-      body += part;
-    });
-    request.on('error', () => undefined); // the browser was killed mid-request
-    request.on('end', () => {
-      response.end();
-      if (!request.complete) return;
-      const { token, messages } = JSON.parse(body) as MessageBatch;
-      for (const message of messages) this.#listeners.get(token)?.(message);
-    });
+    json(request).then(
+      (batch) => {
+        response.end();
+        const { token, messages } = batch as MessageBatch;
+        for (const message of messages) this.#listeners.get(token)?.(message);
+      },
+      () => response.destroy(), // the browser was killed mid-request
+    );
   }
 }
+
+/** One browser session on the test page. */
+export class BrowserSession {
+  readonly #browser: PlainBrowser;
+  readonly #heard: PageMessage[] = [];
+  #isDying = false;
+  #hasEnded = false;
+  #look = (): void => undefined;
+
+  constructor(harness: Harness, kind: BrowserKind, profile: string, task: Task) {
+    this.#browser = harness.open(kind, profile, task, (message) => {
+      if (!this.#isDying || message.kind !== 'Wrong') this.#heard.push(message); // ignore errors caused by the kill itself
+      this.#look();
+    });
+    const end = (): void => {
+      this.#hasEnded = true;
+      this.#look();
+    };
+    this.#browser.ended.then(end, end);
+  }
+
+  has(kind: PageMessage['kind']): boolean {
+    return this.#heard.some((message) => message.kind === kind);
+  }
+
+  /** Waits for a message of this kind. Rejects on a page error, browser exit or timeout. */
+  hears<Kind extends PageMessage['kind']>(kind: Kind): Promise<Extract<PageMessage, { kind: Kind }>> {
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(
+        () => reject(new Error(`timed out waiting for the page to report ${kind}`)),
+        RESPONSE_TIMEOUT_MS,
+      );
+      this.#look = () => {
+        for (const message of this.#heard) {
+          if (message.kind === 'Wrong') reject(new Error(message.message));
+          if (isOfKind(message, kind)) resolve(message);
+          if (message.kind === 'Wrong' || message.kind === kind) clearTimeout(timer);
+        }
+        if (!this.#hasEnded) return;
+        clearTimeout(timer);
+        reject(new Error(`the browser exited before reporting ${kind}`));
+      };
+      this.#look();
+    });
+  }
+
+  kill(): Promise<void> {
+    this.#isDying = true;
+    return this.#browser.kill();
+  }
+}
+
+const isOfKind = <Kind extends PageMessage['kind']>(
+  message: PageMessage,
+  kind: Kind,
+): message is Extract<PageMessage, { kind: Kind }> => message.kind === kind;

@@ -1,9 +1,11 @@
 // `npm run torture`: checks durability when workers and browsers are killed at random times. The seed fixes all random
 // choices, but what a kill interrupts depends on browser timing.
+
 import { parseArgs } from 'node:util';
 import { lackOfKind } from '../browsers/backend-probe.mjs';
 import { findKind, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
 import { change, type Plan, runSigkillChecks, terminate, visitAndReturn } from './durability-checks';
+import { Harness } from './harness';
 import { CHANGES, type ChangeName } from './page/lab-changes';
 import { watchMemory } from './write-memory';
 
@@ -31,7 +33,6 @@ if (plan.terminate + plan.sigkill + plan.changes.rounds > 0 || plan.visit) await
 process.exitCode = failures > 0 ? 1 : 0;
 
 async function runBrowserChecks(): Promise<void> {
-  const { Harness } = await import('./harness'); // imported lazily because it loads Vite
   const harness = await Harness.start();
   try {
     for (const name of plan.browsers) {

@@ -4,11 +4,61 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
+import { build } from 'vite';
+import { withFolder, withModuleSite, withProfile, withSite } from '../../browsers/automation.mjs';
 import { root } from '../../install.mjs';
-import { measureEngine } from './engine';
-import { measureInChromium } from './in-chromium';
+import { measureStorage, median, WRITES } from '../../storage/measure.mjs';
+import { startupScripts } from '../startup-scripts';
+import { measureInBrowser } from './in-browser';
 import { plotsPage } from './plots';
 import { type Series, tableText } from './series';
+
+const KEYS = 100_000;
+const ROUNDS = 3;
+
+/** The storage engine rows of the benchmark table. `npm run bench:storage` gives more detail. */
+async function measureEngine(): Promise<readonly Series[]> {
+  const rounds = await measureStorage(KEYS, ROUNDS);
+  const buildSeries = (name: string, goal: number, ours: string, theirs?: string): Series => {
+    const values = rounds.map(
+      (round) => Number(round.get(ours)) / (theirs === undefined ? 1 : Number(round.get(theirs))),
+    );
+    return {
+      name,
+      unit: theirs === undefined ? 'ms' : '× browser-level',
+      per: 'keys',
+      better: theirs === undefined ? 'less' : 'more',
+      points: [{ n: KEYS, value: median(values) }],
+      goal: { n: KEYS, value: goal },
+    };
+  };
+  return [
+    buildSeries('durable writes of the engine', 30, WRITES, 'browser-level: batches of 1,000'),
+    buildSeries('cold reads of the engine', 1, 'engine: get, no cache', 'browser-level: get'),
+    buildSeries('the engine reopened on 9 MiB of log', 500, 'engine: reopening (ms)'),
+  ];
+}
+
+/** Builds the app and the baseline page (limits-page.ts), and measures both in Chromium. */
+const measureInChromium = (): Promise<readonly Series[]> =>
+  withFolder(async (outDir) => {
+    await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
+    const measured = await withSite(outDir, (address) =>
+      withModuleSite('scripts/bench/table/limits-page.ts', (limits) =>
+        withProfile((page) => measureInBrowser(page, address, limits)),
+      ),
+    );
+    return [bundleSizeSeries(outDir), ...measured];
+  });
+
+const bundleSizeSeries = (folder: string): Series => ({
+  name: 'scripts loaded before the first live view',
+  unit: 'kB gzipped',
+  per: 'nodes',
+  better: 'less',
+  points: [{ n: 5, value: startupScripts(folder).gzippedBytes / 1000 }],
+  goal: { n: 5, value: 150 },
+});
 
 const OUT = join(root, 'bench-table');
 
