@@ -172,7 +172,7 @@ function Sidebar({ comparison, round, controls, children }: SidebarProps) {
   const [ref, size] = useSize<HTMLDivElement>();
   const lineHeight = ref.current === null ? 1 : Number.parseFloat(getComputedStyle(ref.current).lineHeight);
   return (
-    <div className="flex flex-col gap-3 text-xs @2xl:w-[33%] @2xl:max-w-md @2xl:min-w-64 @7xl:text-sm">
+    <div className="flex flex-col gap-3 text-xs @2xl:w-[33%] @2xl:max-w-md @2xl:min-w-64 in-[.lesson-stage]:@4xl:text-sm @7xl:text-sm">
       <div data-optional="" className="order-last @2xl:order-none">
         {controls}
       </div>
@@ -277,7 +277,7 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
   return (
     <>
       {last ? (
-        <RoundCost round={last} title={`The past repair at ${clockText(last.startedAt)} exchanged`} />
+        <RoundCost round={last} title={`Cost of the repair at ${clockText(last.startedAt)}`} />
       ) : (
         <PredictedCost scene={scene} />
       )}

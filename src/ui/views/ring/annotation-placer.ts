@@ -64,6 +64,13 @@ export class AnnotationPlacer {
     };
   }
 
+  /** Takes exactly this box, or returns undefined if it is not free. */
+  claim(box: Box): Box | undefined {
+    if (!this.isFree(box)) return undefined;
+    this.obstacles.boxes.push(box);
+    return box;
+  }
+
   /** Returns a free box inside the region, or undefined if none fits. */
   within({ labelAt, outline }: Region, size: Size): Box | undefined {
     return this.near(labelAt, size, (box) => samplesOf(grown(box, 4)).every((at) => isInsidePolygon(at, outline)));

@@ -34,7 +34,7 @@ export function drawHintDeliveries(
     const text = `hint to ${truncateMiddle(flight.to, 10)}`;
     context.font = `500 ${12 * scale}px ${sans}`;
     const width = context.measureText(text).width + 12 * scale;
-    const { x, y } = between(start, head, 0.6);
+    const { x, y } = between(start, head, 0.45);
     context.beginPath();
     context.roundRect(x - width / 2, y - 9 * scale, width, 18 * scale, 5);
     context.fill();

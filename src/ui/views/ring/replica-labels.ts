@@ -31,6 +31,8 @@ export interface ReplicaLabel {
 export interface KeyReplicas {
   readonly name: string;
   readonly home: readonly NodeId[];
+  /** The nodes that hold a hint for the key. */
+  readonly fallbacks: readonly NodeId[];
   /** One per home replica and per other node that stores the key. Empty if no version is known. */
   readonly labels: readonly ReplicaLabel[];
   readonly siblingCount: number;
@@ -64,7 +66,7 @@ export function keyReplicas(
     const names = value !== undefined && value.length <= MAX_VALUE_CHARACTERS ? value : labelsOf(key, holds);
     const held = holds.length === 0 ? 'empty,' : isListed ? names : String(holds.length);
     if (naming === 'value only') {
-      const stored = holds.length === 0 ? 'nothing' : isListed ? names.replace(/,$/, '') : `${held} versions`;
+      const stored = holds.length === 0 ? 'no value' : isListed ? names.replace(/,$/, '') : `${held} versions`;
       const pair = `${name} = ${stored}`;
       const isPair = version?.value !== undefined && pair.length <= MAX_VALUE_CHARACTERS;
       return [{ node, status: 'stored', text: isPair ? pair : stored, shortText: stored }];
@@ -84,7 +86,8 @@ export function keyReplicas(
   });
   const [only] = siblings.length === 1 ? siblings : [];
   const current = only && (only.value === undefined ? `the tombstone ${only.label}` : `version ${only.label}`);
-  return { name, home, labels, siblingCount: siblings.length, current };
+  const fallbacks = summary.hints.map(({ holder }) => holder);
+  return { name, home, fallbacks, labels, siblingCount: siblings.length, current };
 }
 
 const MAX_KEY_CHARACTERS = 18;

@@ -7,7 +7,7 @@ import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { nodeTextColour } from '../../format/node-colours';
-import { useShownLesson } from '../../state/lesson-player';
+import { shownBeside, useShownLesson } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
 import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
@@ -21,7 +21,7 @@ import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
 import { ReplicaPill } from './replica-pill';
-import { angleOf, TURN } from './ring-geometry';
+import { angleOf, between, polar, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 import { fewTokens } from './token-marks';
@@ -51,7 +51,6 @@ const REPLICA_STYLE: CalloutStyle = {
   insideRingCost: 0,
   otherSideCost: 20,
 };
-const SLOT_STYLE: CalloutStyle = { gaps: [6, 14], overBandCost: 0, insideRingCost: 0, otherSideCost: 0 };
 const MAX_SLOT_LABELS = 12;
 const NAME_FONT_PX = 14;
 const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
@@ -73,7 +72,15 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const occupied = useStableValue(occupiedBoxes(scene));
   const replicas = useStableValue(scene.selectedKey?.replicas.labels ?? []);
   const quorums = useStableValue(scene.quorums);
-  return <LabelLayer {...{ frame, annotations, replicas, quorums, occupied, scale }} isLesson={lesson !== undefined} />;
+  // Without the band, nothing else names the selected key.
+  const isAlone = lesson !== undefined && shownBeside(lesson).length === 0;
+  const caption = isAlone && !frame.hasBand && !frame.isCompact ? scene.selectedKey?.name : undefined;
+  return (
+    <LabelLayer
+      {...{ frame, annotations, replicas, quorums, caption, occupied, scale }}
+      isLesson={lesson !== undefined}
+    />
+  );
 }
 
 /** Whether this lesson step or the next has an unanswered question, which a predicted outcome could give away. */
@@ -92,7 +99,11 @@ function occupiedBoxes({ selectedKey, links }: RingScene): readonly Box[] {
     ...(marks === undefined ? [] : [marks.dot, ...marks.badges.map(({ at }) => at)]),
     ...links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition).map(({ mark }) => mark),
   ];
+  const onChangedLinks = links.flatMap(({ label, a, b }) =>
+    label === undefined ? [] : [0.25, 0.75].map((along) => between(a, b, along)),
+  );
   return [
+    ...onChangedLinks.map((at) => boxAround(at, 8, 8)),
     ...spots.map((at) => boxAround(at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS)),
     ...(marks?.label === undefined ? [] : [marks.label.box]),
     ...links.flatMap(({ label, labelAt }) => (label === undefined ? [] : [linkLabelBox(labelAt, label)])),
@@ -104,17 +115,19 @@ interface LabelLayerProps extends Pick<RingAnnotationsProps, 'frame' | 'scale'> 
   readonly replicas: readonly ReplicaLabel[];
   readonly quorums: readonly Quorum[];
   readonly occupied: readonly Box[];
+  readonly caption: string | undefined;
   readonly isLesson: boolean;
 }
 
 const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
-  const { frame, annotations, replicas, quorums, occupied, isLesson, scale } = props;
+  const { frame, annotations, replicas, quorums, caption, occupied, isLesson, scale } = props;
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
   const tokens = isCompact ? [] : fewTokens(frame);
   const slots =
     isCompact || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
   const description = [
+    caption === undefined ? '' : `Replicas of ${caption}.`,
     describeAnnotations(frame, annotations),
     ...replicas.map(({ node, text }) => `Replica ${node}: ${text}.`),
     ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
@@ -155,7 +168,9 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     }
     return null;
   };
-  const clientStyle = frame.hasBand ? CLIENT_STYLE : { ...CLIENT_STYLE, overBandCost: 0, insideRingCost: 0 };
+  const clientStyle = frame.hasBand
+    ? CLIENT_STYLE
+    : { ...CLIENT_STYLE, gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale), overBandCost: 0, insideRingCost: 20 };
   return (
     <svg
       role="img"
@@ -165,8 +180,12 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       fontSize={LABEL_FONT_PX}
       fontWeight="500"
       fill="var(--ink)"
-      className="pointer-events-none absolute inset-0"
+      className={`pointer-events-none absolute inset-0 ${isLesson ? 'z-1' : ''}`}
     >
+      {caption !== undefined &&
+        label('caption', 'key', [`Replicas of “${caption}”`, `“${fitText(caption, 90)}”`], 'var(--ink)', (size) =>
+          placer.claim({ x: 14 * scale, y: 9 * scale, ...size }),
+        )}
       {replicas.slice(0, MAX_REPLICA_LABELS).map((replica) => {
         const placed = placeReplica(placer, frame, replica, scale);
         return placed && <ReplicaPill key={replica.node} replica={replica} {...placed} scale={scale} />;
@@ -178,12 +197,14 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       })}
       {frame.isAtTokens &&
         tokens.length > 0 &&
-        label('wrap', 'wrap', ['hash wraps around', 'wraps'], 'var(--ink-2)', (size) => placer.atBand(0, size))}
+        label('wrap', 'wrap', ['hash wraps around', 'wraps'], 'var(--ink-2)', (size) =>
+          placer.near(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
+        )}
       {slots.map(({ node }, i) =>
         label(`slot ${i}`, 'remainder', [`hash mod ${slots.length} = ${i}`], colourOf(node), (size) =>
           frame.hasBand
             ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
-            : placer.beside(node, size, SLOT_STYLE)?.box,
+            : placer.near(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
         ),
       )}
       {quorums.map(({ op, nodes }) => {
@@ -231,12 +252,20 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   );
 });
 
-function placeName(placer: AnnotationPlacer, region: Region, { sides, isCompact }: RingFrame, scale: number) {
+function placeName(
+  placer: AnnotationPlacer,
+  region: Region,
+  { sides, isCompact, hasBand, layout }: RingFrame,
+  scale: number,
+) {
   const height = NAME_FONT_PX * scale;
   const { name, shortName } = region.group;
+  const isOutside = !hasBand && sides.length === 0;
+  const outwards = Math.atan2(region.labelAt.x - layout.centre.x, layout.centre.y - region.labelAt.y);
   const texts = sides.length === 0 ? [`Datacenter ${name}`, name, shortName] : [name, shortName];
   for (const text of texts.slice(isCompact ? 1 : 0)) {
-    const box = placer.within(region, { width: (textWidth(text, 700) * height) / LABEL_FONT_PX, height });
+    const size = { width: (textWidth(text, 700) * height) / LABEL_FONT_PX, height };
+    const box = (isOutside ? placer.atBand(outwards, size) : undefined) ?? placer.within(region, size);
     if (box !== undefined) return { text, box };
   }
   return undefined;

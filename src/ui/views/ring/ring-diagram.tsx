@@ -10,7 +10,7 @@ import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { inspectKey } from '../../state/clients';
-import { shownBeside, useGuidedLesson, useShownLesson } from '../../state/lesson-player';
+import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
@@ -37,24 +37,13 @@ export function RingDiagram() {
   const { view, live } = useView();
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
-  const lesson = useShownLesson();
-  const step = useStepScene();
+  const isLesson = useShownLesson() !== undefined; // the lesson's own text takes the place of the sentence
   const { scale } = useTheme();
   const frame = useRingFrame(size, view, scale);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode, scale);
-  const hasRoom = wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale;
-  // A lesson's own text takes the place of the sentence. Without the band, nothing else names the selected key.
-  const hasHeadline = lesson === undefined && hasRoom;
-  const isAlone = lesson !== undefined && shownBeside(lesson).length === 0;
-  const key =
-    isAlone && hasRoom && frame?.hasBand === false && !step?.hide?.includes('replica') && scene?.selectedKey?.name;
+  const hasHeadline = !isLesson && (wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale);
   return (
-    <div ref={whole} data-diagram="ring" className="@container relative flex h-full min-h-0 w-full flex-col">
-      {key && (
-        <p className="top-0 max-w-full px-3.5 pt-2 text-sm font-semibold wrap-anywhere @4xl:absolute @4xl:max-w-60 @4xl:px-6 @4xl:text-lg">
-          Replicas of “{key}”
-        </p>
-      )}
+    <div ref={whole} data-diagram="ring" className="@container flex h-full min-h-0 w-full flex-col">
       {hasHeadline && (
         <p
           data-headline=""
@@ -87,6 +76,8 @@ function RingParts({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const lesson = useGuidedLesson();
+  const hidesMessages = useStepScene()?.hide?.includes('message');
+  const stepStart = hidesMessages ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
 
@@ -146,7 +137,7 @@ function RingParts({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
         theme={theme}
         lingerUs={lingerAtPace(pace)}
         selected={selectedMessage}
-        stepStart={lesson?.phase === 'playing' ? undefined : lesson?.story.steps[lesson.step]?.from}
+        stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
       {tooltip !== undefined && tooltipAt !== undefined && (

@@ -141,15 +141,17 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? namedDots(frame, view, selectedNode, scale) : undefined;
   const { config } = useLab();
-  const replicaRole = (node: NodeId): string => {
+  /** The node's role for the selected key, if it has one. */
+  const roleOf = (node: NodeId): string | undefined => {
+    const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
+    if (!home.includes(node)) return fallbacks.includes(node) ? 'fallback' : undefined;
     if (config.replication !== 'primary-secondary') return 'replica';
-    return scene.selectedKey?.replicas.home[0] === node ? 'primary' : 'secondary';
+    return home[0] === node ? 'primary' : 'secondary';
   };
   return nodes.map((node) => {
     const at = points.get(node) ?? layout.centre;
     const status = nodeStatus(node, view, frame.sides);
     const part = scene.parts.get(node);
-    const isReplica = status.isPlain && scene.selectedKey?.replicas.home.includes(node) === true;
     return (
       <RingNode
         key={node}
@@ -168,7 +170,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         needed={status.needed}
         paused={status.paused}
         role={status.role}
-        label={isReplica ? replicaRole(node) : status.label}
+        label={node === frame.departed ? 'removed' : status.isPlain ? (roleOf(node) ?? status.label) : status.label}
         isNamed={named?.has(node) ?? true}
         condition={status.condition}
         rack={config.nodes.find(({ id }) => id === node)?.rack}

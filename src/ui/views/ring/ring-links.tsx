@@ -176,7 +176,8 @@ function ChangeLabel({ link, scale }: { readonly link: ShownLink; readonly scale
         fontSize={12 * scale}
         fill="var(--warn)"
         stroke="var(--stage)"
-        strokeWidth="4"
+        strokeWidth={6 * scale}
+        strokeLinejoin="round"
         paintOrder="stroke"
       >
         {link.label}

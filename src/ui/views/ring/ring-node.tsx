@@ -208,7 +208,8 @@ function NodeText({
     );
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  const note = condition ?? (isFallback ? `for ${clipped(standsInFor, 6)}` : undefined);
+  // A hint has its own label, which names the owner.
+  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipped(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
     <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>

@@ -27,10 +27,10 @@ export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf,
         d={marks.walk}
         fill="none"
         stroke="var(--ink-2)"
-        strokeWidth="1.6"
+        strokeWidth={1.6 * scale}
       />
       <line x1={foot.x} y1={foot.y} x2={dot.x} y2={dot.y} stroke="var(--ink)" strokeWidth="1.6" />
-      <circle cx={dot.x} cy={dot.y} r="5" fill="var(--ink)" />
+      <circle cx={dot.x} cy={dot.y} r={5 * scale} fill="var(--ink)" />
       {marks.badges.map((badge) => {
         const fallback = badge.rank > replicaCount;
         const live = isLive(badge.node);

@@ -11,7 +11,7 @@ interface TransferLinesProps {
   readonly view: Pick<ClusterView, 'transfers' | 'nodes'>;
   readonly frame: RingFrame;
   readonly scale: number;
-  /** Keeps the transfers of the latest ring change on screen, including those from a node that has left. */
+  /** Keeps the transfers of the latest ring change on screen. */
   readonly showsFinished: boolean;
 }
 
@@ -38,16 +38,16 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   const shown = [...transfers.values()].filter(({ state, source, gainer, keys }) =>
     state === 'running' ? isLive(source) && isLive(gainer) : showsFinished && keys > 0,
   );
-  const departed = shown.find(({ source }) => !points.has(source))?.source;
   const total = shown.reduce((sum, { keys }) => sum + keys, 0);
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
-    const to = points.get(gainer);
-    const segment = to && linkSegment(points.get(source) ?? layout.centre, to, layout.nodeRadius);
+    const [from, to] = [points.get(source), points.get(gainer)];
+    const segment = from && to && linkSegment(from, to, layout.nodeRadius);
     if (segment === undefined) return [];
     const { a, b } = segment;
     const text = countText(keys, 'key');
     const hasLabel = keys > 0 && (!showsFinished || shown.length <= MAX_LABELS);
     return {
+      source,
       id: `${source}>${gainer}`,
       colour: nodeColour(frame.indexOf(gainer)),
       transform: `translate(${a.x} ${a.y}) rotate(${(Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI})`,
@@ -62,18 +62,17 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   });
   return (
     <g pointerEvents="none" textAnchor="middle" dominantBaseline="central" fontSize={TEXT_SIZE * scale}>
-      {arrows.map(({ id, colour, transform, outline }) => (
-        <path key={id} data-transfer={id} transform={transform} d={outline} fill={colour} fillOpacity="0.75" />
+      {arrows.map(({ id, source, colour, transform, outline }) => (
+        <path
+          key={id}
+          data-transfer={id}
+          data-part={`from:${source}`}
+          transform={transform}
+          d={outline}
+          fill={colour}
+          fillOpacity="0.75"
+        />
       ))}
-      {departed !== undefined && (
-        <g transform={`translate(${layout.centre.x} ${layout.centre.y})`} fill="var(--ink-2)">
-          <circle r={layout.nodeRadius} fill="var(--stage)" stroke="var(--ink-2)" strokeDasharray="4 4" />
-          <text y="-0.6em" fontSize="1.25em" fontWeight="650">
-            {departed}
-          </text>
-          <text y="0.8em">removed</text>
-        </g>
-      )}
       <g
         fill="var(--ink)"
         fontWeight="600"

@@ -46,6 +46,8 @@ type Ring = ReturnType<typeof ringOf>;
 export interface RingFrame {
   readonly ring: Ring;
   readonly nodes: readonly NodeId[];
+  /** A removed node that is still drawn, because a lesson step shows its transfers. */
+  readonly departed: NodeId | undefined;
   /** The nodes' angles, in clockwise order. */
   readonly angles: ReadonlyMap<NodeId, number>;
   /** Each node has one token and is drawn at it. Otherwise the nodes are evenly spaced. */
@@ -108,7 +110,17 @@ export function useStepScene(): Scene | undefined {
 export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number): RingFrame | undefined {
   const lab = useLab();
   const { config } = lab;
-  const nodes = useNodes();
+  const step = useStepScene();
+  const members = useNodes();
+  const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
+  const departed = sources.find((source) => !members.includes(source));
+  const nodes = useMemo(
+    () =>
+      departed === undefined
+        ? members
+        : [...members, departed].sort((a, b) => colourIndexOf(lab, a) - colourIndexOf(lab, b)),
+    [members, departed, lab],
+  );
   const { changes, change } = view.ring;
   const facts = useMemo(() => {
     const ring = ringOf(config, changes);
@@ -127,7 +139,6 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       ? []
       : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
-  const step = useStepScene();
   const hides = (part: string) => step?.hide?.includes(part) === true;
   const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
@@ -150,6 +161,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
     return {
       ...facts,
       nodes,
+      departed,
       angles,
       isAtTokens,
       hasBand,
@@ -163,7 +175,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       points,
       paths,
     };
-  }, [facts, size, nodes, datacenters, sides, scale, lab, hasBand, cardCount, nodeScale]);
+  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, cardCount, nodeScale]);
 }
 
 /** `focus` is the node whose links are drawn when there are too many to draw all. */
@@ -177,7 +189,11 @@ export function useRingScene(
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const lesson = useGuidedLesson();
   if (frame === undefined) return undefined;
-  const request = requestInFocus(view, selectedRequest, selectedKey);
+  const inFocus = requestInFocus(view, selectedRequest, selectedKey);
+  const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
+  // A request that is left over from an earlier lesson step is not part of this one.
+  const request =
+    inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
   const shownKey = selectedKey ?? request?.key;
   const showsQuorums = lesson !== undefined && currentScene(lesson).highlight.includes('quorum');
   return {
@@ -185,7 +201,11 @@ export function useRingScene(
     suspicions: frame.layout.size === 'heat' ? [] : suspicionsOf(frame, view, focus),
     heat: frame.layout.size === 'heat' ? heatOf(frame.ring, view) : undefined,
     dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : dotsOf(frame, view),
-    parts: participantsOf(showsQuorums ? undefined : request),
+    parts: new Map(
+      [...participantsOf(request)].filter(
+        ([, { state, standsInFor }]) => !showsQuorums || (state === 'acknowledged' && standsInFor !== undefined),
+      ),
+    ),
     quorums: showsQuorums ? latestQuorums(view, shownKey) : [],
     selectedKey: shownKey === undefined ? undefined : keyScene(frame, shownKey, request, view, scale, lesson),
   };
@@ -223,7 +243,7 @@ function keyScene(
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
   // A lesson may be asking where a new key will go, so only its position is shown.
   const stops =
-    lesson?.phase === 'asking' && !view.versions.has(name)
+    lesson?.phase === 'asking' && frame.hasBand && !view.versions.has(name)
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
   const walk = walkOf(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
