@@ -149,9 +149,24 @@ test.describe('on a laptop screen', () => {
     expect(new URL(page.url()).hash).toBe('');
   });
 
+  test('a step that hides the ranges enlarges the nodes, and “Try it here” restores the whole ring', async ({
+    page,
+  }) => {
+    const nodeWidth = async () => (await page.locator('[data-ring] [data-node=n4]').boundingBox())?.width;
+    await page.goto('/#lesson=sloppy-quorums/2');
+    await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
+    await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
+    expect(await nodeWidth()).toBeGreaterThan(110);
+    await press(page, 'Try it here');
+    await expect(page.locator('[data-band]')).toHaveCount(5);
+    await expect(page.locator('[data-side]')).toHaveCount(2);
+    await expect(page.locator('[data-quorum]')).toHaveCount(0);
+  });
+
   test('the compared clusters of a lesson do not stay on screen after leaving it', async ({ page }) => {
-    await page.goto('/#lesson=quorum-overlap/2');
+    await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
+    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // although n4 has left both rings
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto('/#cluster');
     await expect(client(page)).toBeVisible();

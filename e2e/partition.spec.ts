@@ -1,6 +1,7 @@
 // The ring during a partition: sides, clients and hints, on screen and in a saved diagram.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { inPage, openQuiet } from './support/lab-page';
 import { clippedTexts, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
@@ -56,6 +57,9 @@ test('a hint is labelled with its owner and delivered after the partition heals'
 });
 
 test('side cards do not give away the answer to a lesson question', async ({ page }) => {
-  await page.goto('/#lesson=sloppy-quorums/3');
+  const lesson = JSON.parse(await readFile('src/course/content/lessons/sloppy-quorums.json', 'utf8'));
+  const [partition, write, read] = lesson.steps;
+  const steps = [{ do: [...partition.do, ...write.do], say: 'Two sides.', show: { key: 'price' } }, read];
+  await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...lesson, name: 'side-cards', steps }))}`);
   await expect(page.locator('[data-side="Side A"]')).toContainText('read: ?');
 });

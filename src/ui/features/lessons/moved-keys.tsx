@@ -22,8 +22,8 @@ export function MovedKeys() {
     <p className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg ${total === 0 ? 'invisible' : ''}`}>
       <strong className="font-semibold sm:block sm:text-2xl">
         {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countText(total, 'key')} moved`}
-      </strong>{' '}
-      {where}
+      </strong>
+      <span className="sm:hidden">:</span> {where}
     </p>
   );
 }

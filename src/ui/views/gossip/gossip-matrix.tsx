@@ -216,7 +216,7 @@ const Cell = memo(function Cell(props: CellProps) {
       data-part={`${symbol === undefined ? 'heartbeat' : kind}${observer === subject ? '' : ` of:${subject} by:${observer}`}`}
       tabIndex={props.isTabStop ? 0 : -1}
       aria-label={description}
-      className={`cursor-pointer rounded-md border p-0 leading-none tabular-nums -outline-offset-1 hover:border-ink-2 ${HEIGHTS[detail]} ${CELL_LOOKS[look]} ${props.isFocus ? 'outline-2 outline-ink focus-visible:outline-accent' : ''}`}
+      className={`cursor-pointer rounded-md border p-0 leading-none tabular-nums -outline-offset-1! hover:border-ink-2 ${HEIGHTS[detail]} ${CELL_LOOKS[look]} ${props.isFocus ? 'outline-2 outline-ink focus-visible:outline-accent' : ''}`}
     >
       {detail === 'words' && (
         <>

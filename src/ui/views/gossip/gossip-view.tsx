@@ -177,7 +177,7 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
               ? `What each peer believes about ${subject}`
               : 'What each node (row) has heard from each peer'
           }
-          grows={isWide}
+          grows={isWide || !(hasPlot || hasDetector)}
         >
           <div ref={matrix} className="@container grid grow">
             {matrixSize && (

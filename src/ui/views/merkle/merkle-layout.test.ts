@@ -23,6 +23,12 @@ function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeS
 const STAGE = { width: 620, height: 380 };
 
 describe('the Merkle layout', () => {
+  it('can withhold how many keys differ', () => {
+    expect(describeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
+      'bucket 3: n1 has aaaa, n2 has bbbb; 3 keys',
+    );
+  });
+
   it('descends to the differing bucket and collapses the matching subtrees', () => {
     const scene = sceneOf(4, [3]);
     expect(layoutTree(scene, STAGE, 3, false).nodes.map(({ id }) => describeNode(scene, id))).toEqual([

@@ -90,7 +90,7 @@ export function MerkleView() {
       detail={detail}
     >
       <div aria-busy={pending} className="flex grow flex-col gap-x-6 gap-y-3 @2xl:flex-row">
-        <div data-part="tree" className="flex min-w-0 flex-col gap-2 @2xl:flex-1">
+        <div data-part="tree" className="flex min-w-0 flex-col gap-2 only:grow @2xl:flex-1">
           <MerkleTree
             scene={scene}
             focus={choice.bucket ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined)}

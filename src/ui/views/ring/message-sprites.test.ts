@@ -33,6 +33,15 @@ describe('a message on the ring', () => {
     });
   });
 
+  it('stays in the still picture of a lesson step only if it travels or delivered a hint in that step', () => {
+    const still = (message: MessageView, time: number, stepStart = 0) =>
+      spritesAt({ inFlight: new Map(), ended: [message] }, { ...at(time), stepStart }).map(({ phase }) => phase);
+    const put = ended(11_000, 'delivered');
+    expect([still(put, 6000), still(put, 11_001), still(put, 6000, 2000)]).toEqual([['flying'], [], []]);
+    expect(still({ ...put, type: 'Gossip' }, 6000)).toEqual([]);
+    expect(still({ ...put, type: 'DeliverHint' }, 9_000_000)).toEqual(['arrived']);
+  });
+
   it('needs frames only from its departure to its arrival, and none if it is too fast to see', () => {
     const messages = { inFlight: new Map(), ended: [ended(11_000, 'delivered')] };
     expect([0, 6000, 11_000].map((time) => nextMotion(messages, time, 0))).toEqual([1000, 6000, Infinity]);

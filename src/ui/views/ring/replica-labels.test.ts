@@ -32,6 +32,13 @@ it('says which version each replica holds and whether it is current, stale or a 
     'n4 empty, stale',
   ]);
 
+  const plain = keyReplicas(lab.trace.latest(), KEY, preferenceListOf(lab.config, KEY), 'value only');
+  expect(plain.labels.map(({ text, status }) => `${text} ${status}`)).toEqual([
+    '"pen" stored',
+    '"pen" stored',
+    'no value stored',
+  ]);
+
   await lab.start('n4');
   await lab.partition([['n1'], ['n3']]);
   await phone.put(KEY, 'ink', { via: 'n1' });

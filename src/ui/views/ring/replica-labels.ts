@@ -44,6 +44,7 @@ const MAX_LISTED_VERSIONS = 2;
 const SYMBOLS = { current: '✓', stale: '✕' };
 
 const MAX_VALUE_CHARACTERS = 20;
+const MAX_PAIR_CHARACTERS = 16;
 
 /** A lesson names a single short version by its value, as its text does, and may leave out the status. */
 type Naming = 'version' | 'value' | 'value only';
@@ -68,7 +69,7 @@ export function keyReplicas(
     if (naming === 'value only') {
       const stored = holds.length === 0 ? 'no value' : isListed ? names.replace(/,$/, '') : `${held} versions`;
       const pair = `${name} = ${stored}`;
-      const isPair = version?.value !== undefined && pair.length <= MAX_VALUE_CHARACTERS;
+      const isPair = version?.value !== undefined && pair.length <= MAX_PAIR_CHARACTERS;
       return [{ node, status: 'stored', text: isPair ? pair : stored, shortText: stored }];
     }
     const plural = status === 'sibling' ? 'siblings' : isListed ? status : `${status} versions`;

@@ -124,8 +124,9 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
   const tokens = isCompact ? [] : fewTokens(frame);
+  const isCramped = isCompact && frame.hasBand;
   const slots =
-    isCompact || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
+    isCramped || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
   const description = [
     caption === undefined ? '' : `Replicas of ${caption}.`,
     describeAnnotations(frame, annotations),
@@ -210,7 +211,12 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       {quorums.map(({ op, nodes }) => {
         const spots = nodes.flatMap((node) => points.get(node) ?? []);
         const middle = { x: mean(spots, ({ x }) => x) ?? 0, y: mean(spots, ({ y }) => y) ?? 0 };
-        return label(op, 'quorum-name', [`${op} quorum`], QUORUM_COLOURS[op], (size) => placer.near(middle, size));
+        return label(op, 'quorum-name', [`${op} quorum`], QUORUM_COLOURS[op], (size) =>
+          placer.near(
+            spots.length > 1 ? middle : polar(middle, 1.6 * layout.nodeRadius + size.width / 2, -TURN / 4),
+            size,
+          ),
+        );
       })}
       {regions.map((region, i) => {
         const { group, border } = region;
@@ -243,7 +249,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
           isCompact || hints.length > MAX_HINT_LABELS ? undefined : placer.beside(hint.node, size, HINT_STYLE);
         return <HintLabel key={hint.node} frame={frame} hint={hint} callout={callout} scale={scale} />;
       })}
-      {(isCompact ? [] : clients).map((client) => {
+      {(isCramped ? [] : clients).map((client) => {
         const { width, height } = clientSize(client, isLesson);
         const callout = placer.beside(client.node, scaled(width, height), clientStyle);
         return callout && <ClientLabel key={client.name} client={client} callout={callout} scale={scale} />;

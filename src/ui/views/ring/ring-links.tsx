@@ -20,7 +20,7 @@ const MAX_DASHED = 60;
 const ACROSS_PARTITION_OPACITY = 0.21;
 /** On a shorter link a mark would hide the line itself. */
 const MIN_MARKED_LENGTH = 24;
-const MIN_ARROW_LENGTH = 80;
+const MIN_ARROW_LENGTH = 56;
 
 export function RingLinks({ links, hovered, intent, threatened, tinted, scale }: RingLinksProps) {
   const cuts = links.filter((link) => link.cut !== 'no' && !link.crossesPartition).length;

@@ -6,6 +6,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { annotationsOf, describeAnnotations } from './annotations';
+import { latestQuorums } from './node-status';
 import { partitionSides } from './partition-sides';
 
 const KEY = 'cart:alice';
@@ -79,6 +80,24 @@ it('shows the value, hints and client of each side, also at an earlier time', as
   await lab.runFor(10_000);
   expect(shown(lab)).toMatchObject({ sides: [], hints: [] });
   expect(shown(lab, KEY, lab.trace.atIndex(index)).text).toBe(text);
+  await lab.close();
+});
+
+it('marks a stale read, and finds the two quorums that did not overlap', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(100);
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
+  await lab.client('laptop').get(KEY, { via: 'n1' });
+  expect(shown(lab).clients).toMatchObject([
+    { response: 'stale: returns "pen"', tone: 'warn' },
+    { written: ' = "ink"', tone: 'ok' },
+  ]);
+  expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
+    ['write', 'n3', 'n4'],
+    ['read', 'n1', 'n2'],
+  ]);
   await lab.close();
 });
 
