@@ -2,7 +2,6 @@
 // its content changes.
 import { mean } from 'd3';
 import { memo } from 'react';
-import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
@@ -21,7 +20,7 @@ import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
 import { ReplicaPill } from './replica-pill';
-import { angleOf, between, polar, TURN } from './ring-geometry';
+import { angleOf, between, polar, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 import { fewTokens } from './token-marks';
@@ -141,34 +140,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const regions = regionsOf(layout, frame.angles, groups, frame.isAtTokens);
   const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()]);
   const scaled = (width: number, height: number) => ({ width: width * scale, height: height * scale });
-  const colourOf = (node: NodeId) => nodeTextColour(frame.indexOf(node));
-  /** Draws the first of `texts` for which `place` finds room. */
-  const label = (
-    key: string,
-    part: string,
-    texts: readonly string[],
-    fill: string,
-    place: (size: Size) => Box | undefined,
-  ) => {
-    for (const text of texts) {
-      const box = place(scaled(textWidth(text, 600), LABEL_FONT_PX));
-      if (box === undefined) continue;
-      return (
-        <text
-          key={key}
-          {...centreOf(box)}
-          {...CENTRED}
-          data-part={part}
-          fontSize={LABEL_FONT_PX * scale}
-          fontWeight="600"
-          fill={fill}
-        >
-          {text}
-        </text>
-      );
-    }
-    return null;
-  };
+  const draw = (label: TextLabel) => drawLabel(placer, label, scale);
   const clientStyle = frame.hasBand
     ? CLIENT_STYLE
     : { ...CLIENT_STYLE, gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale), overBandCost: 0, insideRingCost: 20 };
@@ -183,41 +155,14 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       fill="var(--ink)"
       className={`pointer-events-none absolute inset-0 ${isLesson ? 'z-1' : ''}`}
     >
-      {caption !== undefined &&
-        label('caption', 'key', [`Replicas of “${caption}”`, `“${fitText(caption, 90)}”`], 'var(--ink)', (size) =>
-          placer.claim({ x: 14 * scale, y: 9 * scale, ...size }),
-        )}
+      {caption !== undefined && draw(captionLabel(caption, scale))}
       {replicas.slice(0, MAX_REPLICA_LABELS).map((replica) => {
         const placed = placeReplica(placer, frame, replica, scale);
         return placed && <ReplicaPill key={replica.node} replica={replica} {...placed} scale={scale} />;
       })}
-      {tokens.map(({ token, node }) => {
-        const name = fitText(node, 80);
-        const texts = frame.isAtTokens ? [`${name}’s token`, name] : [name];
-        return label(`${token}`, 'token', texts, colourOf(node), (size) => placer.atBand(angleOf(token), size));
-      })}
-      {frame.isAtTokens &&
-        tokens.length > 0 &&
-        label('wrap', 'wrap', ['hash wraps around', 'wraps'], 'var(--ink-2)', (size) =>
-          placer.near(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
-        )}
-      {slots.map(({ node }, i) =>
-        label(`slot ${i}`, 'remainder', [`hash mod ${slots.length} = ${i}`], colourOf(node), (size) =>
-          frame.hasBand
-            ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
-            : placer.near(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
-        ),
-      )}
-      {quorums.map(({ op, nodes }) => {
-        const spots = nodes.flatMap((node) => points.get(node) ?? []);
-        const middle = { x: mean(spots, ({ x }) => x) ?? 0, y: mean(spots, ({ y }) => y) ?? 0 };
-        return label(op, 'quorum-name', [`${op} quorum`], QUORUM_COLOURS[op], (size) =>
-          placer.near(
-            spots.length > 1 ? middle : polar(middle, 1.6 * layout.nodeRadius + size.width / 2, -TURN / 4),
-            size,
-          ),
-        );
-      })}
+      {tokenLabels(frame, tokens, scale).map(draw)}
+      {slotLabels(frame, slots, scale).map(draw)}
+      {quorums.map((quorum) => draw(quorumLabel(frame, quorum)))}
       {regions.map((region, i) => {
         const { group, border } = region;
         const name = placeName(placer, region, frame, scale);
@@ -257,6 +202,86 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     </svg>
   );
 });
+
+interface TextLabel {
+  readonly part: string;
+  readonly id?: string;
+  /** In order of preference. */
+  readonly texts: readonly string[];
+  readonly fill: string;
+  readonly place: (placer: AnnotationPlacer, size: Size) => Box | undefined;
+}
+
+/** Draws the first text for which there is room. */
+function drawLabel(placer: AnnotationPlacer, { part, id = part, texts, fill, place }: TextLabel, scale: number) {
+  const height = LABEL_FONT_PX * scale;
+  for (const text of texts) {
+    const box = place(placer, { width: textWidth(text, 600) * scale, height });
+    if (box === undefined) continue;
+    return (
+      <text key={id} {...centreOf(box)} {...CENTRED} data-part={part} fontSize={height} fontWeight="600" fill={fill}>
+        {text}
+      </text>
+    );
+  }
+  return null;
+}
+
+const captionLabel = (key: string, scale: number): TextLabel => ({
+  part: 'key',
+  texts: [`Replicas of “${key}”`, `“${fitText(key, 90)}”`],
+  fill: 'var(--ink)',
+  place: (placer, size) => placer.claim({ x: 14 * scale, y: 9 * scale, ...size }),
+});
+
+function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonly Token[], scale: number) {
+  const labels = tokens.map(({ token, node }): TextLabel => {
+    const name = fitText(node, 80);
+    return {
+      part: 'token',
+      id: String(token),
+      texts: isAtTokens ? [`${name}’s token`, name] : [name],
+      fill: nodeTextColour(indexOf(node)),
+      place: (placer, size) => placer.atBand(angleOf(token), size),
+    };
+  });
+  const wrap: TextLabel = {
+    part: 'wrap',
+    texts: ['hash wraps around'],
+    fill: 'var(--ink-2)',
+    place: (placer, size) => placer.near(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
+  };
+  return isAtTokens && tokens.length > 0 ? [...labels, wrap] : labels;
+}
+
+/** Names each `modulo` slot at its arc or, without the band, below its node. */
+const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: readonly Token[], scale: number) =>
+  slots.map(
+    ({ node }, i): TextLabel => ({
+      part: 'remainder',
+      id: String(i),
+      texts: [`hash mod ${slots.length} = ${i}`],
+      fill: nodeTextColour(indexOf(node)),
+      place: (placer, size) =>
+        hasBand
+          ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
+          : placer.near(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
+    }),
+  );
+
+/** Names a quorum between its nodes, or to the left of its only node. */
+function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum): TextLabel {
+  const spots = nodes.flatMap((node) => points.get(node) ?? []);
+  const [x = 0, y = 0] = [mean(spots, (at) => at.x), mean(spots, (at) => at.y)];
+  return {
+    part: 'quorum-name',
+    id: op,
+    texts: [`${op} quorum`],
+    fill: QUORUM_COLOURS[op],
+    place: (placer, size) =>
+      placer.near({ x: spots.length > 1 ? x : x - 1.6 * layout.nodeRadius - size.width / 2, y }, size),
+  };
+}
 
 function placeName(
   placer: AnnotationPlacer,
