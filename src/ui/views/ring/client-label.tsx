@@ -10,13 +10,11 @@ interface ClientLabelProps {
   readonly scale: number;
 }
 
-const WIDTH = { min: 124, max: 190 };
+const WIDTH = { narrow: 124, min: 144, max: 190 };
 
 /** Depends only on the request, so that the label stays in place when the response arrives. */
 export const clientSize = ({ request, written }: ClientAnnotation, isWide: boolean) => ({
-  width: isWide
-    ? clamp(Math.ceil(textWidth(request + written)) + 13, written === '' ? 144 : WIDTH.min, WIDTH.max)
-    : WIDTH.min,
+  width: isWide ? clamp(Math.ceil(textWidth(request + written)) + 13, WIDTH.min, WIDTH.max) : WIDTH.narrow,
   height: 49,
 });
 

@@ -24,7 +24,7 @@ import { angleOf, between, polar, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 import { fewTokens } from './token-marks';
-import type { RingFrame, RingScene } from './use-ring-scene';
+import { type RingFrame, type RingScene, useStepScene } from './use-ring-scene';
 import { useStableValue } from './use-stable-value';
 
 interface RingAnnotationsProps {
@@ -67,9 +67,16 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
     hidesAvailability,
     lesson?.story.steps[lesson.step]?.from,
   );
-  const annotations = useStableValue(hidesText ? withoutUserText(all) : all);
+  // Hidden labels leave their room to the others, also on a ring beside the stage.
+  const hidden = useStepScene()?.hide ?? [];
+  const shown = {
+    ...all,
+    ...(hidden.includes('hint') && { hints: [] }),
+    ...(hidden.includes('request') && { clients: [] }),
+  };
+  const annotations = useStableValue(hidesText ? withoutUserText(shown) : shown);
   const occupied = useStableValue(occupiedBoxes(scene));
-  const replicas = useStableValue(scene.selectedKey?.replicas.labels ?? []);
+  const replicas = useStableValue(hidden.includes('replica') ? [] : (scene.selectedKey?.replicas.labels ?? []));
   const quorums = useStableValue(scene.quorums);
   // Without the band, nothing else names the selected key.
   const isAlone = lesson !== undefined && shownBeside(lesson).length === 0;

@@ -172,7 +172,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         role={status.role}
         label={node === frame.departed ? 'removed' : status.isPlain ? (roleOf(node) ?? status.label) : status.label}
         isNamed={named?.has(node) ?? true}
-        condition={status.condition}
+        condition={status.condition ?? (!status.isPlain && roleOf(node) === 'primary' ? 'primary' : undefined)}
         rack={config.nodes.find(({ id }) => id === node)?.rack}
         description={status.description}
         selected={selectedNode === node}
