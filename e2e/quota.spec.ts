@@ -28,7 +28,7 @@ test.afterAll(() => harness.close());
 
 /** Opens a storage engine on a test page whose origin is limited to `quotaSize` bytes. */
 async function openEnginePage(page: Page, quotaSize: number, memtableBytes = 400_000) {
-  const address = harness.address({ kind: 'OfferEngine', database: 'quota', memtableBytes });
+  const address = harness.taskUrl({ kind: 'OfferEngine', database: 'quota', memtableBytes });
   const { origin } = new URL(address);
   ownOrigins.add(origin);
   const session = await page.context().newCDPSession(page);
@@ -53,9 +53,9 @@ async function expectReadOnlyUntilThereIsRoom(
 ): Promise<void> {
   const state = () =>
     page.evaluate(async () => [
-      await window.engine?.refusal(),
+      await window.engine?.writeErrorCode(),
       await window.engine?.commit(),
-      await window.engine?.lost(),
+      await window.engine?.findLostKeys(),
     ]);
   await engine.setQuota(EXHAUSTED_QUOTA_BYTES);
   expect(await state()).toEqual(['disk-quota', 'disk-quota', []]);

@@ -37,7 +37,7 @@ export class FaultSchedule {
   }
 
   /** Returns the steps due at `labMs`: ends expired episodes and starts a replacement for each. */
-  due(labMs: number): readonly Step[] {
+  dueSteps(labMs: number): readonly Step[] {
     const { random } = this.#scene;
     const over = this.#underWay.filter(({ until }) => until <= labMs);
     this.#underWay = this.#underWay.filter(({ until }) => until > labMs);

@@ -43,7 +43,7 @@ class Target {
     return this.#send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   }
 
-  hear({ id, method, params, result }: CdpMessage): void {
+  onMessage({ id, method, params, result }: CdpMessage): void {
     if (id !== undefined) {
       this.#asked.get(id)?.(result);
       this.#asked.delete(id);
@@ -64,7 +64,7 @@ class Target {
     }
     if (method === 'Target.detachedFromTarget') this.#workers.delete(sessionId);
     if (method === 'Target.receivedMessageFromTarget')
-      this.#workers.get(sessionId)?.hear(JSON.parse(message) as CdpMessage);
+      this.#workers.get(sessionId)?.onMessage(JSON.parse(message) as CdpMessage);
   }
 
   async measure(): Promise<readonly Heap[]> {
@@ -94,7 +94,7 @@ export async function createHeapSampler(page: Page): Promise<() => Promise<reado
     'Target.detachedFromTarget',
     'Target.receivedMessageFromTarget',
   ] as const)
-    session.on(method, (params: unknown) => target.hear({ method, params }));
+    session.on(method, (params: unknown) => target.onMessage({ method, params }));
   await target.follow();
   return () => target.measure();
 }

@@ -8,13 +8,13 @@ function grownWith(mibAt: (line: number) => number, lines = LINES): readonly str
   const memory = new MemoryMonitor(['n1']);
   for (const line of lines) {
     const bytes = mibAt(line) * 1024 * 1024;
-    memory.take([
+    memory.addSample([
       { name: 'page', bytes },
       { name: 'n1', bytes: 10 },
       { name: 'n2', bytes: line }, // a restarted node, which is ignored
     ]);
   }
-  return memory.grown(['page', 'a node']);
+  return memory.growthFindings(['page', 'a node']);
 }
 
 describe('soak test memory check', () => {

@@ -19,7 +19,7 @@ export class MemoryMonitor {
   }
 
   /** Records a sample and returns a one-line summary. */
-  take(heaps: readonly Heap[]): string {
+  addSample(heaps: readonly Heap[]): string {
     const nodes = heaps.filter(({ name }) => this.#lasting.has(name));
     const node = nodes.reduce((sum, { bytes }) => sum + bytes, 0) / nodes.length;
     const others = heaps.filter(({ name }) => !/^n\d+$/.test(name));
@@ -29,7 +29,7 @@ export class MemoryMonitor {
   }
 
   /** Returns a message for each named heap that has grown. */
-  grown(names: readonly string[]): readonly string[] {
+  growthFindings(names: readonly string[]): readonly string[] {
     return names.flatMap((name) => {
       const line = fitLine((this.#measured.get(name) ?? []).map((bytes) => bytes / MIB));
       if (line === undefined || line.rise <= Math.max(SLACK_MIB, MAX_RISE * line.mean)) return [];

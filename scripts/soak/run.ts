@@ -83,9 +83,9 @@ export class Soak {
     for (let line = 1; line <= LINES; line++) {
       const at = await this.#breakThings(this.#begun + (line / LINES) * minutes * 60_000);
       if (at.events < MAX_EVENTS) this.#linesToFill = line;
-      this.#printProgress(at, this.#memory.take(await withTimeout(heaps())));
+      this.#printProgress(at, this.#memory.addSample(await withTimeout(heaps())));
     }
-    await this.#carryOut(this.#faults.end());
+    await this.#applyStepsInPage(this.#faults.end());
     return [...this.#memoryFindings(), ...(await this.#guaranteeFindings())];
   }
 
@@ -94,13 +94,13 @@ export class Soak {
     for (;;) {
       const now = await this.#pollStatus();
       if (performance.now() >= until) return now;
-      await this.#carryOut(this.#faults.due(now.labMs));
+      await this.#applyStepsInPage(this.#faults.dueSteps(now.labMs));
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
   }
 
   async #pollStatus(): Promise<SoakStatus> {
-    this.#monitor.take(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
+    this.#monitor.observe(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
     const now = await this.#runInPage(readStatus, undefined);
     const at = performance.now();
     if (now.operations > this.#progress.operations) this.#progress = { at, operations: now.operations };
@@ -112,9 +112,9 @@ export class Soak {
   }
 
   #memoryFindings(): readonly string[] {
-    if (this.#linesToFill <= LINES / 2) return this.#memory.grown(['page', 'conductor', 'a node']);
+    if (this.#linesToFill <= LINES / 2) return this.#memory.growthFindings(['page', 'conductor', 'a node']);
     this.#print('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
-    return this.#memory.grown(['conductor', 'a node']);
+    return this.#memory.growthFindings(['conductor', 'a node']);
   }
 
   /** Waits for repair to finish, then returns the guarantees that do not hold. */
@@ -122,7 +122,7 @@ export class Soak {
     await this.#runInPage(settle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
       await this.#runInPage(runFor, REPAIR_STEP_MS);
-      this.#monitor.take(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
+      this.#monitor.observe(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
       const guarantees = this.#monitor.check();
       const open = guarantees.filter(({ state }) => state === 'not-yet');
       if (open.length > 0 && passedMs < MAX_REPAIR_MS) continue;
@@ -133,7 +133,7 @@ export class Soak {
     }
   }
 
-  #carryOut(steps: readonly Step[]): Promise<void> {
+  #applyStepsInPage(steps: readonly Step[]): Promise<void> {
     return steps.length === 0 ? Promise.resolve() : this.#runInPage(applySteps, steps);
   }
 
@@ -173,7 +173,7 @@ class GuaranteeMonitor {
   }
 
   /** Records events. They must arrive in trace order, from the start of the run. */
-  take(events: readonly LabEvent[]): void {
+  observe(events: readonly LabEvent[]): void {
     for (const event of events) if (affectsGuarantees(event) && isWatched(event)) this.#events.push(event);
   }
 

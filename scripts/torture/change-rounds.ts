@@ -63,11 +63,11 @@ async function runRound(
   const first = new BrowserSession(harness, kind, profile, { kind: 'ChangeLab', change });
   let last = first;
   try {
-    await first.hears(delay === 0 ? 'LabChanges' : 'LabChanged');
+    await first.waitForMessage(delay === 0 ? 'LabChanges' : 'LabChanged');
     await sleep(delay === 0 ? random.integer(0, CHANGE_MS) : delay * 1000);
     await first.kill();
     last = new BrowserSession(harness, kind, profile, { kind: 'LookAtLab' });
-    const { sight } = await last.hears('LabSeen');
+    const { sight } = await last.waitForMessage('LabSeen');
     return describeDifference(sight, change, first.has('LabChanged'));
   } catch (thrown) {
     return String(thrown);

@@ -43,7 +43,7 @@ export async function terminate(harness: Harness, plan: Plan, { name, kind }: Ta
     const rounds = Math.min(left, ROUNDS_PER_DATABASE);
     const spec = { database: `terminated ${seed}`, seed, rounds };
     const session = new BrowserSession(harness, kind, profile, { kind: 'Terminate', spec });
-    const { result } = await session.hears('Terminated').finally(() => session.kill());
+    const { result } = await session.waitForMessage('Terminated').finally(() => session.kill());
     if (result.wrong !== undefined) throw new Error(`round ${result.rounds + 1}: ${result.wrong}`);
     for (const field of ['rounds', 'killedWhileOpening', 'acknowledged', 'landed'] as const)
       sum[field] += result[field];
@@ -74,7 +74,7 @@ export async function visitAndReturn(harness: Harness, plan: Plan, { name, kind 
   const visits: number[] = [];
   for (const again of [false, true]) {
     const session = new BrowserSession(harness, kind, profile, { kind: 'VisitLab', again });
-    const { steps } = await session.hears('LabVisited').finally(() => session.kill());
+    const { steps } = await session.waitForMessage('LabVisited').finally(() => session.kill());
     visits.push(steps.length);
   }
   expectBackend(name, profile);

@@ -58,11 +58,11 @@ export class Harness {
   open(kind: BrowserKind, profile: string, task: Task, onMessage: (message: PageMessage) => void): PlainBrowser {
     const token = ++this.#tokens;
     this.#listeners.set(token, onMessage);
-    return startPlainBrowser(kind, profile, this.address(task, token));
+    return startPlainBrowser(kind, profile, this.taskUrl(task, token));
   }
 
   /** Returns the URL of the page that runs this task. */
-  address(task: Task, token = 0): string {
+  taskUrl(task: Task, token = 0): string {
     const given: PageTask = { token, task };
     return `http://localhost:${this.#port}/index.html#${encodeURIComponent(JSON.stringify(given))}`;
   }
@@ -109,7 +109,7 @@ export class BrowserSession {
   }
 
   /** Waits for a message of this kind. Rejects on a page error, browser exit or timeout. */
-  hears<Kind extends PageMessage['kind']>(kind: Kind): Promise<Extract<PageMessage, { kind: Kind }>> {
+  waitForMessage<Kind extends PageMessage['kind']>(kind: Kind): Promise<Extract<PageMessage, { kind: Kind }>> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(
         () => reject(new Error(`timed out waiting for the page to report ${kind}`)),

@@ -58,7 +58,7 @@ export const PROBES = {
   'hints-full': 'a node reached its hint limit',
   'hint-outlives-window': 'a hint stayed because too few home replicas were known to have its versions',
   'hint-acknowledged-twice': 'an acknowledgement came for a hint that was gone',
-  'hint-grown-since-delivery': 'a hint had grown between its delivery and the acknowledgement',
+  'hint-grown-since-delivery': 'a hint gained versions between its delivery and the acknowledgement',
   'hint-lost': 'a hint could not be read for its delivery',
   'hint-expired': 'a hint was dropped: it was too old, and enough home replicas had its versions',
   'nothing-new': 'a replica received versions that it already had',

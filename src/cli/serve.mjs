@@ -52,7 +52,7 @@ export async function serve(folder, port, onPost, { host, isPortFixed, onUpgrade
   for (let tries = 0; tries < PORTS_TRIED; tries++) {
     const candidate = port === 0 ? 0 : port + tries;
     if (candidate > 65535) break;
-    const bound = await listenEverywhere(newServer, hosts, candidate);
+    const bound = await listenOnAllHosts(newServer, hosts, candidate);
     if (typeof bound !== 'string') return bound;
     if (port !== 0 && isPortFixed)
       throw new Error(`Port ${port} ${bound}. Free it, or choose another one with --port.`);
@@ -77,7 +77,7 @@ async function addressesFor(host) {
  * @param {number} wanted
  * @returns {Promise<{ port: number, close: () => void } | string>} the server, or the reason the port is unavailable
  */
-async function listenEverywhere(newServer, hosts, wanted) {
+async function listenOnAllHosts(newServer, hosts, wanted) {
   if (BROWSER_BLOCKED_PORTS.includes(wanted)) return 'is one that browsers refuse to open';
   /** @type {import('node:http').Server[]} */
   const servers = [];

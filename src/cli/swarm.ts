@@ -38,7 +38,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
   const began = Date.now();
   const elapsedSeconds = (): number => (Date.now() - began) / 1000;
   let next = given.first;
-  const take = (): number | undefined =>
+  const nextSeed = (): number | undefined =>
     next > given.last || elapsedSeconds() >= given.minutes * 60 ? undefined : next++;
   const timer = setInterval(() => console.log(report.progress(elapsedSeconds())), PROGRESS_EVERY_MS);
   const recordOutcome = (one: SeedReport): void => {
@@ -49,7 +49,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
   };
   const { operations, config, quorums = false, scenario } = given;
   const options: PlanOptions = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
-  await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, take, recordOutcome)));
+  await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, nextSeed, recordOutcome)));
   clearInterval(timer);
   for (const line of report.lines(elapsedSeconds())) console.log(line);
 }

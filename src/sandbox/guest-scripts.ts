@@ -122,8 +122,8 @@ export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = 
 export const UNDEFINED_MARK = '\0undefined';
 
 /**
- * Calls a function with a list of arguments, given as JSON text. Returns the whole result as JSON text, and the merged
- * value in it for CALL_SCRIPT to check.
+ * Adapts a function that takes separate arguments, which are given as JSON text. Returns the full result as JSON text,
+ * together with the merged value that CALL_SCRIPT checks.
  */
 export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
   const revive = (part) => {

@@ -15,10 +15,10 @@ export async function visitLab(again: boolean): Promise<readonly string[]> {
     await visit.put('kept', 'one');
     await visit.expectValues('kept', ['one']);
     await visit.lab.kill('n3');
-    await visit.until('n3 is shown dead', () => visit.drawn('[data-node=n3][data-state=dead]') === 1);
+    await visit.waitUntil('n3 is shown dead', () => visit.countElements('[data-node=n3][data-state=dead]') === 1);
     await visit.put('meanwhile', 'two');
     await visit.lab.start('n3');
-    await visit.until('n3 is shown live', () => visit.drawn('[data-state=live]') === NODES);
+    await visit.waitUntil('n3 is shown live', () => visit.countElements('[data-state=live]') === NODES);
     await visit.expectValues('kept', ['one'], 'n3');
     await visit.putByHand('typed', 'by hand');
     await visit.load();
@@ -48,7 +48,7 @@ class Visit {
     Object.assign(frame, { src: './lab/index.html', width: 1440, height: 900 });
     document.body.append(frame);
     this.#frame = frame;
-    await this.until('the page shows its nodes live', () => this.drawn('[data-state=live]') === NODES);
+    await this.waitUntil('the page shows its nodes live', () => this.countElements('[data-state=live]') === NODES);
     this.#window.addEventListener('error', ({ message }) => this.#errors.push(message));
     this.#window.addEventListener('unhandledrejection', ({ reason }) => this.#errors.push(String(reason)));
     await this.lab.speed('max');
@@ -77,17 +77,17 @@ class Visit {
     typeInto(valueField, value);
     button.click();
     const first = '[aria-label="Recent operations"] li';
-    await this.until(`the page shows the put of ${key}`, () => {
+    await this.waitUntil(`the page shows the put of ${key}`, () => {
       const text = this.#document.querySelector(first)?.textContent ?? '';
       return text.includes(key) && text.includes('ok');
     });
   }
 
-  drawn(selector: string): number {
+  countElements(selector: string): number {
     return this.#document.querySelectorAll(`[data-ring] [data-node]${selector}`).length;
   }
 
-  async until(what: string, condition: () => boolean): Promise<void> {
+  async waitUntil(what: string, condition: () => boolean): Promise<void> {
     const endMs = performance.now() + TIMEOUT_MS;
     while (!condition()) {
       if (performance.now() > endMs) throw new Error(`timed out after ${TIMEOUT_MS} ms waiting until ${what}`);

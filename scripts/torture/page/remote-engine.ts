@@ -62,7 +62,7 @@ export class RemoteEngine {
   }
 
   /** Attempts a write. Returns its error code, or undefined on success. */
-  refusal(): Promise<string | undefined> {
+  writeErrorCode(): Promise<string | undefined> {
     return codeOf(() => this.#here.append([{ key: utf8('refused'), value: utf8('') }]));
   }
 
@@ -75,7 +75,7 @@ export class RemoteEngine {
    * Returns the keys that lost an acknowledged value. A newer value is allowed, because a rejected write may be applied
    * once space is available.
    */
-  async lost(): Promise<readonly string[]> {
+  async findLostKeys(): Promise<readonly string[]> {
     const lost: string[] = [];
     for (const [key, value] of this.#acknowledged) {
       const found = await this.#here.get(utf8(key));

@@ -17,7 +17,7 @@ export interface QuorumPrediction extends Quorum {
   readonly fresh: readonly number[];
   /** How long after the acknowledgement 99.9 % of the reads see the write. */
   readonly freshAfterMs: number;
-  /** Medians. */
+  /** Median latencies. */
   readonly readMs: number;
   readonly writeMs: number;
 }
@@ -40,7 +40,7 @@ export function predictStaleness(settings: Latencies & Quorum, nodes: number): S
     { r, w: w - 1 },
     { r, w: w + 1 },
   ].filter((one) => Math.min(one.r, one.w) >= 1 && Math.max(one.r, one.w) <= n);
-  const prospects = candidates.map((quorum) => ({ quorum, prospect: reads.with(quorum.r, quorum.w) }));
+  const prospects = candidates.map((quorum) => ({ quorum, prospect: reads.forQuorums(quorum.r, quorum.w) }));
   const longest = Math.max(1, ...prospects.map(({ prospect }) => quantile(prospect.freshAfterMs, P999)));
   const times = Array.from({ length: POINTS + 1 }, (_, i) => (i * longest) / POINTS);
   return {

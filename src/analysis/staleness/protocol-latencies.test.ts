@@ -62,7 +62,7 @@ it.each<[string, SettingsInput & { r: number; w: number }]>([
   const measured: Measured[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) measured.push(...(await measure(settings, seed)));
   const lab = await create({ nodes: NODES, ...settings });
-  const { freshAfterMs, readMs, writeMs } = simulateStaleness(lab.config, NODES, 100_000, 1).with(
+  const { freshAfterMs, readMs, writeMs } = simulateStaleness(lab.config, NODES, 100_000, 1).forQuorums(
     settings.r,
     settings.w,
   );

@@ -57,7 +57,7 @@ it.skipIf(missing)(
     const isNear = (value: number, published: number, tolerance: number): boolean =>
       Math.abs(value - published) <= tolerance * published;
     const wrong = table.flatMap(({ config, R, W, mc2M }) => {
-      const { readMs, writeMs, freshAfterMs } = runs[config].with(R, W);
+      const { readMs, writeMs, freshAfterMs } = runs[config].forQuorums(R, W);
       const found = {
         Lr999: quantile(readMs, 0.999),
         Lw999: quantile(writeMs, 0.999),

@@ -67,7 +67,7 @@ export class ReadsAfterWrites {
   }
 
   /** REQUIRES: 1 ≤ r, w ≤ n. */
-  with(r: number, w: number): QuorumDistributions {
+  forQuorums(r: number, w: number): QuorumDistributions {
     const writeMs = this.#writeMs[w - 1] as Float64Array;
     const freshFromMs = this.#freshFromMs[r - 1] as Float64Array;
     return {

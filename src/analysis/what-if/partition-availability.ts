@@ -5,7 +5,7 @@ import type { Settings } from '../../protocol/settings';
 import { type Faults, type PredictedOutcome, RequestModel } from './request-model';
 
 export interface Availability {
-  /** Through how many of the side's nodes the request succeeds. */
+  /** The number of the side's nodes through which the request succeeds. */
   readonly through: 'all' | 'some' | 'none';
   /** A representative outcome: a failing one if there is any. */
   readonly answer: PredictedOutcome;

@@ -38,7 +38,7 @@ function keptAnywhere(
   nodes: ReadonlySet<NodeId>,
 ): (dot: Dot) => boolean {
   const siblings: readonly SiblingSummary[] = [...nodes].flatMap((node) => [
-    ...(copies.own(node, history.key)?.siblings ?? []),
+    ...(copies.replicaOn(node, history.key)?.siblings ?? []),
     ...copies.hintsOf(node, history.key).flat(),
   ]);
   if (settings.consistency !== 'cp') return accountedFor(history, siblings);

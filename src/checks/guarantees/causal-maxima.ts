@@ -75,7 +75,9 @@ function checkSiblings(
   const onlyForgottenSaw = (seenDot: Dot): boolean => {
     const isForgotten = forgottenByNow();
     return clock.every(({ actor, counter }) =>
-      ancestry.between(actor, 0, counter).every(({ dot, context }) => isForgotten(dot) || !covers(context, seenDot)),
+      ancestry
+        .versionsBetween(actor, 0, counter)
+        .every(({ dot, context }) => isForgotten(dot) || !covers(context, seenDot)),
     );
   };
   const wrong: SiblingError[] = [];
@@ -93,7 +95,7 @@ function checkSiblings(
   const seenByPurged = ancestry.seenBy(reaped);
   for (const { actor, counter } of clock) {
     const gone = Math.max(seen.get(actor) ?? 0, seenByPurged.get(actor) ?? 0);
-    for (const { dot } of ancestry.between(actor, gone, counter)) {
+    for (const { dot } of ancestry.versionsBetween(actor, gone, counter)) {
       if (present.has(versionId(dot))) continue;
       wrong.push({ dot, what: `lacks ${versionId(dot)}, which its clock covers and no known version supersedes` });
     }
@@ -118,7 +120,7 @@ function checkRegister({ ancestry }: KeyHistory, { clock, siblings }: ObservedSi
   }
   // Only each actor's last version can be the newest.
   const newest = clock
-    .flatMap(({ actor, counter }) => ancestry.between(actor, 0, counter).slice(-1))
+    .flatMap(({ actor, counter }) => ancestry.versionsBetween(actor, 0, counter).slice(-1))
     .reduce((best, { dot }) => (isLater(dot, best) ? dot : best), observed.dot);
   if (versionId(newest) === versionId(observed.dot) || counterOf(clock, newest.actor) < newest.counter) return [];
   return [

@@ -38,14 +38,14 @@ function coveredUnseen(
   const shown = new Set((siblings ?? []).map(({ dot }) => versionId(dot)));
   return context.flatMap(({ actor, counter }) => {
     const known = Math.max(superseded.get(actor) ?? 0, counterOf(given, actor), counterOf(untraced, actor));
-    const unknown = ancestry.between(actor, known, counter);
+    const unknown = ancestry.versionsBetween(actor, known, counter);
     return unknown.filter((version) => version.request !== request && !shown.has(versionId(version.dot)));
   });
 }
 
 // A version left by a torn commit has no creation event, so its ancestors are unknown.
 const isTraced = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
-  ancestry.between(actor, counter - 1, counter).length > 0;
+  ancestry.versionsBetween(actor, counter - 1, counter).length > 0;
 
 const violationOf = ({ at, node, key, op, request }: ResponseEvent, unseen: readonly CreatedVersion[]): Violation => ({
   at,

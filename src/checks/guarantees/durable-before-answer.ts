@@ -74,7 +74,7 @@ function acknowledgedTooEarly(
 ): readonly Violation[] {
   const dots = request === undefined ? undefined : minted.get(request);
   if (key === undefined || dots === undefined) return [];
-  const own = copies.own(node, key);
+  const own = copies.replicaOn(node, key);
   const hints = copies.hintsOf(node, key);
   const durable = dots.some(
     (dot) =>

@@ -34,7 +34,7 @@ export function gossipSanity({ events, olderThanTrace }: Run): readonly Violatio
 
 function checkStart({ views }: CheckState, event: LabEvent): readonly string[] {
   if (event.kind !== 'NodeStarted') return [];
-  const before = views.own(event.subject);
+  const before = views.ownHeartbeat(event.subject);
   if (before === undefined || event.incarnation > before.incarnation) return [];
   return [`${event.subject} started with incarnation ${event.incarnation}, but had ${before.incarnation} before`];
 }
@@ -76,13 +76,13 @@ function checkOwnHeartbeat(
   node: NodeId,
   { incarnation, heartbeat }: EventOf<'HeartbeatRaised'>,
 ): readonly string[] {
-  const before = views.own(node);
+  const before = views.ownHeartbeat(node);
   if (before === undefined || isNewer({ incarnation, heartbeat }, before)) return [];
   return [`${node} regressed from ${heartbeatText(before)} to ${heartbeatText({ incarnation, heartbeat })}`];
 }
 
 function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
-  const raised = views.own(of);
+  const raised = views.ownHeartbeat(of);
   const before = views.rowAt(node, of);
   const stale = before !== undefined && !isNewer(heard, before);
   const invented = raised !== undefined && isNewer(heard, raised);
@@ -136,7 +136,7 @@ function checkRefutation(
   node: NodeId,
   { incarnation }: EventOf<'SuspicionRefuted'>,
 ): readonly string[] {
-  const own = views.own(node)?.incarnation ?? 0;
+  const own = views.ownHeartbeat(node)?.incarnation ?? 0;
   return incarnation > own ? [] : [`${node} refuted with incarnation ${incarnation}, but has ${own} already`];
 }
 

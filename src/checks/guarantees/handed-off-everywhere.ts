@@ -60,14 +60,14 @@ class Owners {
 
   sentBy(sender: NodeId, { key, hintFor }: HandOff): readonly SiblingSummary[] {
     if (hintFor !== undefined) return this.#replicas.hint(sender, hintFor, key) ?? [];
-    return this.#replicas.own(sender, key)?.siblings ?? [];
+    return this.#replicas.replicaOn(sender, key)?.siblings ?? [];
   }
 
   has(owner: NodeId, sender: NodeId, key: string, sibling: SiblingSummary): boolean {
     const acknowledged = this.#acknowledged.get(nameOf(owner, sender, key));
     const lost = acknowledged?.lost === true ? acknowledged.had : undefined;
     const purged = this.#purged.get(`${owner} ${key}`);
-    return [this.#replicas.own(owner, key), lost, purged, this.#confirmed.get(key)].some(
+    return [this.#replicas.replicaOn(owner, key), lost, purged, this.#confirmed.get(key)].some(
       (copy) => copy !== undefined && this.#isIn(copy, key, sibling),
     );
   }
@@ -79,7 +79,7 @@ class Owners {
 
   apply(event: LabEvent): void {
     if (event.kind === 'TombstoneReaped' && event.node !== 'lab') {
-      const tombstone = this.#replicas.own(event.node, event.key);
+      const tombstone = this.#replicas.replicaOn(event.node, event.key);
       if (tombstone !== undefined) this.#purged.set(`${event.node} ${event.key}`, tombstone);
       if (tombstone !== undefined && event.because === 'confirmed') this.#confirmed.set(event.key, tombstone);
     }
@@ -91,7 +91,7 @@ class Owners {
     if (event.kind === 'EngineRecovered' && event.lostBytes > 0) this.#recordDataLoss(event.node);
     if (event.kind === 'MessageSent' && event.type === 'AcknowledgeHandOff' && event.key !== undefined) {
       const { node: owner, to: sender, key } = event;
-      const had = this.#replicas.own(owner, key);
+      const had = this.#replicas.replicaOn(owner, key);
       this.#acknowledged.set(nameOf(owner, sender, key), { owner, key, had, lost: false });
     }
   }

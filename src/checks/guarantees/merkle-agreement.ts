@@ -78,7 +78,7 @@ function checkComparison(
   if (!isQuiet) return undefined;
   const key = keysOfRange
     .get(range)
-    ?.find((one) => contentOf(copies.own(node, one)) !== contentOf(copies.own(peer, one)));
+    ?.find((one) => contentOf(copies.replicaOn(node, one)) !== contentOf(copies.replicaOn(peer, one)));
   const says = `${node} and ${peer} compared the roots of ${range}`;
   if (root.mine !== root.theirs) {
     return key === undefined

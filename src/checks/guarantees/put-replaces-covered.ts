@@ -52,7 +52,7 @@ function stateBeforeWrite(
 ): LocalState | undefined {
   if (event.node === 'lab') return undefined;
   if (event.kind === 'VersionStored' && event.key === key && event.cause === 'coordinated') {
-    return copies.own(event.node, key) ?? EMPTY_STATE;
+    return copies.replicaOn(event.node, key) ?? EMPTY_STATE;
   }
   if (event.kind !== 'HintStored' || event.key !== key) return undefined;
   const siblings = copies.hint(event.node, event.owner, key);

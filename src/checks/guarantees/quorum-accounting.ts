@@ -127,7 +127,7 @@ function onVersionCreated(
   }
   // A replica may already hold a newer register write, which counts as having this one.
   const owners = [...tally.primaries].filter((primary) => {
-    const own = copies.own(primary, key);
+    const own = copies.replicaOn(primary, key);
     return own !== undefined && accounted.inReplica(key, own, dot);
   });
   tally.durable.set(versionId(dot), { dot, owners: new Set(owners), homes: new Set(owners) });

@@ -114,7 +114,7 @@ export class LinearizationSearch {
       const operation = operationAt(entry);
       if (isValidRead(this.#operationAt(operation), value)) this.#place(operation, lifted);
       // Placing an operation removes its return, which may expose more calls later in the list.
-      entry = this.#timeline.after(entry);
+      entry = this.#timeline.nextEntry(entry);
     }
   }
 
@@ -125,7 +125,7 @@ export class LinearizationSearch {
     const wanted = new Set<RegisterValue>();
     let anything = false;
     let entry = this.#timeline.first;
-    for (; !isReturn(entry); entry = this.#timeline.after(entry)) {
+    for (; !isReturn(entry); entry = this.#timeline.nextEntry(entry)) {
       this.#stepsLeft--;
       const closed = operationAt(entry);
       const { input, output } = this.#operationAt(closed);

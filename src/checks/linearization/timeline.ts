@@ -42,14 +42,14 @@ export class Timeline {
   }
 
   get first(): Entry {
-    return this.after(this.#head);
+    return this.nextEntry(this.#head);
   }
 
-  after(entry: Entry): Entry {
+  nextEntry(entry: Entry): Entry {
     return this.#next[entry] ?? this.#head;
   }
 
-  /** Removes an operation. `after` still works on its call entry, so iteration can continue. */
+  /** Removes an operation. `nextEntry` still works on its call entry, so iteration can continue. */
   lift(operation: number): void {
     this.#unlink(returnOf(operation));
     this.#unlink(callOf(operation));
@@ -69,11 +69,11 @@ export class Timeline {
   }
 
   #unlink(entry: Entry): void {
-    this.#link(this.#previous[entry] ?? this.#head, this.after(entry));
+    this.#link(this.#previous[entry] ?? this.#head, this.nextEntry(entry));
   }
 
   #relink(entry: Entry): void {
     this.#next[this.#previous[entry] ?? this.#head] = entry;
-    this.#previous[this.after(entry)] = entry;
+    this.#previous[this.nextEntry(entry)] = entry;
   }
 }

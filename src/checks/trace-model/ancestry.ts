@@ -42,7 +42,7 @@ export class Ancestry {
   }
 
   /** The versions of an actor with counters above `after`, up to `upTo`. */
-  between(actor: string, after: number, upTo: number): readonly CreatedVersion[] {
+  versionsBetween(actor: string, after: number, upTo: number): readonly CreatedVersion[] {
     const line = this.#byActor.get(actor);
     if (line === undefined || after >= upTo) return [];
     return line.versions.slice(countUpTo(line.counters, after), countUpTo(line.counters, upTo));

@@ -51,7 +51,7 @@ function historyIn(histories: Map<string, KeyHistory>, replicas: ReplicaTracker,
     byRequest: new Map(),
     reaped: [],
     primaries: [],
-    held: (node) => replicas.own(node, key),
+    held: (node) => replicas.replicaOn(node, key),
   };
   histories.set(key, history);
   return history;

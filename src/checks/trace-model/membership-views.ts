@@ -33,7 +33,7 @@ export class MembershipViews {
   #initialMembers: readonly NodeId[] = [];
 
   /** Returns the highest heartbeat that the node itself has issued. */
-  own(node: NodeId): Heartbeat | undefined {
+  ownHeartbeat(node: NodeId): Heartbeat | undefined {
     return this.#own.get(node);
   }
 

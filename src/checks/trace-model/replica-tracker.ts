@@ -28,7 +28,7 @@ export class ReplicaTracker {
   readonly #disks = new Map<NodeId, Disk>();
 
   /** Returns the node's replica of the key, excluding hints. */
-  own(node: NodeId, key: string): TrackedReplica | undefined {
+  replicaOn(node: NodeId, key: string): TrackedReplica | undefined {
     return this.#disks.get(node)?.own.get(key);
   }
 

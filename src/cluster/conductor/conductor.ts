@@ -77,7 +77,7 @@ export class Conductor {
     const isAnswered = (request: RequestId): boolean => run.isAnswered(request);
     const stuckRequest = (): RequestId | undefined =>
       at === undefined && answered.every((request) => run.pausedFor(request) !== undefined) ? answered[0] : undefined;
-    await this.#driver.reach({
+    await this.#driver.runUntilGoal({
       limit: at ?? addTime(run.now, STUCK_AFTER_US),
       drives: () => true,
       isMet: () => answered.some(isAnswered) || stuckRequest() !== undefined,
@@ -129,7 +129,7 @@ export class Conductor {
       return idle;
     };
     if (!(await this.#runTowards({ limit, drives, isMet }, wakeConditions))) return false;
-    return idle ? [] : run.unfinished();
+    return idle ? [] : run.pendingWork();
   }
 
   /** Runs exactly the next event. Returns false if no event is scheduled. */
@@ -226,7 +226,7 @@ export class Conductor {
   ): Promise<boolean> {
     const driver = this.#driver;
     if (wakeConditions === undefined) {
-      await driver.reach(goal);
+      await driver.runUntilGoal(goal);
       return true;
     }
     const { answered, at = goal.limit } = wakeConditions;
@@ -235,7 +235,7 @@ export class Conductor {
       met = goal.isMet();
       return met || answered.some((request) => driver.run.isAnswered(request));
     };
-    const stoppedEarly = await driver.reach({ ...goal, limit: labTime(Math.min(goal.limit, at)), isMet });
+    const stoppedEarly = await driver.runUntilGoal({ ...goal, limit: labTime(Math.min(goal.limit, at)), isMet });
     return met || (!stoppedEarly && goal.limit <= at);
   }
 

@@ -104,7 +104,7 @@ export class Driver {
   }
 
   /** Resolves to whether the goal was met by its time limit. */
-  reach(goal: Pick<Goal, 'limit' | 'drives' | 'isMet'>): Promise<boolean> {
+  runUntilGoal(goal: Pick<Goal, 'limit' | 'drives' | 'isMet'>): Promise<boolean> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
     if (this.#goals.count >= MAX_GOALS) {
       return Promise.reject(

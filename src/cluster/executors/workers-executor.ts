@@ -12,7 +12,7 @@ import { type ExportedFile, exportFiles } from '../../storage/import-export/expo
 import { replaceFiles } from '../../storage/import-export/import-files';
 import { QUARANTINE_FOLDER, quarantineDisk, withQuarantinedFiles } from '../../storage/import-export/quarantine';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
-import { databasesUnder } from '../../storage/indexeddb/list-databases';
+import { listDatabases } from '../../storage/indexeddb/list-databases';
 import type { WallClock } from '../wall-clock';
 import type { DiskSummary } from '../wire/disk-summary';
 import type { Executor } from '../wire/executor';
@@ -99,7 +99,7 @@ export class WorkersExecutor implements Executor {
         : (await worker.request({ kind: 'Export' }, 'Exported')).files;
     const name = this.#quarantineName(node);
     // Opening a database that does not exist would create it.
-    const exists = (await databasesUnder(name)).length > 0;
+    const exists = (await listDatabases(name)).length > 0;
     return runSteps(withQuarantinedFiles(files, exists ? this.#diskAt(name) : undefined));
   }
 
@@ -110,7 +110,7 @@ export class WorkersExecutor implements Executor {
     const { inspectStoppedNode } = await import('../node/inspect-node');
     // Opening a database that does not exist would create it.
     const name = nodeResource(this.#options.lab, node);
-    const disk = (await databasesUnder(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
+    const disk = (await listDatabases(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
     return runSteps(inspectStoppedNode(node, settings, disk, query));
   }
 
@@ -137,7 +137,7 @@ export class WorkersExecutor implements Executor {
   // The lab's other databases start with a dot, which node names cannot.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
     const prefix = nodeResource(this.#options.lab, '');
-    const names = (await databasesUnder(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
+    const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
     return [...new Set(names)].filter((name) => !name.startsWith('.')).map(nodeId);
   }
 

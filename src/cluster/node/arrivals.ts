@@ -6,12 +6,12 @@ export class Arrivals {
   /** Counts by window that have not been added to the total yet. */
   readonly #recent = new Map<number, number>();
 
-  take(window: number, messages: number): void {
+  recordArrival(window: number, messages: number): void {
     this.#recent.set(window, (this.#recent.get(window) ?? 0) + messages);
   }
 
   /** Number of messages received from earlier windows. REQUIRES: `window` never decreases between calls. */
-  before(window: number): number {
+  countBefore(window: number): number {
     for (const [sentIn, messages] of this.#recent) {
       if (sentIn >= window) continue;
       this.#settled += messages;

@@ -101,7 +101,7 @@ export class LoadClients {
   }
 
   /** Records a response. Returns false if it is not for an open load request. */
-  take({ request, outcome, siblings, context }: ClientReply, now: LabTime): boolean {
+  onReply({ request, outcome, siblings, context }: ClientReply, now: LabTime): boolean {
     const open = this.#open.get(request);
     if (open === undefined) return false;
     this.#open.delete(request);

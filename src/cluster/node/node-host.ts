@@ -113,7 +113,7 @@ export class NodeHost {
 
   /** Number of messages sent before the grant's window that have not arrived yet. */
   missingFor({ window, expect }: Grant): number {
-    return expect - this.#arrivals.before(window);
+    return expect - this.#arrivals.countBefore(window);
   }
 
   /** Queues a batch. Returns false if it was sent before this start of the node. */
@@ -123,7 +123,7 @@ export class NodeHost {
     for (const { id, order, due, message, untraced = false } of batch.envelopes) {
       this.#queue.push({ kind: 'Message', at: due, source, order, from: batch.from, id, message, untraced });
     }
-    this.#arrivals.take(batch.window, batch.envelopes.length);
+    this.#arrivals.recordArrival(batch.window, batch.envelopes.length);
     return true;
   }
 
@@ -355,7 +355,7 @@ export class NodeHost {
             output.to,
             output.message,
             this.#now,
-            this.#outboxes.to(output.to),
+            this.#outboxes.outboxFor(output.to),
             this.#traceFilter.hidesMessage(output.message),
           );
           break;
@@ -368,7 +368,7 @@ export class NodeHost {
           this.#setTimer(output.afterUs, output.timer);
           break;
         case 'Reply':
-          if (isLoadRequest(output.reply.request)) this.#loads.take(output.reply, this.#now);
+          if (isLoadRequest(output.reply.request)) this.#loads.onReply(output.reply, this.#now);
           else this.#replies.push({ at: this.#now, reply: output.reply });
           break;
         case 'Event':

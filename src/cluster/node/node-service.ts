@@ -51,7 +51,7 @@ export class NodeService {
     try {
       switch (request.kind) {
         case 'Listen':
-          this.#channels = new NodeChannels(request, this.#openChannel, (batch) => this.#take(batch));
+          this.#channels = new NodeChannels(request, this.#openChannel, (batch) => this.#onBatch(batch));
           return { kind: 'Listening' };
         case 'Start':
           return await this.#start(request.spec, request.lab);
@@ -85,7 +85,7 @@ export class NodeService {
       post: (batch) => this.#channels?.post(lab, batch),
     });
     this.#running = { host, spec };
-    for (const batch of this.#early) this.#take(batch);
+    for (const batch of this.#early) this.#onBatch(batch);
     this.#early = [];
     return { kind: 'Started', report: await host.start() };
   }
@@ -103,7 +103,7 @@ export class NodeService {
     return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeign()) };
   }
 
-  #take(batch: Batch): void {
+  #onBatch(batch: Batch): void {
     if (this.#running === undefined) {
       if (this.#early.length < MAX_EARLY_BATCHES) this.#early.push(batch);
       return;

@@ -6,7 +6,7 @@ import type { SentCount } from '../wire/grant';
 export class Outboxes {
   readonly #byDestination = new Map<NodeId, Envelope[]>();
 
-  to(node: NodeId): Envelope[] {
+  outboxFor(node: NodeId): Envelope[] {
     let outbox = this.#byDestination.get(node);
     if (outbox === undefined) {
       outbox = [];

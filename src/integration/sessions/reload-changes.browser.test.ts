@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { openWorkerConductor } from '../../lab/conductor-client/worker-conductor';
 import { RingLab } from '../../lab/facade/ring-lab';
 import { settingsFrom } from '../../protocol/settings';
-import { databasesUnder } from '../../storage/indexeddb/list-databases';
+import { listDatabases } from '../../storage/indexeddb/list-databases';
 
 const NAME = 'reload-changes';
 const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);
@@ -47,7 +47,7 @@ it('rules 32, 33: a ring change in progress resumes after a reload', async () =>
   await expect(lab.start('n1')).rejects.toMatchObject({ code: 'no-such-node' });
   await expect(lab.addNode({ id: 'n1' })).rejects.toMatchObject({ code: 'bad-node' });
   for (const key of KEYS) expect((await lab.get(key)).siblings).toEqual([key]);
-  expect(await databasesUnder(`ringside/${NAME}/n1`)).toEqual([]);
+  expect(await listDatabases(`ringside/${NAME}/n1`)).toEqual([]);
   await lab.close();
 });
 

@@ -1,13 +1,13 @@
 // Tests replaying a run in the browser: it uses separate workers and disks, reproduces the trace exactly and cleans up.
 import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
-import { databasesUnder } from '../../storage/indexeddb/list-databases';
+import { listDatabases } from '../../storage/indexeddb/list-databases';
 import { create } from '../node-lab';
 import { captureRun, type Run } from '../runs/run-file';
 import { openPageRun } from './page-run';
 import { allocateRunDisks, removeOrphanedRunDisks } from './run-disks';
 
-const runDisks = (): Promise<readonly string[]> => databasesUnder('ringside/.run-');
+const runDisks = (): Promise<readonly string[]> => listDatabases('ringside/.run-');
 
 async function aRun(): Promise<Run> {
   const lab = await create({}, { seed: 7 });
@@ -69,7 +69,7 @@ describe('disks of runs', () => {
     ];
     for (const name of databases) await made(name);
     await removeOrphanedRunDisks();
-    const left = await databasesUnder('ringside/');
+    const left = await listDatabases('ringside/');
     expect(databases.filter((name) => left.includes(name))).toEqual([databases[0], databases[3]]);
     await mine.leave();
     indexedDB.deleteDatabase('ringside/kept/n1');

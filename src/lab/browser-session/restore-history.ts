@@ -61,18 +61,18 @@ async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;
   if (sessions.length < 2) return `The journal restarted from the data on disk. ${DATA_IS_SAFE}`;
   let restored: { readonly session: number; readonly log: TraceLog } | undefined;
-  const take = async (session: number, events: readonly LabEvent[]): Promise<void> => {
+  const addSessionEvents = async (session: number, events: readonly LabEvent[]): Promise<void> => {
     const before = restored;
     const log = before?.session === session ? before.log : new TraceLog(LIMITS);
     log.append(events);
     log.latest(); // compute the views now rather than on first access
     if (log !== before?.log) {
-      if (before !== undefined) log.precede(before.log);
+      if (before !== undefined) log.prepend(before.log);
       restored = { session, log };
     }
     await new Promise<void>((resolve) => realClock.after(PAUSE_MS, resolve));
   };
-  const opening = await worker.call('play', { ...lab.opened.cluster }, sessions, take);
+  const opening = await worker.call('play', { ...lab.opened.cluster }, sessions, addSessionEvents);
   const isConsistent = opening.every((event, i) => JSON.stringify(event) === JSON.stringify(lab.trace.eventAt(i)));
   if (!isConsistent)
     return `It replays differently now, probably because it was saved before a protocol fix. ${DATA_IS_SAFE}`;

@@ -3,7 +3,7 @@
 import { realClock } from '../../cluster/wall-clock';
 import { nodeResource } from '../../cluster/wire/worker-messages';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
-import { databasesUnder } from '../../storage/indexeddb/list-databases';
+import { listDatabases } from '../../storage/indexeddb/list-databases';
 import { canLock, lockTab, type TabLock } from '../tabs/tab-lock';
 
 const PREFIX = '.run-';
@@ -27,7 +27,7 @@ export async function allocateRunDisks(): Promise<RunDisks> {
 export async function removeOrphanedRunDisks(): Promise<void> {
   if (!canLock()) return; // a sandboxed frame has no databases and may not list them
   const [start = ''] = nodeResource(PREFIX, '').split(PREFIX);
-  const databases = await databasesUnder(`${start}${PREFIX}`);
+  const databases = await listDatabases(`${start}${PREFIX}`);
   const names = new Set(databases.map((database) => database.slice(start.length).split('/')[0] ?? ''));
   for (const name of names) {
     const lock = await tryLock(name);
@@ -40,7 +40,7 @@ const tryLock = (name: string): Promise<TabLock | undefined> =>
 
 // A disk that cannot be deleted yet is retried at the next cleanup.
 async function clear(name: string, lock: TabLock): Promise<void> {
-  const databases = await databasesUnder(nodeResource(name, ''));
+  const databases = await listDatabases(nodeResource(name, ''));
   const disks = databases.map((database) =>
     indexedDbDisk({ name: database, startTimer: realClock.after, onError: () => undefined }),
   );

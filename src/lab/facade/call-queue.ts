@@ -96,7 +96,7 @@ export class CallQueue {
   ): Promise<CallResult<Name>['value']> {
     await this.#last;
     const { value, part } = await work(this.#ports.port());
-    await this.progress.reached(part);
+    await this.progress.waitForPosition(part);
     if (!this.isRunning) this.#ports.programs.wake(this.#ports.now());
     return value;
   }
@@ -136,7 +136,7 @@ export class CallQueue {
     return this.#run(async (port, moments) => {
       if (moments !== undefined || !hasHeldCallers()) return run(port, moments);
       const result = await run(port, { answered: [], at: labTime((Math.floor(now() / SECOND_US) + 1) * SECOND_US) });
-      await this.progress.reached(result.part);
+      await this.progress.waitForPosition(result.part);
       programs.wake(now());
       await clock.yieldToEventLoop(); // let resumed callers run before the clock advances or this call resolves
       return result;
@@ -205,7 +205,7 @@ export class CallQueue {
     for (;;) {
       if (programs.active) await this.#runPrograms(port);
       const result = await run(port, programs.moments);
-      await this.progress.reached(result.part);
+      await this.progress.waitForPosition(result.part);
       programs.wake(now());
       if (result.value === false) continue;
       if (programs.active) await this.#runPrograms(port);
@@ -217,7 +217,7 @@ export class CallQueue {
   async #catchUp(): Promise<void> {
     const { port, programs, now } = this.#ports;
     try {
-      await this.progress.reached((await port().call('state')).part);
+      await this.progress.waitForPosition((await port().call('state')).part);
     } finally {
       programs.wake(now());
     }
@@ -290,7 +290,7 @@ export class CallQueue {
     const { port, programs, now } = this.#ports;
     const done = this.#last.then(async () => {
       const result = await work(port());
-      await this.progress.reached(result.part);
+      await this.progress.waitForPosition(result.part);
       programs.wake(now());
       return result;
     });
@@ -320,7 +320,7 @@ class FeedProgress {
     for (const { resolve } of reached) resolve();
   }
 
-  reached(part: FeedPosition): Promise<void> {
+  waitForPosition(part: FeedPosition): Promise<void> {
     if (this.#part >= part) return Promise.resolve();
     if (this.#ended !== undefined) return Promise.reject(this.#ended);
     return new Promise((resolve, reject) => {

@@ -170,7 +170,7 @@ export class RingLab implements ObservableLab {
     const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded });
     lab = new RingLab(port, trace, environment);
     for (const part of early) lab.handleFeed(part);
-    await lab.queue.progress.reached(port.opening.part);
+    await lab.queue.progress.waitForPosition(port.opening.part);
     for (const [name, { link }] of lab.view('links').changed) lab.links.set(name, link);
     // Continue numbering after the replayed commands, so that new ids are unique.
     append(lab.queue.log, options.log ?? []);
@@ -363,7 +363,7 @@ export class RingLab implements ObservableLab {
 
   /** Prepends the restored trace of earlier sessions. */
   prependHistory(earlier: TraceLog): void {
-    if (this.trace.firstIndex === 0 && this.trace.precede(earlier)) this.listeners.emit('status', this.current);
+    if (this.trace.firstIndex === 0 && this.trace.prepend(earlier)) this.listeners.emit('status', this.current);
   }
 
   traceHash = (): Promise<string> => this.queue.query((port) => port.call('hash'));
@@ -437,7 +437,7 @@ export class RingLab implements ObservableLab {
     if (this.current.transport !== 'paused') return;
     void this.queue.settled().then(() => {
       if (this.current.transport === 'paused' && this.current.phase !== 'closed' && isWaiting())
-        this.warnings.once('paused', PAUSED);
+        this.warnings.warnOnce('paused', PAUSED);
     });
   }
 

@@ -23,8 +23,8 @@ export const prepareReplay = async ({ mergeFunction, customFunction }: Settings)
 export function replaySync({ settings, seed, commands, until }: PlayedRun): readonly LabEvent[] {
   const events: LabEvent[] = [];
   const executor = new InProcessExecutor({ boot: prepareBoot });
-  const take = (some: readonly LabEvent[]): void => append(events, some);
-  const run = runLog(newCluster(settings, seed, false), executor, commands, until, { events: take });
+  const collectEvents = (some: readonly LabEvent[]): void => append(events, some);
+  const run = runLog(newCluster(settings, seed, false), executor, commands, until, { events: collectEvents });
   if (isPromise(run)) throw new Error('broken invariant: memory disks must be synchronous');
   return events;
 }

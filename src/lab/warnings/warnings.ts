@@ -33,7 +33,7 @@ export class Warnings {
     this.emit = emit;
   }
 
-  once(key: string, message: string): void {
+  warnOnce(key: string, message: string): void {
     if (this.#emitted.has(key) || this.#emitted.size >= MAX_WARNINGS) return;
     this.#emitted.add(key);
     this.emit(message);
@@ -43,10 +43,10 @@ export class Warnings {
 /** Warns when a custom merge function fails, or seems to expect other arguments. */
 export function warnOnMerges(warnings: Warnings, source: string, events: readonly LabEvent[]): void {
   const signature = events.some(({ kind }) => kind === 'SiblingsMerged') ? signatureWarning(source) : undefined;
-  if (signature !== undefined) warnings.once('merge signature', signature);
+  if (signature !== undefined) warnings.warnOnce('merge signature', signature);
   for (const event of events)
     if (event.kind === 'SiblingsMerged' && event.problem !== undefined)
-      warnings.once(
+      warnings.warnOnce(
         `merge ${event.problem}`,
         `The siblings of ${JSON.stringify(event.key)} were not merged because mergeFunction failed (${event.problem}).`,
       );
@@ -73,7 +73,7 @@ export class RingChangeWarnings {
       if (event.kind !== 'RingChangeWaits' || event.change === undefined) continue;
       const name = nameOf(event.change);
       if (this.#begun.has(name)) continue; // already streaming, so waiting is normal
-      this.#warnings.once(
+      this.#warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
         `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.`,
       );
@@ -85,7 +85,7 @@ export class RingChangeWarnings {
 export function warnOnUnknownOptions(warnings: Warnings, call: keyof typeof OPTIONS, given: unknown): void {
   const known: readonly string[] = OPTIONS[call];
   if (typeof given !== 'object')
-    warnings.once(
+    warnings.warnOnce(
       `${call} ${typeof given}`,
       `${call} takes its options as an object, { ${known[0]}: … }, and ignores what it was given: ${String(given).slice(0, 40)}.`,
     );
@@ -95,7 +95,7 @@ export function warnOnUnknownOptions(warnings: Warnings, call: keyof typeof OPTI
     if (known.includes(field)) continue;
     const suggestion = suggestWord(field, known);
     const advice = suggestion === undefined ? `It takes ${known.join(', ')}.` : `Did you mean '${suggestion}'?`;
-    warnings.once(`${call} ${field}`, `${call} has no option '${field}' and ignores it. ${advice}`);
+    warnings.warnOnce(`${call} ${field}`, `${call} has no option '${field}' and ignores it. ${advice}`);
   }
 }
 
@@ -103,7 +103,7 @@ const EVENTS = ['events', 'status', 'warning'] as const satisfies readonly (keyo
 
 export function warnOnUnknownEvent(warnings: Warnings, event: string): void {
   if ((EVENTS as readonly string[]).includes(event)) return;
-  warnings.once(
+  warnings.warnOnce(
     `on ${event}`,
     `on('${event}', …) will never fire${didYouMean(event, EVENTS)}: the events are ${EVENTS.join(', ')}.`,
   );

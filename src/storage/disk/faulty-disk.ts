@@ -183,7 +183,7 @@ class FaultState {
     return this.#damagedMeta.get(name);
   }
 
-  committed(writes: readonly DiskWrite[]): void {
+  trackCommitted(writes: readonly DiskWrite[]): void {
     for (const write of writes) {
       if (write.kind === 'PutMeta') this.#damagedMeta.delete(write.name);
       else if (write.kind === 'PutChunk') {
@@ -267,7 +267,7 @@ class FaultySession implements DiskSession {
 
   *#write(writes: readonly DiskWrite[]): Steps<void> {
     yield* wait(this.#session.commit(writes));
-    this.#state.committed(writes);
+    this.#state.trackCommitted(writes);
   }
 
   *#fail(landed: readonly DiskWrite[]): Steps<void> {

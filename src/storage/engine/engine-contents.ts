@@ -99,14 +99,14 @@ class Inspection<Value> {
 
   private listMemtable(memtable: Memtable): Listing<Value> {
     const view = memtable.view();
-    const take = (keys: Iterable<MemtableKey>): RawEntry[] => {
+    const toEntries = (keys: Iterable<MemtableKey>): RawEntry[] => {
       const taken: RawEntry[] = [];
       for (const { key, newest } of keys) if (taken.push({ key, ...newest }) > MAX_LISTED_ENTRIES) break;
       return taken;
     };
     const { entries, ...ends } = nearestEntries(
-      take(view.backward(this.query.key)),
-      take(view.forward(this.query.key)),
+      toEntries(view.backward(this.query.key)),
+      toEntries(view.forward(this.query.key)),
     );
     const listed = entries.map((entry) => this.toListedEntry(entry, this.isShadowedInMemory(entry)));
     return { ...ends, entries: listed, total: memtable.entries };

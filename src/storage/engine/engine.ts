@@ -105,10 +105,10 @@ export interface Engine {
 
 /** Opens the disk and recovers its contents. Throws or rejects with a LabError if either step fails. */
 export function openEngine(disk: Disk, options: EngineOptions): MaybePromise<Engine> {
-  return runSteps(openSteps(disk, options));
+  return runSteps(runOpen(disk, options));
 }
 
-function* openSteps(disk: Disk, options: EngineOptions): Steps<Engine> {
+function* runOpen(disk: Disk, options: EngineOptions): Steps<Engine> {
   const { memtableBytes = DEFAULT_MEMTABLE_BYTES, compaction: style = 'levelled', onEvent } = options;
   const { cacheBytes = DEFAULT_CACHE_BYTES, compression = 'none' } = options;
   const session = yield* wait(disk.open());
@@ -164,18 +164,18 @@ class LsmEngine implements Engine {
   }
 
   deleteRange(options: RangeOptions): MaybePromise<number> {
-    return this.serialise(() => runSteps(this.deleteSteps(options)));
+    return this.serialise(() => runSteps(this.runDeleteRange(options)));
   }
 
   get(key: Uint8Array, snapshot?: Snapshot): MaybePromise<Uint8Array | undefined> {
     this.assertOpen();
     const { calls } = this;
     const sequence = snapshot?.sequence;
-    return calls.isIdle ? calls.after(this.getNow(key, sequence)) : calls.run(() => this.getNow(key, sequence));
+    return calls.isIdle ? calls.queueBehind(this.getNow(key, sequence)) : calls.run(() => this.getNow(key, sequence));
   }
 
   scan(prefix: Uint8Array): MaybePromise<KeyValue[]> {
-    return this.serialise(() => runSteps(this.scanSteps(prefix)));
+    return this.serialise(() => runSteps(this.runScan(prefix)));
   }
 
   peek(bounds: RangeBounds, count: number): MaybePromise<KeyValue[]> {
@@ -221,7 +221,7 @@ class LsmEngine implements Engine {
   close(): MaybePromise<void> {
     if (!this.closed) {
       this.closed = true;
-      this.closing = this.calls.run(() => runSteps(this.closeSteps()));
+      this.closing = this.calls.run(() => runSteps(this.runClose()));
     }
     return this.closing;
   }
@@ -244,11 +244,11 @@ class LsmEngine implements Engine {
   }
 
   private reportRead(result: ReadResult): Uint8Array | undefined {
-    if (this.components.tracesReads()) this.components.onEvent(result.event());
+    if (this.components.tracesReads()) this.components.onEvent(result.toEvent());
     return result.value;
   }
 
-  private *deleteSteps(options: RangeOptions): Steps<number> {
+  private *runDeleteRange(options: RangeOptions): Steps<number> {
     this.components.commits.throwIfFailed();
     const entries = yield* this.collect(options, MAX_RANGE_DELETE_KEYS + 1);
     if (entries.length > MAX_RANGE_DELETE_KEYS) {
@@ -260,7 +260,7 @@ class LsmEngine implements Engine {
     return entries.length;
   }
 
-  private *scanSteps(prefix: Uint8Array): Steps<KeyValue[]> {
+  private *runScan(prefix: Uint8Array): Steps<KeyValue[]> {
     const entries = yield* this.collect(prefixBounds(prefix), Number.POSITIVE_INFINITY);
     // Copy the values, so that they do not retain the whole chunks they were read from.
     return entries.map(([key, value]) => [key, value.slice()]);
@@ -275,7 +275,7 @@ class LsmEngine implements Engine {
     }
   }
 
-  private *closeSteps(): Steps<void> {
+  private *runClose(): Steps<void> {
     const { commits, session, path } = this.components;
     try {
       path.compactor.abandon();

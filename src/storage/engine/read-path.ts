@@ -27,7 +27,7 @@ export class ReadResult {
     return this.found?.value;
   }
 
-  event(): Extract<StorageEvent, { kind: 'ReadServed' }> {
+  toEvent(): Extract<StorageEvent, { kind: 'ReadServed' }> {
     const { key, memtable, immutable, tables, value } = this;
     return { kind: 'ReadServed', key: printableKey(key), memtable, immutable, tables, found: value !== undefined };
   }
@@ -83,12 +83,13 @@ function searchTables(
   const { key, sequence, probes } = lookup;
   for (let i = first; i < metas.length; i++) {
     const result = tables.lookUp(metas[i] as TableMeta, key, sequence);
-    const take = ({ probe, entry }: TableLookup): Found | undefined => {
+    const recordLookup = ({ probe, entry }: TableLookup): Found | undefined => {
       probes.push(probe);
       return entry;
     };
-    if (isPromise(result)) return result.then((late) => take(late) ?? searchTables(tables, metas, lookup, i + 1));
-    const found = take(result);
+    if (isPromise(result))
+      return result.then((late) => recordLookup(late) ?? searchTables(tables, metas, lookup, i + 1));
+    const found = recordLookup(result);
     if (found) return found;
   }
   return undefined;

@@ -8,7 +8,7 @@ export class SerialQueue {
 
   /** Queues a call and makes later calls wait for it. If the queue is idle, it runs (and throws) synchronously. */
   run<T>(call: () => MaybePromise<T>): MaybePromise<T> {
-    return this.after(this.start(call));
+    return this.queueBehind(this.start(call));
   }
 
   get isIdle(): boolean {
@@ -16,7 +16,7 @@ export class SerialQueue {
   }
 
   /** Makes later calls wait for this result. */
-  after<T>(result: MaybePromise<T>): MaybePromise<T> {
+  queueBehind<T>(result: MaybePromise<T>): MaybePromise<T> {
     if (!isPromise(result)) return result;
     const onSettled = (): void => {
       if (this.last === end) this.last = undefined;

@@ -4,7 +4,7 @@ import { DISK_FULL } from '../disk/disk';
 
 const MESSAGES = {
   'disk-unavailable':
-    'This browser gives the page no IndexedDB or no Web Locks. Open it from https or localhost, outside private browsing.',
+    'IndexedDB or Web Locks are unavailable on this page. Open it from https or localhost, outside private browsing.',
   'disk-locked':
     "Another worker or tab still has this node's disk. Close other tabs with this lab, then start the node again.",
   'disk-blocked':

@@ -56,7 +56,7 @@ export class RangeIterator implements EngineIterator {
 
   next(count: number): MaybePromise<KeyValue[]> {
     if (this.closed) throw new LabError('iterator-closed', 'This iterator is closed. Open another one.');
-    return runSteps(this.nextSteps(count));
+    return runSteps(this.readNext(count));
   }
 
   seek(key: Uint8Array): void {
@@ -72,7 +72,7 @@ export class RangeIterator implements EngineIterator {
     this.view.onClose();
   }
 
-  private *nextSteps(count: number): Steps<KeyValue[]> {
+  private *readNext(count: number): Steps<KeyValue[]> {
     if (this.failure) throw this.failure.reason;
     try {
       return yield* reportCorruptionInSteps(this.collect(count), this.view.onEvent);

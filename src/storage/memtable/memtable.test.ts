@@ -55,7 +55,7 @@ describe('memtable', () => {
     const memtable = new Memtable();
     const keys = Array.from({ length: 20_000 }, (_, n) => `key-${String((n * 7_919) % 20_000).padStart(5, '0')}`);
     for (const [n, key] of keys.entries()) memtable.put(n + 1, utf8(key), utf8('v'), NO_SNAPSHOT);
-    const ordering = memtable.orderSteps();
+    const ordering = memtable.sortIncrementally();
     for (let n = 0; n < 3; n++) expect(ordering.next().done).toBe(false);
     const namesOf = (view: MemtableView) => Array.from(view.forward(), ({ key }) => textOf(key));
     const sorted = keys.toSorted();

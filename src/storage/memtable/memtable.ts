@@ -85,12 +85,12 @@ export class Memtable {
 
   /** Returns a sorted view that later writes do not affect. */
   view(): MemtableView {
-    for (const _ of this.orderSteps());
+    for (const _ of this.sortIncrementally());
     return new MemtableView(this.ordered);
   }
 
   /** Sorts incrementally in preparation for `view`. REQUIRES: no puts until it finishes. */
-  *orderSteps(): Generator<undefined, void> {
+  *sortIncrementally(): Generator<undefined, void> {
     if (this.unordered.length === 0) return;
     const written = this.unordered.map(({ key, newest }) => ({ key, newest }));
     yield* sortByKey(written);

@@ -18,7 +18,7 @@ export class TableDraft {
 
   /** REQUIRES: a non-empty memtable that receives no more writes. */
   constructor(memtable: Memtable, compression: Compression) {
-    this.steps = buildSteps(memtable, compression);
+    this.steps = buildIncrementally(memtable, compression);
   }
 
   /** Does about as much work as encoding `bytes` bytes. */
@@ -40,8 +40,8 @@ export class TableDraft {
   }
 }
 
-function* buildSteps(memtable: Memtable, compression: Compression): Generator<undefined, BuiltTable> {
-  yield* memtable.orderSteps();
+function* buildIncrementally(memtable: Memtable, compression: Compression): Generator<undefined, BuiltTable> {
+  yield* memtable.sortIncrementally();
   const builder = new TableBuilder(compression, memtable.bytes, TABLE_CHUNK_BYTES);
   let nextStop = STEP_BYTES;
   for (const { key, newest } of memtable.view().forward()) {

@@ -106,7 +106,7 @@ export class CommitQueue {
   private *commitStaged(): Steps<void> {
     const { bytes } = this.staging;
     const published = this.tables.uncommittedTables();
-    const staged = this.staging.take();
+    const staged = this.staging.takeWrites();
     const writes = this.failure?.refused ? combineWrites(this.failure.refused, staged) : staged;
     try {
       const committed = this.session.commit(writes);

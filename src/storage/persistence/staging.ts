@@ -88,7 +88,7 @@ export class Staging {
   }
 
   /** Returns the staged writes as one transaction and starts the next. */
-  take(): DiskWrite[] {
+  takeWrites(): DiskWrite[] {
     const writes = this.writes;
     let log: LogEnd | undefined;
     for (const target of [...this.growing.manifest.values(), ...this.growing.wal.values()]) {

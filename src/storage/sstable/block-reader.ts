@@ -50,7 +50,7 @@ export class BlockReader {
    * tombstone. REQUIRES: internal keys.
    */
   versionOf(key: Uint8Array): { value: Uint8Array | undefined } | undefined {
-    const reader = this.readerAt(this.restartBelow(key));
+    const reader = this.readerAt(this.findRestartPoint(key));
     let length = 0;
     while (reader.remaining > 0) {
       const shared = reader.varint();
@@ -106,7 +106,7 @@ export class BlockReader {
   }
 
   // The last restart point whose key is below `key`, or the first.
-  private restartBelow(key: Uint8Array): number {
+  private findRestartPoint(key: Uint8Array): number {
     let [low, high] = [0, this.restarts.length - 1];
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);

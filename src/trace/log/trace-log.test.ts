@@ -187,7 +187,7 @@ describe('TraceLog', () => {
             const events = later(second);
             earlier.append(first);
             log.append(events);
-            expect(log.precede(earlier)).toBe(true);
+            expect(log.prepend(earlier)).toBe(true);
             expect([log.firstIndex, log.length, log.beginsAt]).toEqual([-first.length, events.length, first[0]?.at]);
             for (const index of indexes.map((one) => Math.min(Math.max(one, log.firstIndex), log.length))) {
               const shown = index > 0 ? events.slice(0, index) : first.slice(0, first.length + index);
@@ -210,12 +210,12 @@ describe('TraceLog', () => {
       first.append(heartbeats(15));
       second.append(later(heartbeats(15)));
       log.append(later(later(heartbeats(10))));
-      expect([second.precede(first), log.precede(second), log.firstIndex]).toEqual([true, true, -30]);
+      expect([second.prepend(first), log.prepend(second), log.firstIndex]).toEqual([true, true, -30]);
       log.append(later(later(later(heartbeats(1)))));
       expect([log.firstIndex, log.beginsAt]).toEqual([-15, second.beginsAt]);
       log.append(later(later(later(later(heartbeats(29))))));
       expect([log.firstIndex, log.length]).toEqual([0, 40]);
-      expect(log.precede(second)).toBe(false);
+      expect(log.prepend(second)).toBe(false);
     });
   });
 

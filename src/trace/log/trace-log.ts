@@ -95,7 +95,7 @@ export class TraceLog {
    * Attaches the previous session's log. Returns false if none of it fits within the event limit. REQUIRES: nothing is
    * appended to `earlier` afterwards.
    */
-  precede(earlier: TraceLog): boolean {
+  prepend(earlier: TraceLog): boolean {
     assert(this.first === 0 && earlier.lastAt <= this.beginsAt, 'sessions must be appended in order');
     this.earlier = earlier;
     this.makeRoom();

@@ -73,7 +73,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
 
 /** Undo reverts only the nodes that the action changed. */
 function datacenterActions(lab: ObservableLab, run: ActionRunner) {
-  const action = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
+  const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
     run(async () => {
       const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
         (node) => (nodeOf(lab, node)?.state === 'live') === (verb === 'kill'),
@@ -83,7 +83,7 @@ function datacenterActions(lab: ObservableLab, run: ActionRunner) {
         await Promise.all(changed.map((node) => lab[inverse](node)));
       });
     });
-  return { killDatacenter: action('kill', 'start'), startDatacenter: action('start', 'kill') };
+  return { killDatacenter: datacenterAction('kill', 'start'), startDatacenter: datacenterAction('start', 'kill') };
 }
 
 function conditionActions(lab: ObservableLab, run: ActionRunner) {

@@ -13,7 +13,7 @@ export const PAUSED_TOAST = 'paused';
 export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
   const position = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const ends = (stride: Exclude<StepMode, 'event'>) => {
+  const endsStride = (stride: Exclude<StepMode, 'event'>) => {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => endsStep(event, stride, selectedKey);
   };
@@ -38,10 +38,11 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       const shown = position();
       if (shown !== 'live') {
         const index = indexOf(lab, shown);
-        const next = stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, ends(stride));
+        const next =
+          stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, endsStride(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepVisibly(lab));
-      else await withErrorToast(() => stepUntil(lab, ends(stride)));
+      else await withErrorToast(() => stepUntil(lab, endsStride(stride)));
     },
     /** Pauses the lab and steps back in the current step mode. */
     back: async () => {
@@ -49,7 +50,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
       const index = indexOf(lab, position());
       const before =
-        stride === 'event' ? previousStepIndex(lab, index) : findPreviousStep(lab.trace, index, ends(stride));
+        stride === 'event' ? previousStepIndex(lab, index) : findPreviousStep(lab.trace, index, endsStride(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },

@@ -72,9 +72,10 @@ interface ReplicaRow extends Verdict {
 export function replicaRows(request: RequestView): readonly ReplicaRow[] {
   const { preference, replicas, refusal } = request;
   if (refusal !== undefined) return []; // a rejected request reached no replica
-  const rank = ({ node }: ReplicaView) => (preference.includes(node) ? preference.indexOf(node) : preference.length);
+  const preferenceRank = ({ node }: ReplicaView) =>
+    preference.includes(node) ? preference.indexOf(node) : preference.length;
   return replicas
-    .toSorted((a, b) => rank(a) - rank(b))
+    .toSorted((a, b) => preferenceRank(a) - preferenceRank(b))
     .map((replica) => ({ node: replica.node, role: roleOf(request, replica), ...responseOf(request, replica) }));
 }
 

@@ -156,7 +156,7 @@ const NOTHING_SELECTED: Selection = {
   selectedEventIndex: undefined,
 };
 
-const loadPreferences = () => definedOf(readStored(STORAGE_KEY, preferencesSchema) ?? {});
+const loadPreferences = () => omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
 const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
 
 export const useUiStore = create<UiState>()((set) => ({
@@ -193,12 +193,13 @@ useUiStore.subscribe((now, before) => {
   const keys = Object.keys(DEFAULTS) as (keyof Preferences)[];
   const changed = keys.filter((key) => now[key] !== before[key]);
   if (changed.length === 0) return;
-  const chosen = (names: readonly (keyof Preferences)[]) => Object.fromEntries(names.map((name) => [name, now[name]]));
+  const pickPreferences = (names: readonly (keyof Preferences)[]) =>
+    Object.fromEntries(names.map((name) => [name, now[name]]));
   // Overwrite only changed preferences, because another tab may have changed the others.
-  writeStored(STORAGE_KEY, { ...chosen(keys), ...loadPreferences(), ...chosen(changed) });
+  writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences(), ...pickPreferences(changed) });
 });
 
-function definedOf(preferences: z.output<typeof preferencesSchema>): Partial<Preferences> {
+function omitUndefined(preferences: z.output<typeof preferencesSchema>): Partial<Preferences> {
   return Object.fromEntries(
     Object.entries(preferences).filter(([, value]) => value !== undefined),
   ) as Partial<Preferences>;

@@ -1,4 +1,4 @@
-// How the checker calls a function: conventions, modules, and calls that the function was not written for.
+// Tests how the checker calls a function: calling conventions, modules and wrong signatures.
 import { describe, expect, it } from 'vitest';
 import { runMergeCheck } from './check-merge';
 

@@ -1,4 +1,4 @@
-// Decides how to call the merge function, and recognises a call that it was not written for.
+// Chooses the signature with which to call the merge function, and detects a wrong one.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import {
   likelySignature,
@@ -32,7 +32,7 @@ export function statedSignature(
 const positionalRoles = (signature: string) =>
   parseSignature(signature)?.args.map((one) => ('role' in one ? one.role : '_')) ?? [];
 
-/** Another signature that the function's parameter names point to. */
+/** Returns an alternative signature that the function's parameter names suggest. */
 export function signatureByNames(check: MergeCheck, code: LoadedCode): string | undefined {
   const likely = likelySignature(code.parameters, code.source);
   if (check.signature === undefined)
@@ -45,7 +45,7 @@ export function signatureByNames(check: MergeCheck, code: LoadedCode): string | 
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
 }
 
-/** The other positions for the base, unless a parameter's name confirms this one. */
+/** Returns signatures with the base in other positions, unless a parameter name confirms the current one. */
 export function otherOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
   const roles = positionalRoles(signature);
   const position = roles.indexOf('base');
@@ -81,7 +81,10 @@ function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boole
   );
 }
 
-/** The user's first two siblings, and one of them merged with itself, which any merge function can do. */
+/**
+ * Two probe conflicts: the user's first two siblings, and one sibling merged with itself, which no function should
+ * fail.
+ */
 function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [

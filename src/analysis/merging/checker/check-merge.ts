@@ -88,11 +88,11 @@ export async function runMergeCheck(
 interface CallDecision {
   readonly signature: string;
   readonly decision: Decision;
-  /** The signature is not the one that the user chose, or that a cluster would use. */
+  /** True if the signature differs from the one that the user chose or that a cluster would use. */
   readonly isCallSuggested: boolean;
 }
 
-/** A violation counts only if no other way to call the function explains it. */
+/** A violation counts only if the function also fails under every other plausible signature. */
 function* decideWithCall(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const root = resolveModel(check, check.model);

@@ -67,7 +67,7 @@ export class Coverage {
   }
 
   /** Describes what should have been exercised and was not. `operations` names the user's edits. */
-  gaps(operations: readonly string[]): readonly string[] {
+  describeGaps(operations: readonly string[]): readonly string[] {
     if (this.#hasDeclined && !this.#hasResolved)
       return ['The function left every conflict unresolved. Check its signature and the data.'];
     const missed =

@@ -227,7 +227,7 @@ function latestTime(record: Field, value: Json): OptionalJson {
   return times.sort((a, b) => compare(record.spec, a, b)).at(-1);
 }
 
-/** Writes a tombstone in the form of the user's. Its time, if it has one, is later than the item's last edit. */
+/** Writes a tombstone in the same format as the user's. Its time, if it has one, is later than the item's last edit. */
 function addTombstone(record: Field, value: Json, list: Field, [id, item]: [string, Json], context: EditContext): Json {
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path) ?? record;

@@ -212,7 +212,7 @@ function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): read
 function laterSides(field: Field, merge: Merge, times: Merge): readonly OptionalJson[] {
   const order = compare({ type: 'timestamp' }, times.ours, times.theirs);
   if (order !== 0) return [order > 0 ? merge.ours : merge.theirs];
-  // On a tie, a side that has not changed is no competitor, but a two-way merge cannot know that.
+  // On a tie, the changed side should win over an unchanged one, but a two-way merge cannot tell which side changed.
   return [merge.ours, merge.theirs].some((side) => textOf(side) === textOf(merge.base))
     ? [merge.ours, merge.theirs]
     : tieWinners(field, merge);
@@ -233,7 +233,7 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
   );
 }
 
-/** Hides the items that a sibling has a tombstone for and the base lacks: nothing shows whether they are new or removed. */
+/** Ignores items that a sibling has a tombstone for and the base lacks, because they could be either new or removed. */
 function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
   const isShown = ([id, item]: readonly [string, Json]) =>

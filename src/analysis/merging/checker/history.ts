@@ -9,10 +9,10 @@ import { CLIENTS, edit } from './edits';
 import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
-/** Every so many histories, one grows its collections to dozens of items. */
+/** Once in this many histories, collections grow to dozens of items. */
 const GROWTH_INTERVAL = 50;
 
-/** An edit as seeds, which stays valid when minimisation removes the edits before it. */
+/** An edit, stored as random seeds so that it stays valid when minimisation removes earlier edits. */
 interface Step {
   readonly client: number;
   readonly where: number;
@@ -110,7 +110,7 @@ function applySteps(
   return siblings.length > 1 && (isPresent(base) || siblings.every(isPresent)) ? { base, siblings } : undefined;
 }
 
-/** Removes one edit after another, as long as this law or a graver one is violated. */
+/** Removes edits one at a time, as long as this law or a more serious one is still violated. */
 function* minimise(subject: Subject, round: Round, start: OptionalJson, found: Violation): Steps<Violation> {
   let smallest = found;
   let { base, steps } = round;

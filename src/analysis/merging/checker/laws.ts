@@ -101,7 +101,8 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
   if (ab.underflowed || skipped.has('idempotence')) return ab;
   for (const included of [a, ab.merged]) {
     if (included === undefined) continue;
-    // If the sides differ, `a` must stay on its own: on the other side it could win a tie that it lost before.
+    // If the function treats its sides differently, `a` must keep its argument position. In the other one, it could win
+    // a tie that it lost before.
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));
     if ('error' in again) {

@@ -42,7 +42,7 @@ function exportedFunctions(module: object): readonly string[] {
   const paths = Object.entries(module).flatMap(([name, value]) =>
     isCallable(value) ? name : methodsOf(value).map((method) => `${name}.${method}`),
   );
-  // A CommonJS module has its exports twice.
+  // A CommonJS module exposes its exports twice: by name and under `default`.
   return paths.filter(
     (path) =>
       !paths.includes(path.replace(/^(default|module\.exports)\./, '')) ||

@@ -6,7 +6,7 @@ import { type Conflict, type Field, textOf } from '../model/field';
 import { type ModelSpec, specText } from '../model/model-spec';
 import type { Law } from './laws';
 
-/** A conflict, and what the function made of it. */
+/** A conflict and the result of merging it. */
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
   /** Why there is no result. */
@@ -29,7 +29,7 @@ export interface Counterexample extends Finding {
   readonly link: string | undefined;
 }
 
-/** Properties to put into the input, in place of its own. */
+/** Properties that replace those of the input. */
 export interface Suggestion {
   readonly model: ModelSpec;
   readonly signature?: string;

@@ -84,7 +84,7 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
     .map((value) => emptyValueOf(root, value))
     .filter((value) => !fallsBelowMinimum(root, { base: value, ours: value, theirs: value, merged: value }))
     .filter((value) => code.checkInvariant(value, { base: value, siblings: [value, value] }) === undefined);
-  // The base comes twice, because some changes (null to a value, false to true) are possible only from there.
+  // The base is listed twice, because some changes (null to a value, false to true) can only start from it.
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
 }
 
@@ -100,7 +100,7 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
   const root = resolveModel(check, check.model, assumptions);
   const coverage = new Coverage(root);
   const toTrial = (violation: Violation | undefined, isGenerated: boolean): Trial => {
-    const guesses = violation === undefined ? [] : guessesBehind(root, violation, isGenerated);
+    const guesses = violation === undefined ? [] : guessesInvolvedIn(root, violation, isGenerated);
     return { model: check.model, assumptions, root, coverage, violation, guesses };
   };
   const given = yield* checkConflict(subjectOf(search, root), check);
@@ -110,7 +110,8 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
   const play = (run: Sandbox, seed: number) =>
     playHistory(subjectOf(search, root, run), starts[seed % starts.length], seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
-    // The conflict of an idempotence violation is the repeated merge, which shows the violation only by comparison.
+    // For an idempotence violation, the conflict is the repeated merge, whose result is wrong only in comparison with
+    // the first.
     const outcome =
       found.law === 'idempotence'
         ? yield* play(code.sandbox, seed - 1)
@@ -166,7 +167,7 @@ export function* findLostEdit(search: Search, root: Field): Steps<Violation | un
   return undefined;
 }
 
-function guessesBehind(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): readonly Field[] {
+function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): readonly Field[] {
   const changes = isGenerated || path === undefined ? siblings.flatMap((sibling) => diff(root, base, sibling)) : [];
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
   // Earlier edits may have left a value, such as a negative count, that the field cannot really have.

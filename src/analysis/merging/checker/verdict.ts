@@ -11,7 +11,7 @@ import { findLostEdit, fitOf, ORDER_LAWS, runTrial, type Search, type Trial, wit
 
 /** The limit for each of the two search passes. */
 const MAX_MODELS = 300;
-/** How much better another design must fit the function for its counterexample to be shown instead. */
+/** The margin by which another model must fit the function better for its counterexample to be shown instead. */
 const FIT_MARGIN = 0.1;
 /** After data loss has been found, the other laws are checked on this many conflicts. */
 const FURTHER_CONFLICTS = 300;
@@ -33,7 +33,7 @@ const trialViolations = (trial: Trial): readonly Violation[] =>
   trial.violation === undefined ? [] : [trial.violation];
 
 export function* decideVerdict(search: Search): Steps<Decision> {
-  // A function for a client and a server usually prefers one of them on purpose, so its order laws come last.
+  // A client-server merge usually prefers one side on purpose, so commutativity and associativity are checked last.
   const isSided = hasSides(search.signature, search.code);
   const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
   const first = yield* runTrial(main);
@@ -83,7 +83,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
   }
   const violations = [violation];
   const check = { ...base.check, conflicts: Math.min(base.check.conflicts, FURTHER_CONFLICTS) };
-  // Data loss that another model explains is no violation.
+  // Data loss is not a violation if another plausible model allows it.
   const cleared: readonly Law[] = isAlgebraic(violation.law) ? ['model', 'invariant', 'error'] : [];
   for (;;) {
     const skipped = [...cleared, ...violations.map(({ law }) => law)];
@@ -110,7 +110,7 @@ function* explainByWinner(search: Search, failed: Trial): Steps<Decision | undef
   return undefined;
 }
 
-/** Finds the declaration under which a function that depends on the order of its arguments passes. */
+/** Finds the `winner` or `waive` setting under which an order-dependent function passes. */
 function* explainOrder(
   search: Search,
   passed: Trial,
@@ -143,7 +143,7 @@ function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, i
   return values === undefined ? '' : ' This assumes that it has no other values.';
 }
 
-/** The guesses on which a pass depends. */
+/** Returns the inferred types on which a pass depends. */
 function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonly string[] {
   const fields = allFields(root).flatMap((field) => {
     const {
@@ -178,22 +178,22 @@ function explicitModel({ root, model }: Trial): ModelSpec {
   return types.length === 0 ? model : { ...model, fields: { ...model.fields, ...Object.fromEntries(types) } };
 }
 
-/** The reasons why finding no violation is not yet a pass. */
+/** Returns the coverage gaps that make the verdict inconclusive although no violation was found. */
 function coverageGaps({ model, root, coverage }: Trial): readonly string[] {
   const lacksRule = model.invariant === undefined && allFields(root).some(({ spec }) => spec.type === 'custom');
   return [
-    ...coverage.gaps(Object.keys(model.edits ?? {})),
+    ...coverage.describeGaps(Object.keys(model.edits ?? {})),
     ...(lacksRule ? ['Supply model.invariant: the laws alone cannot detect a lost update in a custom field.'] : []),
   ];
 }
 
 interface Explored {
   readonly trial: Trial;
-  /** The paths of the guesses on which the failure depends. */
+  /** The paths of the inferred fields on which the failure depends. */
   readonly causes: ReadonlySet<string>;
 }
 
-/** These explain a function by assuming that clients never make an edit, so any real design is tried before them. */
+/** These types assume that clients never make some edit, so they are tried after all other candidates. */
 const isRestriction = ({ type, values, growOnly }: FieldSpec): boolean =>
   type === 'constant' || values !== undefined || growOnly === true;
 

@@ -68,7 +68,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       const edits = edited.map(([sibling, value]) => ({
         sibling,
         value,
-        // A record's later timestamp includes the earlier one.
+        // The later of two timestamps counts as keeping both siblings' edits to it.
         outcome:
           result &&
           (isRecordClock && compare({ type: 'timestamp' }, merged, value) > 0

@@ -60,7 +60,7 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   if (isChanged(seen) && hasTimestamp && NAMES.writer(name) && samples.every((one) => typeof one !== 'object'))
     return { candidates: [{ type: 'writer' }, REGISTER] };
   const inferred = samples.every(isArray) ? inferArray(name, samples, seen) : inferScalar(name, samples, seen);
-  // A merge that works field by field treats an array as one value.
+  // A field-by-field merge treats an array as one value.
   const candidates = [...inferred.candidates, ...specsIf(!isRoot && samples.every(isArray), REGISTER), ...bookkeeping];
   if (isChanged(seen) || NAMES.quantity(name)) return { ...inferred, candidates };
   return { candidates: NAMES.fixed(name) ? [CONSTANT] : [...candidates, CONSTANT] };

@@ -53,7 +53,7 @@ function endsWith(words: string): (name: string) => boolean {
   return (name) => pattern.test(name.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_.-]/g, ' '));
 }
 
-/** Names are hints for the first choice of a type. */
+/** Field names determine which candidate type is tried first. */
 export const NAMES = {
   quantity: endsWith('qty|quantity'),
   counter: endsWith('count|counter|stock|balance|likes|views|votes|visits|hits|clicks|downloads'),

@@ -34,7 +34,7 @@ import {
 
 const DEFAULT_TOLERANCE = 1e-9;
 
-/** Candidates to use instead of the first, by path. */
+/** By path: the candidate types to use instead of the first choice. */
 export type Assumptions = ReadonlyMap<string, FieldSpec>;
 
 interface Position {
@@ -82,7 +82,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     for (const rule of exact) unused.delete(rule);
     const implied = position.implied.get(path);
     const stated = exact[0]?.spec;
-    // A given type refines an implied one, but cannot make a key or a clock into something else.
+    // A type given by the user refines an implied one, but cannot change the type of a key or a clock.
     const given = implied === undefined || implied.some(({ type }) => type === stated?.type) ? stated : undefined;
     const below = matching.flatMap((rule) => rule.segments[segments.length] ?? []);
     const inferred: Inference = given
@@ -133,7 +133,7 @@ function infer(
     return { candidates: [{ type: 'custom' }, { type: 'custom', unordered: true }] };
   const [isRoot, hasTimestamp] = [path === ROOT, clocks.length > 0];
   let inferred = inferType(seen, { name, isRoot, hasTimestamp, isRecordClock: clocks.includes(name) });
-  // The values inside an object that is merged whole cannot excuse a result.
+  // Inside an object that is merged as a whole, no field's type can justify a different result.
   if (inLww) inferred = { ...inferred, candidates: inferred.candidates.filter(({ values }) => values === undefined) };
   // Any string beside the value of a last-write-wins object may be the client id that breaks ties.
   if (inLww && hasTimestamp && name !== 'value' && typeof samplesOf(seen)[0] === 'string')
@@ -142,7 +142,7 @@ function infer(
   const samples = samplesOf(seen);
   if (samples.some((value) => typeof value !== 'object')) return inferred;
   if (keys.length > 0 || below.some((segment) => segment !== '*')) {
-    // A type given for one field says that the fields are merged separately.
+    // If the user gives a type for one field, the record's fields are merged separately.
     const separate = recordDesigns(seen, isRoot).filter(
       ({ type, by, atomic }) => type === 'record' && !atomic && (by ?? '*').includes('*'),
     );

@@ -20,7 +20,7 @@ export class ClientContexts {
   readonly #known = new Map<string, Clock>();
 
   /** Records the context of a response. Failed responses carry none. */
-  take({ request, key, client }: ClientRequest<unknown>, { siblings, context }: ClientReply): void {
+  recordReply({ request, key, client }: ClientRequest<unknown>, { siblings, context }: ClientReply): void {
     if (siblings === undefined) return;
     this.#responses.set(request, { key, context });
     dropOldest(this.#responses, MAX_RESPONSES);

@@ -56,7 +56,7 @@ export class ClientOrder {
   }
 
   /** Records a response. Requests that were waiting only for it are scheduled at `next`. */
-  answered({ client, request }: RequestCommand['request'], next: LabTime): void {
+  markAnswered({ client, request }: RequestCommand['request'], next: LabTime): void {
     const unanswered = this.#unanswered.get(client ?? '');
     if (unanswered?.delete(request) === true && unanswered.size === 0) this.#unanswered.delete(client ?? '');
     for (const [id, { command, before }] of this.#held) {

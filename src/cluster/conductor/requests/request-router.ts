@@ -206,7 +206,7 @@ export class RequestRouter {
     const value = request.op === 'put' ? summarise(request.value) : undefined;
     const context = request.op === 'get' ? undefined : request.context;
     const { request: id, client } = request;
-    this.#recorder.lab(at, {
+    this.#recorder.recordLabEvent(at, {
       kind: 'RequestReceived',
       request: id,
       op,
@@ -222,22 +222,22 @@ export class RequestRouter {
   // Dependent requests are released one lookahead after the response. Any window containing the response has ended by
   // then, so the time does not depend on window boundaries.
   #recordResponse(request: ClientRequest, reply: ClientReply, at: LabTime): void {
-    this.#contexts.take(request, reply);
-    this.#order.answered(request, addTime(at, this.#links.lookaheadUs));
+    this.#contexts.recordReply(request, reply);
+    this.#order.markAnswered(request, addTime(at, this.#links.lookaheadUs));
   }
 
   #respondFromLab(original: ClientRequest, coordinator: NodeId, outcome: Outcome, reason: Reason, at: LabTime): void {
     const reply = emptyReply(original.request, coordinator, { outcome, reason });
     const { op, quorum: given } = original;
     const quorum = given && resolveQuorum(this.#settings, op, given, this.#links.datacenterOf(coordinator));
-    this.#recorder.lab(at, responseEvent(original, reply, 0, neededFor(this.#settings, op, quorum)));
+    this.#recorder.recordLabEvent(at, responseEvent(original, reply, 0, neededFor(this.#settings, op, quorum)));
     this.#recordResponse(original, reply, at);
     this.#close(original, reply, at);
   }
 
   #close({ request }: ClientRequest, answer: ClientReply, at: LabTime): void {
     this.#forget(request);
-    this.#recorder.lab(at, { kind: 'RequestClosed', request, replicas: answer.replicas });
+    this.#recorder.recordLabEvent(at, { kind: 'RequestClosed', request, replicas: answer.replicas });
     this.#replies.push({ at, reply: { ...answer, closed: true } });
   }
 

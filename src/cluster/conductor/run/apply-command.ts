@@ -141,7 +141,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
     case 'SetLink':
       for (const { from, to } of command.links) {
         notifyEndpoints(state, state.links.setSettings(from, to, command.settings));
-        state.recorder.lab(at, { kind: 'LinkChanged', from, to, link: command.settings });
+        state.recorder.recordLabEvent(at, { kind: 'LinkChanged', from, to, link: command.settings });
       }
       return;
     case 'Load':
@@ -157,7 +157,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
 
 function beginLoad({ roster, recorder, loads }: ClusterState, plan: LoadPlan, at: LabTime): void {
   const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
-  recorder.lab(at, { kind: 'LoadStarted', ...plan });
+  recorder.recordLabEvent(at, { kind: 'LoadStarted', ...plan });
   for (const [node, load] of loads.begin(plan, nodes, at))
     roster.enqueue(roster.recordOf(node), { kind: 'Load', at, load });
 }
@@ -166,13 +166,13 @@ function stopLoad({ roster, recorder, loads }: ClusterState, load: RequestId, at
   if (!loads.isRunning(load)) return;
   loads.stop(load, at);
   for (const record of roster.records) roster.enqueue(record, { kind: 'StopLoad', load });
-  recorder.lab(at, { kind: 'LoadStopped', load });
+  recorder.recordLabEvent(at, { kind: 'LoadStopped', load });
 }
 
 function setDisk(state: ClusterState, node: NodeId, latency: DiskLatency, at: LabTime): void {
   state.diskLatencies.set(node, latency);
   state.roster.enqueue(state.roster.recordOf(node), { kind: 'Disk', latency });
-  state.recorder.lab(at, { kind: 'DiskChanged', subject: node, latency });
+  state.recorder.recordLabEvent(at, { kind: 'DiskChanged', subject: node, latency });
 }
 
 function setClock(state: ClusterState, node: NodeId, change: ClockChange, at: LabTime): void {
@@ -180,14 +180,14 @@ function setClock(state: ClusterState, node: NodeId, change: ClockChange, at: La
   state.clocks.set(node, clock);
   state.roster.enqueue(state.roster.recordOf(node), { kind: 'Clock', clock });
   const { offsetMs, driftPpm } = clock;
-  state.recorder.lab(at, { kind: 'NodeClockSet', subject: node, offsetMs, driftPpm });
+  state.recorder.recordLabEvent(at, { kind: 'NodeClockSet', subject: node, offsetMs, driftPpm });
 }
 
 function setCut(state: ClusterState, { from, to }: Link, cut: boolean, at: LabTime): void {
   const change = state.links.setCut(from, to, cut);
   if (change === undefined) return;
   notifyEndpoints(state, change);
-  state.recorder.lab(at, { kind: cut ? 'LinkCut' : 'LinkHealed', from, to });
+  state.recorder.recordLabEvent(at, { kind: cut ? 'LinkCut' : 'LinkHealed', from, to });
 }
 
 function notifyEndpoints({ roster }: ClusterState, change: LinkChange): void {
@@ -251,18 +251,18 @@ function arrivalsOf(
   const { id } = message;
   if (fate === 'drop') {
     flights.end(id);
-    recorder.lab(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
+    recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
     return [];
   }
   if (fate === 'duplicate') {
     const copy = { ...message, id: messageId(`${id}*${++state.manualDuplicates}`), copyOf: id };
     const { due, key, request } = copy;
-    recorder.lab(at, { kind: 'MessageCopied', ...messageFields(copy), copyOf: id, due, key, request });
+    recorder.recordLabEvent(at, { kind: 'MessageCopied', ...messageFields(copy), copyOf: id, due, key, request });
     return [message, copy];
   }
   const due = fate === 'deliver' ? at : addTime(message.due < at ? at : message.due, usFromMs(fate.delayMs));
   flights.end(id);
-  recorder.lab(at, { kind: 'MessageRetimed', ...messageFields(message), due });
+  recorder.recordLabEvent(at, { kind: 'MessageRetimed', ...messageFields(message), due });
   return [{ ...message, due }];
 }
 

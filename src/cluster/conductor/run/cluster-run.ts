@@ -92,7 +92,7 @@ export class ClusterRun {
   }
 
   /** Describes the pending work that keeps the run from being idle. */
-  unfinished(): readonly string[] {
+  pendingWork(): readonly string[] {
     return describePendingWork(this.#state);
   }
 
@@ -111,7 +111,7 @@ export class ClusterRun {
     if (!loads.isEmpty) return LOAD_SCENE;
     const isAwake = (node: NodeId): boolean => !roster.isPaused(node);
     const latencies = flights
-      .followed(isAwake, MAX_FOLLOWED_MESSAGES)
+      .messagesToFollow(isAwake, MAX_FOLLOWED_MESSAGES)
       .map(({ node, to }) => links.meanLatencyMs(node as NodeId, to));
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
@@ -176,7 +176,7 @@ export class ClusterRun {
 
   takeEvents(): LabEvent[] {
     const { options, recorder, flips } = this.#state;
-    const events = recorder.take();
+    const events = recorder.takeEvents();
     if (options.journal !== undefined && events.some((event) => isExternalFailure(event, flips)))
       options.journal.abandonLog();
     return events;
@@ -229,7 +229,7 @@ export class ClusterRun {
   *#open(): Steps<void> {
     const { options, session, recorder, roster } = this.#state;
     const { settings, seed, standing } = options;
-    recorder.lab(this.#now, { kind: 'LabOpened', settings, seed, session });
+    recorder.recordLabEvent(this.#now, { kind: 'LabOpened', settings, seed, session });
     if (standing !== undefined) emitSnapshot(this.#state, standing, this.#now);
     const stateOf = new Map(standing?.hosts.map(({ node, state }) => [node, state]));
     const isUp = (state: HostSnapshot['state'] = 'up'): boolean => state === 'up' || state === 'paused';
@@ -241,7 +241,7 @@ export class ClusterRun {
       this.#now,
     );
     for (const record of paused) {
-      if (record.paused) recorder.lab(this.#now, { kind: 'NodePaused', subject: record.node });
+      if (record.paused) recorder.recordLabEvent(this.#now, { kind: 'NodePaused', subject: record.node });
     }
   }
 

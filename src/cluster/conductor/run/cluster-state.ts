@@ -126,15 +126,15 @@ export class ClusterState {
   }
 
   /** Records a node's event and updates the trackers, including the in-flight messages. */
-  take(event: LabEvent): void {
+  observe(event: LabEvent): void {
     this.recorder.record(event);
-    this.ring.take(event);
-    this.hints.take(event);
+    this.ring.observe(event);
+    this.hints.observe(event);
     const resurrection = this.resurrections.take(event);
     if (resurrection !== undefined) this.recorder.recordDerivedEvent(event, resurrection);
-    for (const subject of this.dataLoss.take(event, this.ring.ring)) {
+    for (const subject of this.dataLoss.observe(event, this.ring.ring)) {
       this.#isDirty = true;
-      this.recorder.lab(event.at, { kind: 'DiskRebuilt', subject });
+      this.recorder.recordLabEvent(event.at, { kind: 'DiskRebuilt', subject });
     }
     switch (event.kind) {
       case 'MessageSent':
@@ -222,7 +222,7 @@ export class ClusterState {
     this.#isDirty = true;
     for (const message of this.inFlight.endAllTo(record.node)) this.#emitMessageLost(message, at);
     this.router.nodeGone(record.node, new Set(undelivered), at);
-    this.loads.lose(record.node, at);
+    this.loads.markLost(record.node, at);
     for (const command of record.pending) if (command.kind === 'ChangeRing') this.submitRingChange(command.change, at);
   }
 
@@ -238,7 +238,11 @@ export class ClusterState {
     if (via !== undefined) roster.enqueue(roster.recordOf(via), { kind: 'ChangeRing', at, change });
     else {
       ring.forget(change);
-      this.recorder.lab(at, { kind: 'RingChangeRefused', change, ...reasonFields(reasonFor('all-members-down')) });
+      this.recorder.recordLabEvent(at, {
+        kind: 'RingChangeRefused',
+        change,
+        ...reasonFields(reasonFor('all-members-down')),
+      });
     }
     this.announceRingRequests();
   }
@@ -267,8 +271,8 @@ export class ClusterState {
   #emitCrash({ at, record, failure }: Crash): void {
     const { node: subject } = record;
     const { code, reason } = failure;
-    if (code === LEFT) this.recorder.lab(at, { kind: 'NodeLeft', subject });
-    else this.recorder.lab(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
+    if (code === LEFT) this.recorder.recordLabEvent(at, { kind: 'NodeLeft', subject });
+    else this.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
     this.nodeGone(record, at);
     if (code !== LEFT) return;
     this.roster.markGone(record, 'left');
@@ -278,6 +282,6 @@ export class ClusterState {
 
   #emitMessageLost({ id, node, to, type }: InFlightMessage, at: LabTime): void {
     const from = nodeId(node);
-    this.recorder.lab(at, { kind: 'MessageLost', id, from, to, type, because: 'dead' });
+    this.recorder.recordLabEvent(at, { kind: 'MessageLost', id, from, to, type, because: 'dead' });
   }
 }

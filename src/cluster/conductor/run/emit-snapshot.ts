@@ -8,7 +8,7 @@ import type { ClusterState } from './cluster-state';
 import { emitNodeAdded } from './ring-changes';
 
 export function emitSnapshot(state: ClusterState, { hosts, links, ring }: ClusterSnapshot, at: LabTime): void {
-  const emit = (event: EventBody): void => state.recorder.lab(at, event);
+  const emit = (event: EventBody): void => state.recorder.recordLabEvent(at, event);
   for (const { joining } of hosts) if (joining !== undefined) emitNodeAdded(state, joining, at);
   for (const { node: subject, state: hostState } of hosts)
     if (hostState === 'left') emit({ kind: 'NodeLeft', subject });

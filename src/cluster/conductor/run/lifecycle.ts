@@ -36,7 +36,7 @@ export function* startNodes(
   for (const { record, damage } of damaged) {
     const subject = record.node;
     if (lost.length > lossBudget(options.settings, false)) {
-      recorder.lab(at, {
+      recorder.recordLabEvent(at, {
         kind: 'DiskKept',
         subject,
         ...damageFields(damage),
@@ -67,7 +67,7 @@ function* tryToStart(
   const specs = records.map((record) => ({ ...startSpec(state, record, at), neededBytes }));
   yield* wait(state.saveSnapshot(at)); // persist the incarnation first, so that it is never issued twice
   const reports = yield* wait(state.executor.start(specs));
-  for (const [i, report] of reports.entries()) state.roster.takeReport(records[i] as NodeRecord, report);
+  for (const [i, report] of reports.entries()) state.roster.applyReport(records[i] as NodeRecord, report);
   for (const report of reports) state.roster.countSent(report);
   for (const [i, report] of reports.entries()) yield* recordStart(state, records[i] as NodeRecord, report, at);
   return reports.flatMap(({ failure, events }, i) => {
@@ -80,8 +80,8 @@ function* tryToStart(
 function* replaceDisk(state: ClusterState, subject: NodeId, damage: Reason, at: LabTime): Steps<boolean> {
   try {
     const files = yield* wait(state.executor.quarantine(subject));
-    state.recorder.lab(at, { kind: 'DiskWiped', subject });
-    state.recorder.lab(at, {
+    state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
+    state.recorder.recordLabEvent(at, {
       kind: 'DiskPutAside',
       subject,
       ...damageFields(damage),
@@ -99,7 +99,7 @@ const bytesOf = (files: readonly ExportedFile[]): number => files.reduce((sum, [
 
 function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaultCode: string, at: LabTime): void {
   const code = thrown instanceof LabError ? thrown.code : defaultCode;
-  state.recorder.lab(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(thrownReason(thrown)) });
+  state.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(thrownReason(thrown)) });
 }
 
 /**
@@ -124,7 +124,7 @@ export function* killNode(state: ClusterState, record: NodeRecord, at: LabTime):
   if (planned !== -1) state.restarts.splice(planned, 1);
   if (record.state !== 'live') return;
   yield* wait(state.executor.kill(record.node));
-  state.recorder.lab(at, { kind: 'NodeKilled', subject: record.node });
+  state.recorder.recordLabEvent(at, { kind: 'NodeKilled', subject: record.node });
   state.nodeGone(record, at);
 }
 
@@ -140,7 +140,7 @@ export function* wipeNode(state: ClusterState, record: NodeRecord, at: LabTime):
     return;
   }
   if (record.hasStored) state.dataLoss.recordDiskLoss(record.node);
-  state.recorder.lab(at, { kind: 'DiskWiped', subject: record.node });
+  state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject: record.node });
   if (wasLive) yield* startNodes(state, [record], at);
 }
 
@@ -152,7 +152,7 @@ export function* flipBit(state: ClusterState, record: NodeRecord, store: FileSto
   yield* killNode(state, record, at);
   try {
     const file = yield* wait(state.executor.flipBit(subject, store, state.flips++));
-    if (file !== undefined) state.recorder.lab(at, { kind: 'BitFlipped', subject, file });
+    if (file !== undefined) state.recorder.recordLabEvent(at, { kind: 'BitFlipped', subject, file });
   } catch (thrown) {
     emitCrash(state, subject, thrown, 'not-damaged', at);
   }
@@ -172,36 +172,48 @@ export function* importDisk(state: ClusterState, record: NodeRecord, image: Disk
   state.noteStored(record);
   state.dataLoss.recordDiskLoss(subject);
   const { files, records } = image;
-  state.recorder.lab(at, { kind: 'DiskWiped', subject });
-  state.recorder.lab(at, { kind: 'DiskImported', subject, files: files.length, bytes: bytesOf(files), records });
+  state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
+  state.recorder.recordLabEvent(at, {
+    kind: 'DiskImported',
+    subject,
+    files: files.length,
+    bytes: bytesOf(files),
+    records,
+  });
 }
 
 export function pauseNode(state: ClusterState, record: NodeRecord, at: LabTime): void {
   if (record.state !== 'live' || record.paused) return;
   state.roster.markPaused(record);
-  state.recorder.lab(at, { kind: 'NodePaused', subject: record.node });
+  state.recorder.recordLabEvent(at, { kind: 'NodePaused', subject: record.node });
 }
 
 export function resumeNode(state: ClusterState, record: NodeRecord, at: LabTime): void {
   if (!record.paused) return;
   state.roster.markResumed(record, at);
-  state.recorder.lab(at, { kind: 'NodeResumed', subject: record.node });
+  state.recorder.recordLabEvent(at, { kind: 'NodeResumed', subject: record.node });
 }
 
 function* recordStart(state: ClusterState, record: NodeRecord, report: StartReport, at: LabTime): Steps<void> {
   const { incarnation, freshDisk, events, replies, failure } = report;
   const subject = record.node;
   record.incarnation = Math.max(record.incarnation, incarnation);
-  if (failure === undefined) state.recorder.lab(at, { kind: 'NodeStarted', subject, incarnation, freshDisk });
+  if (failure === undefined)
+    state.recorder.recordLabEvent(at, { kind: 'NodeStarted', subject, incarnation, freshDisk });
   state.resurrections.recordStart(subject, record.starts);
   state.hints.forget(subject); // the node reports the hints that it recovers
-  for (const event of events) state.take(event);
+  for (const event of events) state.observe(event);
   if (!events.some(({ kind }) => kind === 'DiskFull')) state.noteStored(record);
   record.nextSeq = (events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
   for (const reply of replies) state.router.forwardReply(reply);
   if (failure === undefined) return;
   yield* wait(state.executor.kill(subject));
-  state.recorder.lab(at, { kind: 'NodeCrashed', subject, code: failure.code, ...reasonFields(failure.reason) });
+  state.recorder.recordLabEvent(at, {
+    kind: 'NodeCrashed',
+    subject,
+    code: failure.code,
+    ...reasonFields(failure.reason),
+  });
   state.nodeGone(record, at);
 }
 

@@ -30,7 +30,7 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
   const member = joiningNodeOf(change);
   assert(member !== undefined, 'a join must specify the new node');
   const { id: subject, capacity, rack, dc } = member;
-  recorder.lab(at, {
+  recorder.recordLabEvent(at, {
     kind: 'NodeAdded',
     subject,
     capacity,

@@ -43,24 +43,24 @@ export function* runWindow(
   for (let i = 0; i < reports.length; i++) {
     const record = records[i] as NodeRecord;
     const report = reports[i] as HostReport;
-    takeReport(state, record, report, span.from);
+    applyReport(state, record, report, span.from);
     if (report.failure !== undefined) yield* recordCrash(state, record, report.failure);
   }
   for (const report of reports) state.roster.countSent(report);
   recordReports(state, reports, span);
 }
 
-function takeReport(
+function applyReport(
   { roster, recorder, loads }: ClusterState,
   record: NodeRecord,
   report: HostReport,
   from: LabTime,
 ): void {
-  roster.takeReport(record, report);
-  loads.take(record.node, report.loads);
+  roster.applyReport(record, report);
+  loads.addTallies(record.node, report.loads);
   record.nextSeq = (report.events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
   if (report.foreign === undefined) return;
-  recorder.foreign(from, { kind: 'ForeignMessageIgnored', channel: record.node, ...report.foreign });
+  recorder.recordForeignTraffic(from, { kind: 'ForeignMessageIgnored', channel: record.node, ...report.foreign });
 }
 
 function recordReports(state: ClusterState, reports: readonly HostReport[], { until, maxEvents }: Span): void {
@@ -72,7 +72,7 @@ function recordReports(state: ClusterState, reports: readonly HostReport[], { un
     reports.map(({ events }) => events),
     (event) => {
       state.emitDueEvents(event.at, event.at + 1);
-      state.take(event);
+      state.observe(event);
     },
   );
   // After a single step, other events at the same instant may still be pending.

@@ -57,7 +57,7 @@ export class DataLossTracker {
    * Processes a node's event against the active `ring`. Returns the nodes that have now compared all their ranges since
    * losing data.
    */
-  take(event: LabEvent, ring: Ring): readonly NodeId[] {
+  observe(event: LabEvent, ring: Ring): readonly NodeId[] {
     const { node } = event;
     if (node === LAB) return NO_NODES;
     switch (event.kind) {

@@ -22,7 +22,7 @@ export class HeldHints {
     this.#holders.delete(node);
   }
 
-  take(event: LabEvent): void {
+  observe(event: LabEvent): void {
     const { node } = event;
     if (node === LAB) return;
     switch (event.kind) {

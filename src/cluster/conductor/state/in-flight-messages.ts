@@ -58,7 +58,7 @@ export class InFlightMessages {
   }
 
   /** Returns up to `limit` messages that playback slows down for, addressed to nodes for which `isAwake` holds. */
-  followed(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
+  messagesToFollow(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
     const found: InFlightMessage[] = [];
     if (this.#followed === 0) return found;
     for (const message of this.#messages.values()) {

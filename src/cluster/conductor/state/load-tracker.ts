@@ -73,7 +73,7 @@ export class LoadTracker {
     return [...this.#running.values()].flatMap(({ hosts, until }) => (until > at ? (hosts.get(node) ?? []) : []));
   }
 
-  take(node: NodeId, tallies: readonly LoadTally[]): void {
+  addTallies(node: NodeId, tallies: readonly LoadTally[]): void {
     for (const { load, count: number, asked, ok, refused, unknown, siblings, latencies } of tallies) {
       const running = this.#running.get(load);
       if (running === undefined) continue;
@@ -89,7 +89,7 @@ export class LoadTracker {
   }
 
   /** Counts the unanswered requests of a node that went down as lost. */
-  lose(node: NodeId, at: LabTime): void {
+  markLost(node: NodeId, at: LabTime): void {
     for (const running of this.#running.values()) {
       const lost = running.open.get(node) ?? 0;
       if (lost > 0) countOf(running, intervalOf(at), node).lost += lost;
@@ -109,11 +109,11 @@ export class LoadTracker {
         const nodes = Array.from(running.hosts.keys()).flatMap((node) => toLoadCounts(node, counted.get(node)));
         for (const { asked, ok, refused, unknown, lost } of nodes)
           running.openReported += asked - ok - refused - unknown - lost;
-        recorder.lab(at, { kind: 'LoadCounted', load, from, nodes });
+        recorder.recordLabEvent(at, { kind: 'LoadCounted', load, from, nodes });
       } else if (at >= running.until && running.openReported === 0) {
         // A whole interval without activity lets the follow-up work of the last response finish.
         this.#running.delete(load);
-        recorder.lab(at, { kind: 'LoadEnded', load });
+        recorder.recordLabEvent(at, { kind: 'LoadEnded', load });
       }
     }
     this.nextAt = this.#running.size === 0 ? Number.POSITIVE_INFINITY : at + COUNT_EVERY_US;

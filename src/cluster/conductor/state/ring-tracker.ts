@@ -143,7 +143,7 @@ export class RingTracker {
   }
 
   /** Updates the tracker from a node's event. */
-  take(event: LabEvent): void {
+  observe(event: LabEvent): void {
     if (event.kind === 'RingAdopted' && isNewerRing(event, this.#newest)) {
       this.#newest = event;
       this.#blockedReason = undefined;

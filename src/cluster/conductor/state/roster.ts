@@ -152,7 +152,7 @@ export class Roster {
   }
 
   /** REQUIRES: the reports of one window are all taken before `countSent` is called for any of them. */
-  takeReport(record: NodeRecord, report: HostReport): void {
+  applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;
     for (const { to, lastNumber } of report.sent) record.lastNumbers.set(to, lastNumber);

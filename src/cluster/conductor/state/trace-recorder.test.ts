@@ -8,15 +8,15 @@ test.each([1, 1000, 2500, 400_000])('the hash covers every event with a backlog 
   const recorder = new TraceRecorder(true, backlog);
   const expected = createHash('sha256');
   for (const count of [3001, 7]) {
-    for (let i = 0; i < count; i++) recorder.lab(labTime(i), { kind: 'NodeKilled', subject: nodeId('n1') });
-    for (const event of recorder.take()) expected.update(`${JSON.stringify(event)}\n`);
+    for (let i = 0; i < count; i++) recorder.recordLabEvent(labTime(i), { kind: 'NodeKilled', subject: nodeId('n1') });
+    for (const event of recorder.takeEvents()) expected.update(`${JSON.stringify(event)}\n`);
     expect(recorder.hash()).toBe(expected.copy().digest('hex'));
   }
 });
 
 function hashOf(reason: string, reasonData: Reason): string {
   const recorder = new TraceRecorder(true);
-  recorder.lab(labTime(0), { kind: 'DiskFull', reason, reasonData });
+  recorder.recordLabEvent(labTime(0), { kind: 'DiskFull', reason, reasonData });
   return recorder.hash();
 }
 

@@ -61,12 +61,12 @@ export class TraceRecorder {
   }
 
   /** Records an event from the conductor itself. */
-  lab(at: LabTime, event: EventBody): void {
+  recordLabEvent(at: LabTime, event: EventBody): void {
     this.record(stampEvent(event, at, LAB, this.#labSeq++));
   }
 
   /** Records an event from outside the simulation. It is numbered separately and excluded from the hash. */
-  foreign(at: LabTime, event: Extract<NetworkEvent, { kind: 'ForeignMessageIgnored' }>): void {
+  recordForeignTraffic(at: LabTime, event: Extract<NetworkEvent, { kind: 'ForeignMessageIgnored' }>): void {
     this.record(stampEvent(event, at, LAB, --this.#foreignSeq));
   }
 
@@ -76,7 +76,7 @@ export class TraceRecorder {
   }
 
   /** Returns the events recorded since the last call. */
-  take(): LabEvent[] {
+  takeEvents(): LabEvent[] {
     const taken = this.#buffered;
     this.#buffered = [];
     return taken;

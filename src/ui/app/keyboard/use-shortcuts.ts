@@ -98,7 +98,7 @@ function plainKey(
   }
 }
 
-/** Escape exits the first that applies: a text field, presentation mode, history, the selection. */
+/** Escape leaves whichever of these is active first: a text field, presentation mode, history, the selection. */
 function escapeFrom(target: Element | undefined, actions: Actions): () => void {
   return () => {
     const { viewPosition, clearSelection } = useUiStore.getState();

@@ -16,17 +16,17 @@ import { Field } from './field';
 import { useVerification } from './use-verification';
 
 function itemOf(run: Run, form: FormData, actions: readonly Action[]): Item {
-  const text = (name: string): string => String(form.get(name) ?? '').trim();
-  const builtIn = REUSABLE_GOALS.find((name) => name === text('check'));
-  const exercise = exerciseFromRun(run, labTime(Number(text('start'))), {
-    title: text('title'),
-    goal: text('goal'),
-    check: builtIn === undefined ? { formula: text('formula') } : { builtIn },
-    hints: text('hints')
+  const fieldText = (name: string): string => String(form.get(name) ?? '').trim();
+  const builtIn = REUSABLE_GOALS.find((name) => name === fieldText('check'));
+  const exercise = exerciseFromRun(run, labTime(Number(fieldText('start'))), {
+    title: fieldText('title'),
+    goal: fieldText('goal'),
+    check: builtIn === undefined ? { formula: fieldText('formula') } : { builtIn },
+    hints: fieldText('hints')
       .split(/\s*\n\s*/)
       .filter(Boolean),
     actions: [...actions],
-    variantKey: text('key') || undefined,
+    variantKey: fieldText('key') || undefined,
   });
   return { kind: 'custom', name: randomId(), points: 1, ...exercise };
 }

@@ -174,7 +174,7 @@ const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, lin
 /** Wraps right-to-left text in Unicode isolates so that it does not reorder the surrounding text. */
 const isolateRtl = (text: string): string =>
   /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
-const short = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
+const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
 
 const resolve = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
@@ -184,7 +184,7 @@ function clientItems({ lab, actions, canAct }: PaletteContext): readonly Palette
   const form = forms.get(client) ?? DEFAULT_FORM;
   const { put, get, remove, read } = clientRequests(lab, actions, client, form);
   const disabled = !canAct || form.key === '';
-  const key = short(form.key);
+  const key = shortLabel(form.key);
   const name = isolateRtl(client);
   return [
     {
@@ -194,7 +194,7 @@ function clientItems({ lab, actions, canAct }: PaletteContext): readonly Palette
       run: focusClientForm,
     },
     {
-      label: `Put ${key} = ${short(form.text)} as ${name}`,
+      label: `Put ${key} = ${shortLabel(form.text)} as ${name}`,
       words: ['write'],
       disabled: disabled || !read.ok,
       run: () => void put(),

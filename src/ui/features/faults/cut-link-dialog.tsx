@@ -20,11 +20,11 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
   });
   const [target, setTarget] = useState<readonly NodeId[]>([]);
   const [[from], [to]] = [source, target];
-  const exists = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node); // a node may leave while the dialog is open
-  const chosen = exists(from) && exists(to) && from !== to ? { from, to } : undefined;
+  const isKnownNode = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node); // a node may leave while the dialog is open
+  const chosen = isKnownNode(from) && isKnownNode(to) && from !== to ? { from, to } : undefined;
   const isForwardCut = chosen !== undefined && view.links.cut.has(`${chosen.from}>${chosen.to}`);
   const isReverseCut = chosen !== undefined && view.links.cut.has(`${chosen.to}>${chosen.from}`);
-  const act = (action: (ends: { readonly from: NodeId; readonly to: NodeId }) => Promise<void>) => {
+  const applyToLink = (action: (ends: { readonly from: NodeId; readonly to: NodeId }) => Promise<void>) => {
     if (chosen === undefined) return;
     void action(chosen);
     onClose();
@@ -42,20 +42,20 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
             {chosen === undefined ? 'Choose two different nodes.' : `${chosen.from} – ${chosen.to} ${state}.`}
           </span>
           {(isForwardCut || isReverseCut) && (
-            <Button disabled={!canAct} onClick={() => act(({ from: a, to: b }) => healLink(a, b))}>
+            <Button disabled={!canAct} onClick={() => applyToLink(({ from: a, to: b }) => healLink(a, b))}>
               Heal
             </Button>
           )}
           <Button
             disabled={!canAct || chosen === undefined || isForwardCut}
-            onClick={() => act(({ from: a, to: b }) => cutLink(a, b, true))}
+            onClick={() => applyToLink(({ from: a, to: b }) => cutLink(a, b, true))}
           >
             Cut {chosen === undefined ? 'one way' : `${chosen.from} → ${chosen.to}`}
           </Button>
           <Button
             look="primary"
             disabled={!canAct || chosen === undefined || (isForwardCut && isReverseCut)}
-            onClick={() => act(({ from: a, to: b }) => cutLink(a, b))}
+            onClick={() => applyToLink(({ from: a, to: b }) => cutLink(a, b))}
           >
             Cut both ways
           </Button>

@@ -47,7 +47,7 @@ export async function elementToSvg(part: Element): Promise<SvgImage> {
   const height = Math.ceil(box.height) + 2 * MARGIN;
   const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
   root.append(svgElement('rect', { width, height, fill: backgroundOf(part) }));
-  new DomConverter(box.left - MARGIN, box.top - MARGIN).trace(part, root);
+  new DomConverter(box.left - MARGIN, box.top - MARGIN).convertElement(part, root);
   const style = document.createElementNS(SVG, 'style');
   style.textContent = await fontRules(root);
   root.prepend(style);
@@ -76,7 +76,7 @@ class DomConverter {
     private readonly top: number,
   ) {}
 
-  trace(element: Element, into: SVGElement): void {
+  convertElement(element: Element, into: SVGElement): void {
     const style = getComputedStyle(element);
     const box = element.getBoundingClientRect();
     const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
@@ -95,7 +95,7 @@ class DomConverter {
     }
     this.drawBox(box, style, into);
     for (const child of element.childNodes) {
-      if (child instanceof Element) this.trace(child, into);
+      if (child instanceof Element) this.convertElement(child, into);
       else if (child instanceof Text) this.write(child, element, style, into);
     }
   }

@@ -104,10 +104,10 @@ function ClusterTitle({ id }: { readonly id: string }) {
 
 /** Views name their elements in `data-part`. */
 function partRules({ highlight, hide = [] }: Scene): string {
-  const anyOf = (parts: readonly string[]) =>
+  const partSelector = (parts: readonly string[]) =>
     `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;
-  return `.lesson-stage :is(${anyOf(highlight)}, svg ${anyOf(highlight)} *):is(circle, line, path, rect) { filter: var(--highlight-glow) }
-    .lesson-stage ${anyOf(highlight)}:not(svg *, span) { outline: var(--highlight-outline); outline-offset: 2px; z-index: 1; border-radius: 0.375rem }
-    .lesson-stage span${anyOf(highlight)} { background: var(--highlight-marker); border-radius: 0.25rem }
-    .lesson-stage ${anyOf(hide)} { display: none }`;
+  return `.lesson-stage :is(${partSelector(highlight)}, svg ${partSelector(highlight)} *):is(circle, line, path, rect) { filter: var(--highlight-glow) }
+    .lesson-stage ${partSelector(highlight)}:not(svg *, span) { outline: var(--highlight-outline); outline-offset: 2px; z-index: 1; border-radius: 0.375rem }
+    .lesson-stage span${partSelector(highlight)} { background: var(--highlight-marker); border-radius: 0.25rem }
+    .lesson-stage ${partSelector(hide)} { display: none }`;
 }

@@ -17,7 +17,7 @@ import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
 import { COURSE_ROUTE } from '../lessons/lesson-routes';
 import { endClass, leaveClass, openClass } from './class-session';
-import { attempt, type LiveClass, showClassDialog, useClass } from './class-store';
+import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { JoinDialog } from './join-dialog';
 import { lessonActivity, publishedPoll, revealPoll } from './lesson-activity';
 import { freezeAndDrain, openCart } from './shared-cluster';
@@ -40,7 +40,8 @@ export function ClassBar() {
       </Bar>
     );
   }
-  const toggle = (flag: 'isFrozen' | 'hidesText') => () => attempt(teacher.publish({ [flag]: !state[flag] }));
+  const toggle = (flag: 'isFrozen' | 'hidesText') => () =>
+    showErrorOnFailure(teacher.publish({ [flag]: !state[flag] }));
   return (
     <Bar>
       <Button title="Show the join code and the QR code" onClick={() => showClassDialog('join')}>
@@ -118,7 +119,7 @@ function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly 
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="primary" onClick={isConnected ? () => attempt(endClass(live)) : leaveClass}>
+          <Button look="primary" onClick={isConnected ? () => showErrorOnFailure(endClass(live)) : leaveClass}>
             {isConnected ? 'End class' : 'Stop reconnecting'}
           </Button>
         </>
@@ -142,7 +143,7 @@ function CartControls({ live }: { readonly live: LiveClass }) {
   return (
     <>
       <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Choose a lesson</Button>
-      <Button onClick={() => attempt(openCart(live))}>Open the shared cart</Button>
+      <Button onClick={() => showErrorOnFailure(openCart(live))}>Open the shared cart</Button>
     </>
   );
 }
@@ -165,15 +166,16 @@ function OpenCart({ live }: { readonly live: LiveClass }) {
       .finally(() => setHealing(false));
   };
   const showSiblings = () => openDialog('resolve', { selectedKey: CART_KEY });
-  const seated = (name: string) => students.filter(({ number }) => seatOf(number, sides).side.name === name).length;
+  const studentsOnSide = (name: string) =>
+    students.filter(({ number }) => seatOf(number, sides).side.name === name).length;
   const facts = [
-    ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(seated(name), 'student')}`) : []),
+    ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(studentsOnSide(name), 'student')}`) : []),
     ...(live.requests.size > 0 ? [`${live.requests.size} waiting${isPaused ? ' until you press Play' : ''}`] : []),
   ];
   return (
     <>
       {isCut ? (
-        <Button look="primary" disabled={!canAct || isHealing} onClick={() => attempt(heal())}>
+        <Button look="primary" disabled={!canAct || isHealing} onClick={() => showErrorOnFailure(heal())}>
           {isHealing ? 'Finishing requests…' : 'Freeze and heal'}
         </Button>
       ) : (
@@ -213,12 +215,14 @@ function LessonControls({ live, lesson }: LessonProps) {
         ) : (
           <Button
             look="primary"
-            onClick={() => attempt(teacher.publish({ activity: lessonActivity(lesson, teacher), isFrozen: false }))}
+            onClick={() =>
+              showErrorOnFailure(teacher.publish({ activity: lessonActivity(lesson, teacher), isFrozen: false }))
+            }
           >
             Bring everyone to this step
           </Button>
         )}
-        <Button onClick={() => attempt(openCart(live))}>Open the shared cart</Button>
+        <Button onClick={() => showErrorOnFailure(openCart(live))}>Open the shared cart</Button>
       </>
     );
   }
@@ -228,7 +232,7 @@ function LessonControls({ live, lesson }: LessonProps) {
         {sum(teacher.tally(poll))} of {teacher.students.length} voted
       </p>
       {poll.counts === undefined ? (
-        <Button look="primary" onClick={() => attempt(revealPoll(teacher))}>
+        <Button look="primary" onClick={() => showErrorOnFailure(revealPoll(teacher))}>
           Reveal the votes
         </Button>
       ) : (

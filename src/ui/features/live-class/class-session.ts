@@ -3,7 +3,7 @@ import { RequestQueue } from '../../../classroom/client/request-queue';
 import { TeacherClient } from '../../../classroom/client/teacher-client';
 import { shownLesson } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
-import { attempt, type LiveClass, showClassDialog, useClass } from './class-store';
+import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { lessonActivity } from './lesson-activity';
 import { claimRequest, classSecret, forgetClass } from './saved-class';
 import { cartActivity, executeOnMainCluster, keepRealTime } from './shared-cluster';
@@ -36,7 +36,7 @@ export function openClass(key?: string): void {
     execute: executeOnMainCluster,
     respond: (response) => {
       scheduleRefresh();
-      if (typeof teacher.status !== 'object') attempt(teacher.respond(response));
+      if (typeof teacher.status !== 'object') showErrorOnFailure(teacher.respond(response));
     },
   });
   const teacher: TeacherClient = new TeacherClient(
@@ -62,9 +62,9 @@ function follow(teacher: TeacherClient): void {
   const lesson = shownLesson();
   if (state === undefined || status !== 'connected') return;
   const { kind } = state.activity;
-  if (kind === 'cart') attempt(keepRealTime());
+  if (kind === 'cart') showErrorOnFailure(keepRealTime());
   const activity = kind === 'cart' ? cartActivity() : kind === 'lesson' && lesson && lessonActivity(lesson, teacher);
-  if (activity) attempt(teacher.publish({ activity }));
+  if (activity) showErrorOnFailure(teacher.publish({ activity }));
 }
 
 /** Disconnects this tab. The room stays open. */

@@ -21,5 +21,5 @@ export const useClass = create<ClassStore>()(() => ({ live: undefined, dialog: u
 export const showClassDialog = (dialog: ClassStore['dialog']): void => useClass.setState({ dialog });
 
 /** Shows a failure as a toast. */
-export const attempt = (action: Promise<unknown>): void =>
+export const showErrorOnFailure = (action: Promise<unknown>): void =>
   void action.catch((thrown: unknown) => toast.error(thrownMessage(thrown), { id: 'live-class' }));

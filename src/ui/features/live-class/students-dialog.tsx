@@ -1,7 +1,7 @@
 // The list of students, from which the teacher removes a student or closes the class to new ones.
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { attempt, type LiveClass } from './class-store';
+import { type LiveClass, showErrorOnFailure } from './class-store';
 
 export function StudentsDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
   const { teacher } = live;
@@ -14,7 +14,7 @@ export function StudentsDialog({ live, onClose }: { readonly live: LiveClass; re
       onClose={onClose}
       readOnly
       footer={
-        <Button onClick={() => attempt(teacher.publish({ isLocked: !isLocked }))}>
+        <Button onClick={() => showErrorOnFailure(teacher.publish({ isLocked: !isLocked }))}>
           {isLocked ? 'Open to new students' : 'Close to new students'}
         </Button>
       }
@@ -31,7 +31,7 @@ export function StudentsDialog({ live, onClose }: { readonly live: LiveClass; re
                 !hidesText &&
                 `last edit: ${request.op} ${request.item}`}
             </span>
-            <Button size="small" onClick={() => attempt(teacher.remove(number))}>
+            <Button size="small" onClick={() => showErrorOnFailure(teacher.remove(number))}>
               Remove
             </Button>
           </li>

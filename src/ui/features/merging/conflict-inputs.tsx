@@ -51,7 +51,7 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
       window.addEventListener(type, onDrag, { capture: true, signal: listening.signal });
     return () => listening.abort();
   }, [load]);
-  const enter = (index: number, text: string) => {
+  const onInput = (index: number, text: string) => {
     setImportError(undefined);
     setField(index, text);
     try {
@@ -74,7 +74,7 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
               spellCheck={false}
               value={text}
               placeholder={i === 0 ? 'The common ancestor as JSON, if known' : 'JSON, or the word deleted'}
-              onChange={(typed) => enter(i, typed)}
+              onChange={(typed) => onInput(i, typed)}
               className="mt-1 block py-1.5"
             />
           </label>

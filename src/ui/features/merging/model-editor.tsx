@@ -115,17 +115,24 @@ function FieldRow({ field, onChange }: { readonly field: Field; readonly onChang
 
 /** The types that suit the field's shape. */
 function typesFor({ samples: [sample], samples }: Field): readonly FieldSpec[] {
-  const plain = (...types: readonly FieldSpec['type'][]) =>
+  const withBasicTypes = (...types: readonly FieldSpec['type'][]) =>
     [...types, 'register', 'constant', 'ignore'].map((type) => ({ type }) as FieldSpec);
   if (isArray(sample)) {
     const keys = Object.keys(samples.filter(isArray).flat().find(isObject) ?? {});
     const keyed = (['keyed-list', 'ordered-list'] as const).flatMap((type) => keys.map((key) => ({ type, key })));
-    return [...keyed, ...plain('set', 'ordered-list', 'record')];
+    return [...keyed, ...withBasicTypes('set', 'ordered-list', 'record')];
   }
   if (isObject(sample))
     return [
-      ...plain('record', 'map', 'per-client-counter'),
+      ...withBasicTypes('record', 'map', 'per-client-counter'),
       ...Object.keys(sample).map((by) => ({ type: 'lww' as const, by })),
     ];
-  return plain(typeof sample === 'number' ? 'counter' : 'text', 'max', 'min', 'timestamp', 'version', 'writer');
+  return withBasicTypes(
+    typeof sample === 'number' ? 'counter' : 'text',
+    'max',
+    'min',
+    'timestamp',
+    'version',
+    'writer',
+  );
 }

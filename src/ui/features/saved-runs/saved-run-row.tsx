@@ -106,7 +106,7 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
   const { from, until, at, lanes, downs, cuts, requests } = sketch;
   const x = (time: number): number => PAD + ((time - from) / Math.max(1, until - from)) * (WIDTH - 2 * PAD);
   const y = (lane: number): number => ((lane + 0.5) / lanes) * HEIGHT;
-  const bars = (start: number, end: number) => ({ x: x(start), width: Math.max(1, x(end) - x(start)) });
+  const barBounds = (start: number, end: number) => ({ x: x(start), width: Math.max(1, x(end) - x(start)) });
   return (
     <svg
       aria-hidden
@@ -114,7 +114,14 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
       className="h-11 w-33 shrink-0 max-sm:h-8 max-sm:w-24 rounded-md border border-line bg-stage"
     >
       {cuts.map((cut) => (
-        <rect key={cut.from} {...bars(cut.from, cut.to)} y={0} height={HEIGHT} className="fill-bad" opacity={0.14} />
+        <rect
+          key={cut.from}
+          {...barBounds(cut.from, cut.to)}
+          y={0}
+          height={HEIGHT}
+          className="fill-bad"
+          opacity={0.14}
+        />
       ))}
       {Array.from({ length: lanes }, (_, lane) => y(lane)).map((height) => (
         <line
@@ -130,7 +137,7 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
       {downs.map((down) => (
         <rect
           key={`${down.lane} ${down.from}`}
-          {...bars(down.from, down.to)}
+          {...barBounds(down.from, down.to)}
           y={y(down.lane) - 1.25}
           height={2.5}
           className="fill-bad"

@@ -33,21 +33,21 @@ export function useSavedRuns() {
   );
   useEffect(() => void read(), [read]);
   const actions = useMemo<SavedRunActions>(() => {
-    const act = (change: () => Promise<unknown>): Promise<void> => withErrorToast(change).then(read);
+    const runAndRefresh = (change: () => Promise<unknown>): Promise<void> => withErrorToast(change).then(read);
     return {
-      rename: ({ id }, name) => void act(() => renameSaved(id, name)),
+      rename: ({ id }, name) => void runAndRefresh(() => renameSaved(id, name)),
       downloadFile: (saved) =>
-        void act(async () => {
+        void runAndRefresh(async () => {
           const name = nameOfSaved(saved);
           const text = withRunName(await textOfSaved(saved.id), name);
           saveJson(text, runFileName(name));
         }),
       remove: (saved) =>
-        void act(async () => {
+        void runAndRefresh(async () => {
           const restore = await deleteSaved(saved.id);
           const undo = () => {
             setDeleted(undefined);
-            void act(restore);
+            void runAndRefresh(restore);
           };
           setDeleted({ name: nameOfSaved(saved), undo });
         }),

@@ -4,7 +4,7 @@ import type { ChoiceSetting, NumberSetting, SettingGroup, SwitchSetting } from '
 
 type Bounds = Partial<Pick<NumberSetting, 'unit' | 'min' | 'max' | 'atMost'>>;
 
-const number = (name: string, label: string, description: string, bounds: Bounds = {}): NumberSetting => ({
+const numberSetting = (name: string, label: string, description: string, bounds: Bounds = {}): NumberSetting => ({
   kind: 'number',
   name,
   label,
@@ -16,10 +16,10 @@ const number = (name: string, label: string, description: string, bounds: Bounds
   ...bounds,
 });
 
-const duration = (name: string, label: string, description: string, atMost?: string): NumberSetting =>
-  number(name, label, description, { unit: 'ms', min: 0.001, atMost });
+const durationSetting = (name: string, label: string, description: string, atMost?: string): NumberSetting =>
+  numberSetting(name, label, description, { unit: 'ms', min: 0.001, atMost });
 
-const choice = (
+const choiceSetting = (
   name: string,
   label: string,
   description: string,
@@ -40,7 +40,7 @@ const onOff = (name: string, label: string, description: string): SwitchSetting 
 });
 
 /** Separate from the groups, because each node also has its own capacity and rack. */
-export const NODE_COUNT = number(
+export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',
   'How many nodes the cluster starts with; at most 64 in Web Workers.',
@@ -54,30 +54,37 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Quorums',
     settings: [
-      number('n', 'N: replicas per key', 'Number of nodes that store each key (its preference list).', {
+      numberSetting('n', 'N: replicas per key', 'Number of nodes that store each key (its preference list).', {
         atMost: 'the number of nodes',
       }),
-      number('r', 'R: read quorum', 'Number of replicas that must respond before a read returns.', { atMost: 'N' }),
-      number('w', 'W: write quorum', 'Number of replicas that must store a write durably before it is acknowledged.', {
+      numberSetting('r', 'R: read quorum', 'Number of replicas that must respond before a read returns.', {
         atMost: 'N',
       }),
-      choice('consistency', 'Consistency', 'What happens when replicas cannot be reached.', {
+      numberSetting(
+        'w',
+        'W: write quorum',
+        'Number of replicas that must store a write durably before it is acknowledged.',
+        {
+          atMost: 'N',
+        },
+      ),
+      choiceSetting('consistency', 'Consistency', 'What happens when replicas cannot be reached.', {
         ap: 'Sloppy quorum: fallbacks store hints, and both sides of a partition stay available.',
         cp: 'Strict quorum, linearizable per key: R and W are at least a majority, and the minority side rejects requests.',
         ca: 'Every replica must respond (R = W = N), so one unreachable node makes its keys unavailable.',
       }),
-      choice('replication', 'Replication', 'Which nodes accept writes.', {
+      choiceSetting('replication', 'Replication', 'Which nodes accept writes.', {
         'peer-to-peer': 'Any node in the preference list can coordinate a write.',
         'primary-secondary':
           'The first node in the preference list (the primary) coordinates all writes. Writes are rejected while it is unreachable.',
       }),
-      duration(
+      durationSetting(
         'replicaTimeoutMs',
         'Replica timeout (ms)',
         'How long the coordinator waits for a replica before trying a fallback.',
         'more than one round trip',
       ),
-      duration(
+      durationSetting(
         'requestTimeoutMs',
         'Request timeout (ms)',
         'How long the coordinator waits for a quorum before the request fails.',
@@ -88,16 +95,21 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Ring',
     settings: [
-      choice('placement', 'Placement', 'How keys are assigned to nodes.', {
+      choiceSetting('placement', 'Placement', 'How keys are assigned to nodes.', {
         'virtual-nodes': 'Each node has many tokens on the ring, in proportion to its capacity.',
         'equal-partitions': 'The ring is divided into equal-sized partitions, which are assigned to nodes.',
         'consistent-hash': 'One token per node: simple, but keys are spread unevenly.',
         modulo: 'Hash modulo the number of nodes: nearly all keys move when a node joins or leaves.',
       }),
-      number('tokensPerNode', 'Tokens per capacity', 'With virtual-nodes: how many tokens a node of capacity 1 has.', {
-        max: 1024,
-      }),
-      number('partitions', 'Partitions', 'With equal-partitions: the number of partitions in the ring.', {
+      numberSetting(
+        'tokensPerNode',
+        'Tokens per capacity',
+        'With virtual-nodes: how many tokens a node of capacity 1 has.',
+        {
+          max: 1024,
+        },
+      ),
+      numberSetting('partitions', 'Partitions', 'With equal-partitions: the number of partitions in the ring.', {
         max: 65_536,
       }),
     ],
@@ -105,20 +117,25 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Conflicts and versions',
     settings: [
-      choice('conflicts', 'Conflicts', 'How concurrent writes to a key are resolved.', {
+      choiceSetting('conflicts', 'Conflicts', 'How concurrent writes to a key are resolved.', {
         siblings: 'Concurrent versions are kept as siblings until a client resolves them.',
         'last-write-wins':
           'The write with the latest timestamp wins and the others are discarded, even if clocks are skewed.',
         merge:
           'Siblings are merged field by field against their common ancestor. They stay siblings if fields conflict.',
       }),
-      choice('versioning', 'Versioning', 'How causality between versions is tracked.', {
+      choiceSetting('versioning', 'Versioning', 'How causality between versions is tracked.', {
         dotted: 'Dotted version vectors: only truly concurrent writes become siblings.',
         plain: 'Classic vector clocks: interleaved writes from different clients can cause sibling explosion.',
       }),
-      number('clockLimit', 'Clock limit', 'Maximum number of entries in a vector clock before the oldest are pruned.', {
-        max: 1000,
-      }),
+      numberSetting(
+        'clockLimit',
+        'Clock limit',
+        'Maximum number of entries in a vector clock before the oldest are pruned.',
+        {
+          max: 1000,
+        },
+      ),
     ],
   },
   {
@@ -130,12 +147,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'Hinted handoff',
         'A fallback stores writes for an unreachable replica and delivers them when it returns.',
       ),
-      duration(
+      durationSetting(
         'hintWindowMs',
         'Hint window (ms)',
         'Older hints are dropped once enough home replicas have the write. The tombstone grace period also limits this window.',
       ),
-      number(
+      numberSetting(
         'hintLimit',
         'Max hints per node',
         'At this limit a fallback rejects new hints, and the coordinator tries the next node on the ring.',
@@ -148,8 +165,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'Anti-entropy',
         'Replicas compare Merkle trees in the background and exchange the keys that differ.',
       ),
-      duration('antiEntropyIntervalMs', 'Anti-entropy interval (ms)', 'Lab time between a node’s anti-entropy rounds.'),
-      number(
+      durationSetting(
+        'antiEntropyIntervalMs',
+        'Anti-entropy interval (ms)',
+        'Lab time between a node’s anti-entropy rounds.',
+      ),
+      numberSetting(
         'merkleBuckets',
         'Merkle tree buckets',
         'Number of leaves in each range’s Merkle tree. Must be a power of two.',
@@ -158,25 +179,29 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           max: 1024,
         },
       ),
-      choice('tombstoneReap', 'Tombstone purging', 'When a tombstone may be removed.', {
+      choiceSetting('tombstoneReap', 'Tombstone purging', 'When a tombstone may be removed.', {
         confirmed: 'After the grace period, and only once every replica is known to have the tombstone.',
         'grace-only': 'After the grace period. A replica that was down for longer can resurrect the deleted value.',
       }),
-      duration('tombstoneGraceMs', 'Tombstone grace (ms)', 'Minimum time that a tombstone is kept.'),
+      durationSetting('tombstoneGraceMs', 'Tombstone grace (ms)', 'Minimum time that a tombstone is kept.'),
     ],
   },
   {
     title: 'Failure detection',
     settings: [
-      duration('gossipIntervalMs', 'Gossip interval (ms)', 'How often each node increments its heartbeat and gossips.'),
-      number('fanout', 'Fanout', 'Number of peers that a node contacts in each gossip round.', { max: 64 }),
-      duration(
+      durationSetting(
+        'gossipIntervalMs',
+        'Gossip interval (ms)',
+        'How often each node increments its heartbeat and gossips.',
+      ),
+      numberSetting('fanout', 'Fanout', 'Number of peers that a node contacts in each gossip round.', { max: 64 }),
+      durationSetting(
         'suspectAfterMs',
         'Suspect after (ms)',
         'A node is suspected when its heartbeat has not increased for this long.',
         'more than the gossip interval',
       ),
-      number(
+      numberSetting(
         'confirmations',
         'Confirmations',
         'Number of peers that must confirm a suspicion before the node is marked down.',
@@ -189,17 +214,21 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Network and disk (lab time)',
     settings: [
-      duration('link.latency.minMs', 'Min link latency (ms)', 'Shortest one-way network delay of a message.'),
-      duration('link.latency.maxMs', 'Max link latency (ms)', 'Longest one-way network delay of a message.'),
-      number('link.loss', 'Loss', 'The probability that a message is lost.', { unit: 'probability', min: 0, max: 1 }),
-      number('link.duplicate', 'Duplication', 'The probability that a message arrives twice.', {
+      durationSetting('link.latency.minMs', 'Min link latency (ms)', 'Shortest one-way network delay of a message.'),
+      durationSetting('link.latency.maxMs', 'Max link latency (ms)', 'Longest one-way network delay of a message.'),
+      numberSetting('link.loss', 'Loss', 'The probability that a message is lost.', {
         unit: 'probability',
         min: 0,
         max: 1,
       }),
-      duration('disk.minMs', 'Min disk latency (ms)', 'Shortest time that a disk access takes.'),
-      duration('disk.maxMs', 'Max disk latency (ms)', 'Longest time that a disk access takes.'),
-      choice('durability', 'Durability', 'When IndexedDB reports a commit as complete.', {
+      numberSetting('link.duplicate', 'Duplication', 'The probability that a message arrives twice.', {
+        unit: 'probability',
+        min: 0,
+        max: 1,
+      }),
+      durationSetting('disk.minMs', 'Min disk latency (ms)', 'Shortest time that a disk access takes.'),
+      durationSetting('disk.maxMs', 'Max disk latency (ms)', 'Longest time that a disk access takes.'),
+      choiceSetting('durability', 'Durability', 'When IndexedDB reports a commit as complete.', {
         strict: 'After it is flushed to disk, so it survives a power loss.',
         relaxed: 'After it reaches the operating system: faster, but it may not survive a power loss.',
       }),
@@ -208,12 +237,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Storage engine',
     settings: [
-      number('memtableBytes', 'Memtable (bytes)', 'Size at which the memtable is flushed to an SSTable.', {
+      numberSetting('memtableBytes', 'Memtable (bytes)', 'Size at which the memtable is flushed to an SSTable.', {
         unit: 'bytes',
         min: 256,
         max: 64 * 1024 * 1024,
       }),
-      number(
+      numberSetting(
         'cacheBytes',
         'Block cache (bytes)',
         'Memory used to cache SSTable blocks for reads; 0 disables the cache.',
@@ -223,11 +252,11 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           max: 64 * 1024 * 1024,
         },
       ),
-      choice('compression', 'Compression', 'How SSTable blocks are compressed.', {
+      choiceSetting('compression', 'Compression', 'How SSTable blocks are compressed.', {
         none: 'No compression.',
         snappy: 'Snappy, for blocks that shrink by at least an eighth: smaller SSTables but more CPU time.',
       }),
-      choice('compaction', 'Compaction', 'How SSTables are merged.', {
+      choiceSetting('compaction', 'Compaction', 'How SSTables are merged.', {
         levelled:
           'Levels of increasing size with non-overlapping SSTables: lower read and space amplification, higher write amplification.',
         'size-tiered':
@@ -240,14 +269,22 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
 export const REPLICAS_PREFIX = 'replicasPerDc.';
 
 export const INTER_DC_SETTINGS: readonly NumberSetting[] = [
-  duration('interDcLink.latency.minMs', 'Min inter-DC latency (ms)', 'Shortest one-way delay between datacenters.'),
-  duration('interDcLink.latency.maxMs', 'Max inter-DC latency (ms)', 'Longest one-way delay between datacenters.'),
-  number('interDcLink.loss', 'Inter-DC loss', 'The probability that a message between datacenters is lost.', {
+  durationSetting(
+    'interDcLink.latency.minMs',
+    'Min inter-DC latency (ms)',
+    'Shortest one-way delay between datacenters.',
+  ),
+  durationSetting(
+    'interDcLink.latency.maxMs',
+    'Max inter-DC latency (ms)',
+    'Longest one-way delay between datacenters.',
+  ),
+  numberSetting('interDcLink.loss', 'Inter-DC loss', 'The probability that a message between datacenters is lost.', {
     unit: 'probability',
     min: 0,
     max: 1,
   }),
-  number(
+  numberSetting(
     'interDcLink.duplicate',
     'Inter-DC duplication',
     'The probability that a message between datacenters arrives twice.',
@@ -259,7 +296,7 @@ export const INTER_DC_SETTINGS: readonly NumberSetting[] = [
 export function settingGroupsFor(datacenters: readonly string[]): readonly SettingGroup[] {
   if (datacenters.length === 0) return SETTING_GROUPS;
   const replicas = datacenters.map((dc) =>
-    number(
+    numberSetting(
       `${REPLICAS_PREFIX}${dc}`,
       `Replicas in ${dc}`,
       'Replicas of each key in this datacenter. N is the sum over all datacenters.',

@@ -70,7 +70,7 @@ function ScenarioEditor({ onClose }: WhatIfProps) {
   const sideIds = [
     ...new Set(nodes.filter((node) => !faults.down.has(node)).map((node) => faults.sides.get(node) ?? 0)),
   ];
-  const chip = (node: NodeId) => (
+  const nodeChip = (node: NodeId) => (
     <NodeChip
       key={node}
       node={node}
@@ -124,13 +124,13 @@ function ScenarioEditor({ onClose }: WhatIfProps) {
           >
             {availability.sides.map((side) => (
               <SideCard key={side.nodes.join(' ')} side={side} copies={check.settings.n}>
-                {side.nodes.map(chip)}
+                {side.nodes.map(nodeChip)}
               </SideCard>
             ))}
             {down.length > 0 && (
               <section aria-label="Down" className="rounded-xl border border-dashed border-line-strong p-3.5">
                 <p className="mb-1.5 text-xs text-ink-2">down</p>
-                <div className="flex flex-wrap gap-1.5">{down.map(chip)}</div>
+                <div className="flex flex-wrap gap-1.5">{down.map(nodeChip)}</div>
               </section>
             )}
           </div>

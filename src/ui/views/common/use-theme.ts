@@ -90,7 +90,7 @@ function snapshot(): ResolvedTheme {
   return current;
 }
 
-/** The least `scale` of the diagrams inside it, where they have room to spare. */
+/** Sets a minimum `scale` for the diagrams inside it, which applies where they have spare room. */
 export const LabelScale = createContext(0);
 
 export function useTheme(): ResolvedTheme {

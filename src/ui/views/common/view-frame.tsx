@@ -20,7 +20,7 @@ interface ViewFrameProps {
   readonly detail?: ReactNode;
   /** Pickers and menus, beside the headline where there is room. Left out of exported images. */
   readonly controls?: ReactNode;
-  /** Given when there is nothing to see: one button that creates something. */
+  /** A button that creates sample data, shown when the view is empty. */
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
   /** The picture. Its parent is a flex column that takes the remaining height. */
   readonly children?: ReactNode;
@@ -29,7 +29,7 @@ interface ViewFrameProps {
 /** The frame is a query container, and scrolls if the picture needs more height than there is. */
 export function ViewFrame({ name, headline, detail, controls, action, children }: ViewFrameProps) {
   const canAct = useCanAct();
-  const isExercise = useIsExercise(); // the button could reach the goal for the student
+  const isExercise = useIsExercise(); // in an exercise, the button could reach the goal for the student
   return (
     <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
       <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">

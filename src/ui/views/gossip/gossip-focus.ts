@@ -1,4 +1,4 @@
-// Chooses the node and the observer that the gossip view explains, and states what is true of them.
+// Chooses the node and the observer that the gossip view explains, and builds its headline.
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
@@ -114,7 +114,7 @@ function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   return belief?.observer ?? nodes.find((node) => node !== subject && isResponsive(view, node));
 }
 
-/** Completes the user's choice. Returns undefined for a cluster without nodes. */
+/** Fills in the subject or observer that the user has not chosen. Returns undefined for a cluster without nodes. */
 export function focusOf(state: GossipState, subject?: NodeId, observer?: NodeId): Focus | undefined {
   const isShown = (node: NodeId | undefined) => node !== undefined && state.nodes.includes(node);
   const shown = isShown(subject) ? subject : pickSubject(state);
@@ -159,7 +159,7 @@ export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary
 
 type Sentences = Pick<GossipSummary, 'headline' | 'detail'>;
 
-/** Describes an observer that hears from nobody, or such a subject if its peers still hear from it. */
+/** Describes an observer that receives no messages, or a subject that receives none but still reaches its peers. */
 function isolationText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, settings } = state;
   if (!isResponsive(view, subject)) return undefined;

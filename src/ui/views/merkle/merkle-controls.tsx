@@ -6,7 +6,7 @@ import { Button } from '../../components/button';
 import { useViewSelector } from '../../context/lab-context';
 import { rangeText, replicasOf, roundLabel } from './merkle-text';
 
-/** Whatever is left out is chosen automatically. */
+/** Omitted fields are chosen automatically. */
 export interface MerkleChoice {
   /** A round's id, or NOW to follow no round. */
   readonly round?: string;

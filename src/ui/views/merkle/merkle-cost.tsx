@@ -38,7 +38,7 @@ export function RoundCost({
   );
 }
 
-/** What a round would send now. Lessons hide it, because they ask for this number. */
+/** The cost of a round that started now. Lessons hide it, because they ask for this number. */
 export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
   const [differing, all] = [

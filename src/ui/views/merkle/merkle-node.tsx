@@ -66,7 +66,7 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
       onClick={onOpen}
     >
       <title>{label}</title>
-      {layout.isRoomy && !isExpanded && state !== 'pending' && <Below {...shape} />}
+      {layout.isRoomy && !isExpanded && state !== 'pending' && <CollapsedSubtree {...shape} />}
       <rect {...box} fill="var(--panel)" />
       <rect
         {...box}
@@ -145,7 +145,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
 const MAX_CAPTION = 14;
 
 /** A bucket's name and keys, or a triangle that stands for a collapsed subtree. */
-function Below({ scene, layout, node }: ShapeProps) {
+function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
   const [what, verb] = captionOf(scene, node.id);
   const top = layout.boxHeight / 2;
   const isBucket = levelOf(node.id) === scene.depth;

@@ -1,4 +1,4 @@
-// The tree to draw, from either of two sources: two replicas as they are, or the hashes exchanged in a real round.
+// Builds the tree to draw, either from the current state of two replicas or from the hashes exchanged in a real round.
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
@@ -72,20 +72,20 @@ export function hashesCompared(scene: TreeScene, id = 1): number {
 }
 
 /** The bucket that selecting a node leads to: the first that differs, or else the first with keys. */
-export function bucketBelow(scene: TreeScene, id: number): number {
+export function bucketToSelect(scene: TreeScene, id: number): number {
   if (levelOf(id) === scene.depth) return id - 2 ** scene.depth;
   const children = [2 * id, 2 * id + 1];
   const child =
     children.find((one) => differsAt(scene, one)) ?? children.find((one) => scene.hashes.get(one)?.[0] !== '');
-  return bucketBelow(scene, child ?? 2 * id);
+  return bucketToSelect(scene, child ?? 2 * id);
 }
 
 /** A finished round stays on screen for at most this much lab time. */
 const LINGER_US = 2_000_000;
 
 /**
- * The round to show unasked: one that is descending the tree, or one that has just ended while nothing else has
- * happened. Under load nearly every round finds differences, so none is followed.
+ * Returns the round to show by default: one that is descending the tree, or one that has just ended if nothing has
+ * happened since. Under load nearly every round finds differences, so none is shown.
  */
 export function roundInFocus(view: ClusterView, at: LabTime): MerkleRoundView | undefined {
   if ([...view.loads.all.values()].some(({ endedAt }) => endedAt === undefined)) return undefined;

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useMemo, useState } from 'react';
 import { useSize } from '../../browser/use-size';
 import { CAPTION_HEIGHT, layoutTree, MIN_ROW, type PlacedNode, rowCount, type TreeLayout } from './merkle-layout';
 import { STATE_COLOURS, TreeNode } from './merkle-node';
-import { bucketBelow, bucketsUnder, differsAt, levelOf, type TreeScene } from './merkle-scene';
+import { bucketsUnder, bucketToSelect, differsAt, levelOf, type TreeScene } from './merkle-scene';
 
 /** Lengths are in sixteenths of a rem, so the drawing follows the projector mode's font size. */
 const STRIP_HEIGHT = 46;
@@ -89,7 +89,7 @@ function Nodes({ scene, layout, focus, onOpen }: NodesProps) {
       ArrowLeft: current.parent,
       ArrowRight: nodes.find(({ parent }) => parent === current),
     };
-    if (event.key === 'Enter' || event.key === ' ') onOpen(bucketBelow(scene, current.id));
+    if (event.key === 'Enter' || event.key === ' ') onOpen(bucketToSelect(scene, current.id));
     else if (!(event.key in targets)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -121,7 +121,7 @@ function Nodes({ scene, layout, focus, onOpen }: NodesProps) {
             isTabStop={node === current}
             isSelected={focus !== undefined && node.id === 2 ** scene.depth + focus}
             onFocus={() => setVisited(node.id)}
-            onOpen={() => onOpen(bucketBelow(scene, node.id))}
+            onOpen={() => onOpen(bucketToSelect(scene, node.id))}
           />
         ))}
       </g>

@@ -12,9 +12,9 @@ import { type MerkleChoice, NOW } from './merkle-controls';
 import { roundInFocus, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
 
 export interface ShownMerkle {
-  /** Undefined when the replicas are shown as they are. */
+  /** Undefined when the view shows the replicas' current state instead of a round. */
   readonly round: MerkleRoundView | undefined;
-  /** With a round, these describe its start. */
+  /** If a round is shown, these describe the replicas at its start. */
   readonly survey: MerkleSurvey | undefined;
   readonly comparison: MerkleComparison | undefined;
   readonly scene: TreeScene | undefined;
@@ -48,7 +48,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
     { kind: 'Merkle', changes, key, bucket: choice.bucket, ...subject },
     round?.startedAt,
   );
-  // While a changed query is pending, the picture keeps the previous answer about the same moment.
+  // While a changed query is pending, the view keeps the previous result for the same time.
   const [last, setLast] = useState<{ readonly round: string | undefined; readonly survey: MerkleSurvey }>();
   if (result !== undefined && result !== last?.survey) setLast({ round: round?.round, survey: result });
   const survey = result ?? (pending && last?.round === round?.round ? last?.survey : undefined);

@@ -22,7 +22,7 @@ export interface SpriteOptions {
   readonly cutSince: (from: string, to: string) => number | undefined;
   /** Id of a message that is always drawn, even if it overlaps others. */
   readonly selected?: string | undefined;
-  /** Makes a still picture of a lesson step that began at this time. */
+  /** When set, freezes the messages of the lesson step that began at this time. */
   readonly stepStart?: number | undefined;
 }
 

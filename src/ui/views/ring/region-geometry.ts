@@ -29,7 +29,10 @@ export interface NodeRun {
   readonly sweep: number;
 }
 
-/** A group has several runs if other nodes lie between its own. REQUIRES: `angles` is in clockwise order. */
+/**
+ * A run is a sequence of adjacent nodes of one group, so a group that is not contiguous has several. REQUIRES: `angles`
+ * is in clockwise order.
+ */
 export function runsOf(angles: ReadonlyMap<NodeId, number>, groups: readonly NodeGroup[]): readonly NodeRun[] {
   const values = [...angles.values()];
   const groupOf = [...angles.keys()].map((node) => groups.find(({ nodes }) => nodes.includes(node)));

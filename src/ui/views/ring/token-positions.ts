@@ -34,7 +34,8 @@ export function tokenAngles(
     2 * Math.asin(Math.min(1, (MIN_SPACING * nodeRadius) / 2 / orbit)),
     (0.95 * TURN) / nodes.length,
   );
-  // Spreading three turns and keeping the middle one also separates the nodes on either side of twelve o'clock.
+  // Repeating the nodes over three turns and keeping the middle turn also separates those on either side of twelve
+  // o'clock.
   const turns = [-TURN, 0, TURN].flatMap((turn) => exact.map(({ angle }) => angle + turn));
   const spread = spreadAngles(turns, gap).slice(exact.length);
   return new Map(exact.map(({ node, angle }, i) => [node, spread[i] ?? angle]));

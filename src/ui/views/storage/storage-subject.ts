@@ -17,8 +17,8 @@ export function currentRead({ storage, requests }: ClusterView, node: NodeId): T
 }
 
 /**
- * Prefers the replica that worked hardest for the latest get, then a node that holds `key`, then one with data. Reads
- * are ignored under load, when the choice would change constantly.
+ * Prefers the replica that searched the most tables for the latest get, then a node that holds `key`, then one with
+ * data. Reads are ignored under load, when the choice would change constantly.
  */
 export function interestingNode(
   view: ClusterView,

@@ -28,7 +28,7 @@ const FILL_LABEL = 'Write until the memtables are full';
 
 export function StorageView() {
   const nodes = useNodes();
-  const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // it may have left
+  const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // the node may have left the cluster
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const node = useViewSelector(({ view }) => selected ?? interestingNode(view, nodes, selectedKey));
   const [ref, size] = useSize<HTMLDivElement>();

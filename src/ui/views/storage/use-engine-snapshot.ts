@@ -11,7 +11,7 @@ import { dataKeyOf } from './record-text';
 import { pictureOf, type StoragePicture, withoutParts } from './storage-picture';
 import { currentRead } from './storage-subject';
 
-/** While time runs, the view moves on to another read at most this often. */
+/** During playback, the view switches to another read at most this often. */
 const FOLLOW_INTERVAL_MS = 1000;
 
 export interface Subject {

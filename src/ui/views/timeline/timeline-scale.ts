@@ -35,8 +35,8 @@ export function followWindow(now: number, lengthUs: number): TimeWindow {
 }
 
 /**
- * Follows playback a page at a time, which is calmer and cheaper than scrolling: the window stays until `now` nears its
- * right edge. While its length changes, `now` keeps its place.
+ * Follows playback a page at a time, which is steadier and cheaper than scrolling: the window stays until `now` nears
+ * its right edge. While the window is resized, `now` keeps its position.
  */
 export function pageWindow(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
   const place = (now - window.from) / (window.to - window.from);

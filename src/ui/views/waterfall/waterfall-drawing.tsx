@@ -72,7 +72,7 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
           at={axes.x(quorumAt)}
           y={isLater ? 25 : 11}
           isBefore={isLater}
-          text={`${quorum} ${reached} · ${since(waterfall, quorumAt)}`}
+          text={`${quorum} ${reached} · ${elapsedText(waterfall, quorumAt)}`}
         />
       )}
       {isLater && (
@@ -81,7 +81,7 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
           at={axes.x(answeredAt)}
           y={11}
           isError={!isOk}
-          text={`${isOk ? 'response' : 'error'} sent · ${since(waterfall, answeredAt)}`}
+          text={`${isOk ? 'response' : 'error'} sent · ${elapsedText(waterfall, answeredAt)}`}
         />
       )}
       {rows.map(({ node, legs }) => (
@@ -113,7 +113,7 @@ interface Axes {
 /** Keeps text legible where an arrow crosses it. */
 const HALO = { stroke: 'var(--halo, var(--panel))', strokeWidth: 3, paintOrder: 'stroke' } as const;
 
-const since = ({ from }: Waterfall, at: number): string => durationText((at - from) / 1000);
+const elapsedText = ({ from }: Waterfall, at: number): string => durationText((at - from) / 1000);
 
 interface TimeMarkerProps {
   readonly at: number;
@@ -270,6 +270,6 @@ function describeWaterfall(waterfall: Waterfall, quorum: string): string {
   const reached =
     waterfall.quorumAt === undefined
       ? `${quorum} not reached`
-      : `${quorum} reached after ${since(waterfall, waterfall.quorumAt)}`;
+      : `${quorum} reached after ${elapsedText(waterfall, waterfall.quorumAt)}`;
   return [reached, ...rows].join('; ');
 }

@@ -84,14 +84,14 @@ class WaterfallBuilder {
     private readonly request: RequestView,
     private readonly view: Layout,
   ) {
-    if (request.via !== 'lab') this.row(request.via);
+    if (request.via !== 'lab') this.rowFor(request.via);
     this.lastAt = request.startedAt;
   }
 
   apply(event: LabEvent): void {
     if (event.kind === 'MessageSent' && event.node !== 'lab') this.send(event, event.node);
-    else if (event.kind === 'MessageDelivered' || event.kind === 'MessageLost') this.arrive(event);
-    else if ('request' in event && event.request === this.request.request) this.decide(event);
+    else if (event.kind === 'MessageDelivered' || event.kind === 'MessageLost') this.recordArrival(event);
+    else if ('request' in event && event.request === this.request.request) this.recordDecision(event);
   }
 
   private send(event: Extract<LabEvent, { kind: 'MessageSent' }>, sender: NodeId): void {
@@ -101,8 +101,8 @@ class WaterfallBuilder {
     if (this.isBookkeeping(type, at)) return;
     const outward = OUTWARD[type];
     const [node, peer] = outward === undefined ? [sender, to] : [to, sender];
-    this.row(peer);
-    const row = this.row(node);
+    this.rowFor(peer);
+    const row = this.rowFor(node);
     if (outward === undefined) end(row, at);
     const leg: OpenLeg = {
       what: isRepair ? 'repaired' : (outward ?? 'answers'),
@@ -120,7 +120,7 @@ class WaterfallBuilder {
     return type === 'AcceptWrite' || (type === 'ReportWrite' && at > (this.quorumAt ?? at));
   }
 
-  private arrive(event: Extract<LabEvent, { kind: 'MessageDelivered' | 'MessageLost' }>): void {
+  private recordArrival(event: Extract<LabEvent, { kind: 'MessageDelivered' | 'MessageLost' }>): void {
     const flight = this.inFlight.get(event.id);
     if (flight === undefined) return;
     this.inFlight.delete(event.id);
@@ -131,12 +131,12 @@ class WaterfallBuilder {
     if (isRequest && !flight.leg.isLost) begin(flight.row, event.at);
   }
 
-  private decide(event: LabEvent): void {
+  private recordDecision(event: LabEvent): void {
     const { at } = event;
     switch (event.kind) {
       case 'CoordinationStarted':
         if (event.node !== 'lab' && event.targets.some(({ node }) => node === event.node))
-          begin(this.row(event.node), at);
+          begin(this.rowFor(event.node), at);
         break;
       case 'StorePhaseStarted':
         this.quorumAt = undefined;
@@ -182,12 +182,12 @@ class WaterfallBuilder {
   }
 
   private mark(node: NodeId, mark: Mark): void {
-    const row = this.row(node);
+    const row = this.rowFor(node);
     row.marks.push(mark);
     if (mark.what !== 'timed-out') end(row, mark.at); // the coordinator's local replica sends no response
   }
 
-  private row(node: NodeId): Row {
+  private rowFor(node: NodeId): Row {
     const known = this.rows.get(node) ?? { legs: [], marks: [] };
     this.rows.set(node, known);
     return known;

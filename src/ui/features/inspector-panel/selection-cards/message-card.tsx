@@ -14,9 +14,9 @@ import { WaterfallButton } from '../../request-details/waterfall-button';
 import { DetailCard, WrappedText } from './detail-card';
 
 const endText = (message: MessageView): string =>
-  message.end === undefined ? 'in flight' : `${howText(message.end.how)} at ${clockText(message.end.at)}`;
+  message.end === undefined ? 'in flight' : `${deliveryText(message.end.how)} at ${clockText(message.end.at)}`;
 
-const howText = (how: NonNullable<MessageView['end']>['how']): string =>
+const deliveryText = (how: NonNullable<MessageView['end']>['how']): string =>
   how === 'delivered' ? how : `lost, because ${LOSS_REASONS[how]},`;
 
 export function MessageCard() {
