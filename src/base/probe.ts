@@ -87,6 +87,7 @@ export const PROBES = {
   'dead-source-skipped': 'a range transfer completed without a dead source that is being removed',
   'join-through-other-contacts': 'a joining node gave up waiting for its contact',
   'lost-proposal-repeated': 'a member proposed a change that had not reached the ring in time',
+  'all-known-members-leaving': 'a removed node asked for the ring, because all members that it knew were leaving',
   'change-out-of-order': 'a change reached the claimant before one that it depends on',
   'election-backed-off': 'a candidate lengthened its wait after losing two elections',
   'failed-candidate-replaced': 'a voter took over from a candidate that was down or removed',

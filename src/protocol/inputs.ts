@@ -15,7 +15,11 @@ export type Input =
   /** The user requests a ring change through this node. */
   | { readonly kind: 'ChangeRing'; readonly change: RingChange }
   /** The incomplete changes that the user has requested through any node. Produces no outputs. */
-  | { readonly kind: 'RingRequests'; readonly requests: readonly RingRequest[] }
+  | {
+      readonly kind: 'RingRequests';
+      readonly requests: readonly RingRequest[];
+      readonly finalMembers: readonly NodeId[];
+    }
   | { readonly kind: 'Timer'; readonly timer: Timer }
   | { readonly kind: 'StorageDone'; readonly op: number; readonly result: StorageResult };
 

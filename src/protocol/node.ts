@@ -147,7 +147,7 @@ function onInput(core: Core, input: Input): void {
       proposeHere(core, input.change);
       return;
     case 'RingRequests':
-      onRingRequests(core, input.requests);
+      onRingRequests(core, input.requests, input.finalMembers);
       return;
     case 'StorageDone': {
       const waiter = core.storageWaiters.get(input.op);

@@ -65,7 +65,11 @@ export interface Grant {
 export type HostCommand =
   | { readonly kind: 'Client'; readonly at: LabTime; readonly request: ClientRequest }
   | { readonly kind: 'ChangeRing'; readonly at: LabTime; readonly change: RingChange }
-  | { readonly kind: 'RingRequests'; readonly requests: readonly RingRequest[] }
+  | {
+      readonly kind: 'RingRequests';
+      readonly requests: readonly RingRequest[];
+      readonly finalMembers: readonly NodeId[];
+    }
   /** Starts load clients on this node. */
   | { readonly kind: 'Load'; readonly at: LabTime; readonly load: HostLoad }
   | { readonly kind: 'StopLoad'; readonly load: RequestId }

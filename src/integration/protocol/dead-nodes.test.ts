@@ -19,6 +19,19 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
     await expectAllKeys(lab);
   });
 
+  it('a removed node leaves although all members that it knew were replaced while it was cut off', async () => {
+    const lab = await createPopulatedLab({ nodes: 3, n: 2, r: 1, w: 2 });
+    await lab.partition([['n3']]);
+    await lab.removeNode('n3');
+    for (const node of ['n1', 'n2']) await lab.replaceNode(node);
+    await lab.partition([['n3']]);
+    await expectMembers(lab, ['n4', 'n5']);
+    await lab.heal();
+    await lab.runFor(60_000);
+    expect(lab.view('ring').left.toSorted()).toEqual(['n1', 'n2', 'n3']);
+    await expectAllKeys(lab);
+  });
+
   it('a removal survives the death of the only node that received it', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.partition([['n1']]);

@@ -62,8 +62,24 @@ function tryOtherContacts(core: Core): void {
     send(core, node, { kind: 'ProposeRingChange', change });
 }
 
+/** Asks the future members for the ring if all nodes that this one knows are leaving, since they may be gone already. */
+export function requestRingIfOutdated(core: Core): void {
+  const { self, members, ringState, settings } = core;
+  const { finalMembers } = ringState;
+  if (finalMembers.length === 0 || finalMembers.some((node) => node === self || members.has(node))) return;
+  ringState.outdatedMs += settings.gossipIntervalMs;
+  if (ringState.outdatedMs < fallbackAfterMs(core)) return;
+  probe('all-known-members-leaving');
+  for (const node of core.random.sample(finalMembers, CONTACTS_PER_ROUND)) send(core, node, { kind: 'AskRing' });
+}
+
 /** Replaces the list of changes that the user has requested and that are not complete. */
-export function onRingRequests({ ringState }: Core, requests: readonly RingRequest[]): void {
+export function onRingRequests(
+  { ringState }: Core,
+  requests: readonly RingRequest[],
+  finalMembers: readonly NodeId[],
+): void {
+  ringState.finalMembers = finalMembers;
   const known = ringState.requests;
   ringState.requests = requests.map((request) => ({
     ...request,

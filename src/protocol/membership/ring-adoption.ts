@@ -75,6 +75,7 @@ function adopt(core: Core, ring: RingConfiguration): void {
   ringState.claimCount = 0;
   ringState.rejectedRing = undefined;
   ringState.contact = undefined;
+  ringState.outdatedMs = 0;
   ringState.followers.clear();
   ringState.voteless.clear();
   ringState.lastTracedReason = undefined;

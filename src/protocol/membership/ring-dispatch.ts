@@ -29,7 +29,7 @@ import {
 } from './claimant';
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
 import { hasTooManyProposals, isMember, isRingCommitted, isUnacknowledged, otherMembers } from './current-ring';
-import { hasMissingRequests, sendProposals, tickRingRequests } from './proposal-delivery';
+import { hasMissingRequests, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
 import { onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
 import { MAX_PROPOSALS, pendingProposals } from './ring-state';
@@ -125,6 +125,7 @@ export function tickRing(core: Core): void {
     return;
   }
   requestRingFromContact(core);
+  requestRingIfOutdated(core);
   tickRingRequests(core);
   sendProposals(core);
   tickElection(core);

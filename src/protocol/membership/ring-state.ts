@@ -77,6 +77,10 @@ export interface NodeRingState {
   readonly fence: RingOutline | undefined;
   /** Incomplete changes that the user has requested, with the time for which each has been missing from the ring. */
   requests: readonly (RingRequest & { missingMs: number })[];
+  /** The members once all requested changes are complete. */
+  finalMembers: readonly NodeId[];
+  /** For how long the current configuration has had none of `finalMembers`. */
+  outdatedMs: number;
   /** Claimant: amendments for the next epoch. Their senders repeat them, so they are not persisted. */
   amendment: Amendment | undefined;
 
@@ -143,6 +147,7 @@ export interface RingBootSpec {
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
   readonly ringRequests?: readonly RingRequest[];
+  readonly finalMembers?: readonly NodeId[];
   /** True if the user has abandoned this node, so that the others may have changed the ring without its vote. */
   readonly isAbandoned?: boolean;
 }
@@ -167,7 +172,15 @@ export function recoverRingState(
   settings: Settings,
   record: Uint8Array | undefined,
   hasLostDisk: boolean,
-  { joining, contact, otherContacts = [], newestRing, ringRequests = [], isAbandoned = false }: RingBootSpec,
+  {
+    joining,
+    contact,
+    otherContacts = [],
+    newestRing,
+    ringRequests = [],
+    finalMembers = [],
+    isAbandoned = false,
+  }: RingBootSpec,
 ): NodeRingState {
   const first = initialConfiguration(settings);
   const known: StoredRingState =
@@ -194,6 +207,8 @@ export function recoverRingState(
     isAbandoned,
     fence: newestRing,
     requests: ringRequests.map((request) => ({ ...request, missingMs: 0 })),
+    finalMembers,
+    outdatedMs: 0,
     amendment: undefined,
     isMember: false,
     isNew: false,

@@ -474,6 +474,16 @@ export const MUTATIONS: readonly Mutation[] = [
     firstSeed: 885,
   },
   {
+    name: 'hands off forever to members that have all left (rule 32)',
+    file: 'protocol/membership/ring-dispatch.ts',
+    from: 'requestRingIfOutdated(core);',
+    to: '',
+    kind: 'statement',
+    scenario: 'long-absence',
+    operations: 60,
+    firstSeed: 2300252,
+  },
+  {
     name: 'crashes on every retry when its disk is nearly full (rule 34)',
     file: 'cluster/node/node-host.ts',
     from: 'this.#spec.neededBytes',

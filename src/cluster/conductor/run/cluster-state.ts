@@ -249,8 +249,9 @@ export class ClusterState {
 
   /** Tells every node which changes are incomplete, so that none depends on the node that received it. */
   announceRingRequests(): void {
-    const { requests } = this.ring;
-    for (const record of this.roster.records) this.roster.enqueue(record, { kind: 'RingRequests', requests });
+    const { requests, finalMembers } = this.ring;
+    for (const record of this.roster.records)
+      this.roster.enqueue(record, { kind: 'RingRequests', requests, finalMembers });
   }
 
   #restoreHost(host: HostSnapshot): void {

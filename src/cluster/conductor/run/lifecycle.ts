@@ -242,6 +242,7 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
     otherContacts: otherContactsOf(state, record),
     newestRing: state.ring.outline,
     ringRequests: state.ring.requests,
+    finalMembers: state.ring.finalMembers,
     isAbandoned: state.ring.isAbandoned(record.node),
   };
 }

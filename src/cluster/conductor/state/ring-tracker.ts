@@ -12,6 +12,7 @@ import {
   isNewerRing,
   knownChanges,
   leavingNodeOf,
+  membersAfter,
   nodeShortageError,
   type RingChange,
   type RingConfiguration,
@@ -96,6 +97,12 @@ export class RingTracker {
       const abandons = leavingNodeOf(change);
       return abandons !== undefined && this.isAbandoned(abandons) ? { change, abandons, highestTerm } : { change };
     });
+  }
+
+  /** The members once all requested changes are complete; empty until a node is asked to leave. */
+  get finalMembers(): readonly NodeId[] {
+    if (this.#requested.every(({ kind }) => kind === 'add')) return [];
+    return membersAfter(this.#settings.nodes, this.#requested).map(({ id }) => id);
   }
 
   get #incomplete(): readonly RingChange[] {
