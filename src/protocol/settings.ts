@@ -208,7 +208,7 @@ export function settingsFrom(
     throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   }
   const settings = withMinQuorums({ ...withDatacenterDefaults(parsed.data, given), nodes: nodesOf(parsed.data.nodes) });
-  const reasons = contradictions(settings, executor);
+  const reasons = settingConflicts(settings, executor);
   if (reasons.length > 0) throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   return settings;
 }
@@ -250,7 +250,7 @@ const nodesOf = (given: z.output<typeof nodesSchema>): readonly NodeSettings[] =
     ? Array.from({ length: given }, (_, i) => ({ id: nodeId(`n${i + 1}`), capacity: 1, rack: undefined }))
     : given.map(nodeSettingsOf);
 
-function contradictions(s: Settings, executor: 'workers' | 'in-process'): string[] {
+function settingConflicts(s: Settings, executor: 'workers' | 'in-process'): string[] {
   const count = s.nodes.length;
   const roundTripMs = 2 * Math.max(s.link.latency.maxMs, s.interDcLink?.latency.maxMs ?? 0) + 3 * s.disk.maxMs;
   const names = s.nodes.map((node) => node.id);

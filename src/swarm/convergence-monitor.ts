@@ -18,7 +18,8 @@ export class ConvergenceMonitor {
       this.#replicas.get(event.node)?.delete(event.key);
     } else if (event.kind === 'KeyHandedOff' && event.node !== 'lab' && event.hintFor === undefined) {
       this.#replicas.get(event.node)?.delete(event.key);
-    } else if (event.kind === 'VersionStored' && event.node !== 'lab') this.#of(event.node).set(event.key, event);
+    } else if (event.kind === 'VersionStored' && event.node !== 'lab')
+      this.#replicasOf(event.node).set(event.key, event);
   }
 
   /** Returns the keys whose home replicas differ. */
@@ -29,7 +30,7 @@ export class ConvergenceMonitor {
     });
   }
 
-  #of(node: NodeId): Map<string, Stored> {
+  #replicasOf(node: NodeId): Map<string, Stored> {
     const replicas = this.#replicas.get(node) ?? new Map<string, Stored>();
     this.#replicas.set(node, replicas);
     return replicas;

@@ -13,14 +13,19 @@ export function withRandomQuorums(
 ): PlanStep[] {
   const names = QUORUM_NAMES.filter((name) => settings.replicasPerDc !== undefined || !name.endsWith('_quorum'));
   const randomLevel = (): QuorumLevel => (random.chance(0.25) ? random.integer(1, settings.n) : pick(random, names));
-  const survives = (w: QuorumLevel | undefined): boolean =>
+  const survivesDiskLosses = (w: QuorumLevel | undefined): boolean =>
     settings.nodes.every(({ dc }) => resolveQuorum(settings, 'put', { w }, dc).needed > diskLosses);
   return steps.map((step) => {
     if (!('command' in step) || step.command.kind !== 'Request') return step;
     const { request } = step.command;
     const any = random.chance(0.7) ? randomLevel() : undefined;
     const home = random.chance(0.3) ? randomLevel() : undefined;
-    const quorum = quorumField(request.op, { r: any, w: survives(any) ? any : undefined, pr: home, pw: home });
+    const quorum = quorumField(request.op, {
+      r: any,
+      w: survivesDiskLosses(any) ? any : undefined,
+      pr: home,
+      pw: home,
+    });
     return { ...step, command: { ...step.command, request: { ...request, ...quorum } } };
   });
 }

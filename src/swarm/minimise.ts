@@ -36,7 +36,9 @@ class Search {
   /** Returns true if a step was removed. */
   removeSteps(): boolean {
     const before = this.best.steps.length;
-    shrinkFailingList(this.best.steps, (steps) => this.#try({ ...this.best, steps, healAt: this.#healAt(steps) }));
+    shrinkFailingList(this.best.steps, (steps) =>
+      this.#keepIfFailing({ ...this.best, steps, healAt: this.#healAt(steps) }),
+    );
     return this.best.steps.length < before;
   }
 
@@ -46,16 +48,16 @@ class Search {
     for (const name of Object.keys(this.best.config) as (keyof SettingsInput)[]) {
       if (this.ended || name === 'nodes') continue;
       const { [name]: _left, ...config } = this.best.config;
-      this.#try({ ...this.best, config });
+      this.#keepIfFailing({ ...this.best, config });
     }
     const { nodes } = this.best.config;
     if (typeof nodes !== 'number' && nodes !== undefined) {
       for (const { id } of nodes) {
         const fewer = nodes.filter((node) => node.id !== id);
         const steps = this.best.steps.filter((step) => !mentionsNode(step, id));
-        this.#try({ ...this.best, config: { ...this.best.config, nodes: fewer }, steps });
+        this.#keepIfFailing({ ...this.best, config: { ...this.best.config, nodes: fewer }, steps });
       }
-      this.#try({ ...this.best, config: { ...this.best.config, nodes: nodes.map(({ id }) => ({ id })) } });
+      this.#keepIfFailing({ ...this.best, config: { ...this.best.config, nodes: nodes.map(({ id }) => ({ id })) } });
     }
     return JSON.stringify(this.best.config) !== before;
   }
@@ -67,7 +69,7 @@ class Search {
     return soon < this.best.healAt && this.#fails({ ...this.best, steps, healAt: soon }) ? soon : this.best.healAt;
   }
 
-  #try(plan: Plan): boolean {
+  #keepIfFailing(plan: Plan): boolean {
     if (this.ended || !this.#fails(plan)) return false;
     this.best = plan;
     if (!this.#options.shouldContinue(plan)) this.ended = true;

@@ -9,10 +9,10 @@ export function restoreLinks(
   links: readonly Link[],
   datacenters = datacentersOf(settings.nodes),
 ): Command[] {
-  const configured = ({ from, to }: Link) => defaultLink(settings, datacenters.get(from), datacenters.get(to));
-  return [...new Set([settings.link, ...links.map(configured)])].map((link) => ({
+  const defaultSettingsOf = ({ from, to }: Link) => defaultLink(settings, datacenters.get(from), datacenters.get(to));
+  return [...new Set([settings.link, ...links.map(defaultSettingsOf)])].map((link) => ({
     kind: 'SetLink',
-    links: links.filter((one) => configured(one) === link),
+    links: links.filter((one) => defaultSettingsOf(one) === link),
     settings: link,
   }));
 }

@@ -30,12 +30,12 @@ interface Scenario {
   script(scene: Scene): Script;
 }
 
-const at = (time: number, command: Command): PlanStep => ({ at: Math.round(time), command });
+const stepAt = (time: number, command: Command): PlanStep => ({ at: Math.round(time), command });
 
 /** Lists every seed, because some may be down. Once one succeeds, the others are skipped as duplicates. */
 const join = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
   seeds.map((seed) =>
-    at(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
+    stepAt(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
   );
 
 const linksOf = (node: NodeId, nodes: readonly NodeId[]) =>
@@ -61,7 +61,7 @@ function request(
     typeof op === 'string'
       ? { ...common, op }
       : { ...common, op: 'put' as const, value: { type: 'string' as const, text: op.put } };
-  return { ...at(time, { kind: 'Request', request: asked, via }), client: 99 };
+  return { ...stepAt(time, { kind: 'Request', request: asked, via }), client: 99 };
 }
 
 /** At least five nodes, and quorums that usually tolerate the loss of one or two. */
@@ -91,16 +91,16 @@ const deadNodes: Scenario = {
     const joinerDies = !isTight && random.chance(0.25);
     const [leaving, ...others] = nodes as [NodeId, ...NodeId[]];
     const staysDown = [...(joinerDies ? [nodeId('j1')] : []), ...others].slice(0, deadCount);
-    const soon = (): number => start + logUniform(random, 1, 2 * suspectUs);
+    const timeSoonAfterStart = (): number => start + logUniform(random, 1, 2 * suspectUs);
     const steps = [
-      ...(hasRemoval ? [at(start + 1, { kind: 'RemoveNode', node: leaving })] : []),
+      ...(hasRemoval ? [stepAt(start + 1, { kind: 'RemoveNode', node: leaving })] : []),
       ...(joinerDies || (!isTight && random.chance(0.4)) ? join(start, 'j1', others) : []),
       ...staysDown.flatMap((node, i) => {
-        const died = isTight || random.chance(0.3) ? start : soon();
+        const died = isTight || random.chance(0.3) ? start : timeSoonAfterStart();
         const time = died + logUniform(random, 2, 4 * suspectUs);
         const mayShrink = nodes.length - deadCount > settings.n && random.chance(0.4);
-        const fix = mayShrink ? [at(time, { kind: 'RemoveNode', node })] : join(time, `s${i}`, others, node);
-        return [at(died, { kind: 'Kill', node }), ...fix];
+        const fix = mayShrink ? [stepAt(time, { kind: 'RemoveNode', node })] : join(time, `s${i}`, others, node);
+        return [stepAt(died, { kind: 'Kill', node }), ...fix];
       }),
     ];
     return { steps, staysDown, isQuiet: isTight || random.chance(0.3) };
@@ -123,10 +123,10 @@ const lostMajority: Scenario = {
     // The dying side may change the ring first, without the survivors' knowledge.
     const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
     const steps = [
-      ...(random.chance(0.3) ? [at(start, { kind: 'Cut', links })] : []),
-      ...(hasRemoval ? [at(start, { kind: 'RemoveNode', node: leaving })] : []),
+      ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
+      ...(hasRemoval ? [stepAt(start, { kind: 'RemoveNode', node: leaving })] : []),
       ...(random.chance(0.3) ? join(start, 'j1', [random.chance(0.5) ? survivor : pick(random, staysDown)]) : []),
-      ...staysDown.map((node) => at(start + logUniform(random, 1, 4 * suspectUs), { kind: 'Kill', node })),
+      ...staysDown.map((node) => stepAt(start + logUniform(random, 1, 4 * suspectUs), { kind: 'Kill', node })),
     ];
     return { steps, staysDown, isQuiet: random.chance(0.5) };
   },
@@ -146,12 +146,12 @@ const deadContact: Scenario = {
     const [other, ...rest] = nodes.filter((node) => node !== contact) as [NodeId, ...NodeId[]];
     const died = start + (random.chance(0.3) ? 0 : logUniform(random, 1, usFromMs(2 * settings.gossipIntervalMs)));
     const steps = [
-      ...(random.chance(0.6) ? [at(start, { kind: 'Cut', links: linksOf(contact, nodes) })] : []),
+      ...(random.chance(0.6) ? [stepAt(start, { kind: 'Cut', links: linksOf(contact, nodes) })] : []),
       ...(isRemoval
-        ? [at(start, { kind: 'RemoveNode', node: other })]
+        ? [stepAt(start, { kind: 'RemoveNode', node: other })]
         : join(start, 'j1', [contact], random.chance(0.3) ? other : undefined)),
       ...(isFull ? join(start, 'j2', rest) : []),
-      at(died, { kind: 'Kill', node: contact }),
+      stepAt(died, { kind: 'Kill', node: contact }),
     ];
     return { steps, staysDown: [contact], isQuiet: random.chance(0.5) };
   },
@@ -175,19 +175,19 @@ const slowLinks: Scenario = {
   script({ random, settings, nodes, start, suspectUs }) {
     const [leaving, ...others] = nodes as [NodeId, ...NodeId[]];
     const claimant = settings.nodes[0]?.id as NodeId;
-    const during = (): number => start + random.integer(0, usFromMs(12 * settings.link.latency.maxMs));
-    const wiped = during();
+    const timeDuringChange = (): number => start + random.integer(0, usFromMs(12 * settings.link.latency.maxMs));
+    const wiped = timeDuringChange();
     const mayLose = nodes.slice(0, 2);
-    const killed = during();
+    const killed = timeDuringChange();
     const failover = [
-      at(killed, { kind: 'Kill', node: claimant }),
-      at(killed + random.integer(suspectUs, 4 * suspectUs), { kind: 'Start', node: claimant }),
+      stepAt(killed, { kind: 'Kill', node: claimant }),
+      stepAt(killed + random.integer(suspectUs, 4 * suspectUs), { kind: 'Start', node: claimant }),
     ];
     const steps = [
       ...join(start, 'j1', others, leaving),
-      ...(random.chance(0.5) ? join(during(), 'j2', others) : []),
+      ...(random.chance(0.5) ? join(timeDuringChange(), 'j2', others) : []),
       ...(random.chance(0.6) ? failover : []),
-      ...mayLose.map((node) => at(wiped, { kind: 'Wipe', node })),
+      ...mayLose.map((node) => stepAt(wiped, { kind: 'Wipe', node })),
     ];
     return { steps, mayLose, isQuiet: random.chance(0.5) };
   },
@@ -215,21 +215,21 @@ const longAbsence: Scenario = {
         request(deleted, `get${i}`, key, 'get'),
         request(deleted + requestUs, `delete${i}`, key, 'delete'),
       ]),
-      at(removed, { kind: 'Kill', node: absent }),
+      stepAt(removed, { kind: 'Kill', node: absent }),
     ];
     if (settings.tombstoneReap === 'grace-only') {
       // The node stays a member and resurrects the values, on nodes that have forgotten their purges.
       const restarts = others.flatMap((node) => [
-        at(purged, { kind: 'Kill', node }),
-        at(purged, { kind: 'Start', node }),
+        stepAt(purged, { kind: 'Kill', node }),
+        stepAt(purged, { kind: 'Start', node }),
       ]);
       return { steps: [...absence, ...restarts], isQuiet: random.chance(0.5) };
     }
     const steps = [
       ...absence,
-      at(removed, { kind: 'RemoveNode', node: absent }),
+      stepAt(removed, { kind: 'RemoveNode', node: absent }),
       ...(mayExpire ? [] : others.flatMap((node) => join(purged, `${node}b`, others, node))),
-      at(purged + (mayExpire ? 0 : 2 * suspectUs), { kind: 'Start', node: absent }),
+      stepAt(purged + (mayExpire ? 0 : 2 * suspectUs), { kind: 'Start', node: absent }),
     ];
     const small = { unownedKeys: random.integer(1, 4), scanRecords: random.integer(1, 4) };
     const limits = mayExpire ? { ...small, purgedKeys: random.integer(1, 3) } : small;
@@ -270,10 +270,10 @@ const forgottenRing: Scenario = {
           request(resumed + turn * roundTripUs, `get${i}-${turn}`, `moved ${i}`, 'get', others[0]),
         ),
       ]),
-      at(paused, { kind: 'PauseNode', node: coordinator }),
+      stepAt(paused, { kind: 'PauseNode', node: coordinator }),
       ...join(paused, 'j1', others, coordinator),
-      at(resumed, { kind: 'Wipe', node: wiped }),
-      at(resumed, { kind: 'ResumeNode', node: coordinator }),
+      stepAt(resumed, { kind: 'Wipe', node: wiped }),
+      stepAt(resumed, { kind: 'ResumeNode', node: coordinator }),
     ];
     return { steps, mayLose: [wiped], isQuiet: random.chance(0.6) };
   },

@@ -148,19 +148,24 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   const got = namesOf(acknowledged);
   const rejected = slots.filter(({ state }) => state === 'refused');
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
-  const timedOut = noteOn('replicas-timed-out', unresponsiveSlots(request));
+  const timedOut = replicaNotes('replicas-timed-out', unresponsiveSlots(request));
   if (phase === 'learn' && op !== 'get') {
     const reason = unmet ?? reasonFor('unavailable-majority', needed, request.preference, got);
-    return withNotes(reason, ...timedOut, ...noteOn('replicas-rebuilding', rejected), reasonFor('nothing-stored'));
+    return withNotes(
+      reason,
+      ...timedOut,
+      ...replicaNotes('replicas-rebuilding', rejected),
+      reasonFor('nothing-stored'),
+    );
   }
   const full = rejected.filter(({ diskFull }) => diskFull);
   const others = rejected.filter(({ diskFull }) => !diskFull);
   return withNotes(
     unmet ?? reasonFor('quorum-not-met', isRead, countTowardsQuorum(request), needed, got),
     ...timedOut,
-    ...noteOn('replicas-disk-full', full),
-    ...noteOn(phase === 'learn' ? 'replicas-rebuilding' : 'replicas-hint-limit', others),
-    ...noteOn('replicas-skipped', request.skipped),
+    ...replicaNotes('replicas-disk-full', full),
+    ...replicaNotes(phase === 'learn' ? 'replicas-rebuilding' : 'replicas-hint-limit', others),
+    ...replicaNotes('replicas-skipped', request.skipped),
   );
 }
 
@@ -168,7 +173,7 @@ type Replicas = readonly { readonly node: NodeId }[];
 
 const namesOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => node);
 
-const noteOn = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
+const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, namesOf(replicas))];
 
 // A request with its own quorum can fail while it waits for nodes that cannot help, such as a fallback under PW. They

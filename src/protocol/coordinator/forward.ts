@@ -113,9 +113,12 @@ function nextCoordinator(
   core: Core,
   { clientWrite: { key, quorum }, forwardedTo }: ForwardedWrite,
 ): NodeId | undefined {
-  const cannot = (node: NodeId): boolean => node === core.self && isDiskFull(core);
+  const isSelfWithFullDisk = (node: NodeId): boolean => node === core.self && isDiskFull(core);
   const isCandidate = (node: NodeId): boolean =>
-    !forwardedTo.includes(node) && isHealthy(core, node) && !cannot(node) && mayCoordinate(core, node, quorum);
+    !forwardedTo.includes(node) &&
+    isHealthy(core, node) &&
+    !isSelfWithFullDisk(node) &&
+    mayCoordinate(core, node, quorum);
   const walk = core.ring.walk(core.ring.tokenOf(key));
   const homeReplicas = walk.slice(0, core.settings.n);
   const local = homeReplicas.find((node) => isLocal(core, node) && isCandidate(node));

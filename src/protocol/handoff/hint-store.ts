@@ -31,7 +31,7 @@ export function hintToStore(
   set: VersionSet,
 ): { readonly value: Uint8Array; readonly event: () => HandoffEvent } {
   const known = core.hints.get(owner, key);
-  const storedAtMs = Math.floor((known !== undefined && survives(held, set) ? known.storedAt : core.now) / 1000);
+  const storedAtMs = Math.floor((known !== undefined && hasSiblingIn(held, set) ? known.storedAt : core.now) / 1000);
   core.hints.put(owner, key, labTime(storedAtMs * 1000));
   const siblings = summariseSiblings(set.siblings);
   return {
@@ -41,7 +41,7 @@ export function hintToStore(
 }
 
 /** True if any sibling of `older` is still in `newer`. */
-const survives = (older: VersionSet, newer: VersionSet): boolean =>
+const hasSiblingIn = (older: VersionSet, newer: VersionSet): boolean =>
   older.siblings.some(({ dot, digest }) =>
     newer.siblings.some((one) => sameDot(one.dot, dot) && one.digest === digest),
   );

@@ -98,7 +98,7 @@ export class MerkleTree {
   }
 
   hash(level: number, index: number): Hash {
-    const hash = this.#at(2 ** level + index);
+    const hash = this.#hashAt(2 ** level + index);
     return hash === EMPTY ? undefined : hash;
   }
 
@@ -110,11 +110,13 @@ export class MerkleTree {
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
-  #at(node: number): Uint8Array {
+  #hashAt(node: number): Uint8Array {
     const known = this.#hashes[node];
     if (known !== undefined) return known;
     const hash =
-      node >= this.#width ? this.#leaf(node - this.#width) : parentOf(this.#at(2 * node), this.#at(2 * node + 1));
+      node >= this.#width
+        ? this.#leaf(node - this.#width)
+        : parentOf(this.#hashAt(2 * node), this.#hashAt(2 * node + 1));
     this.#hashes[node] = hash;
     return hash;
   }

@@ -196,22 +196,23 @@ function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
 function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: readonly RangeStream[]): boolean {
   const { settings, ringState } = core;
   const { joint, abandoned = [] } = ringState.configuration;
-  const have = (node: NodeId): boolean => complete.some(({ source }) => source === node);
+  const isReceivedFrom = (node: NodeId): boolean => complete.some(({ source }) => source === node);
   const intact = complete.filter(({ source, damage }) => owners.includes(source) && damage === undefined).length;
   let withoutDead: boolean;
   if (settings.consistency === 'cp') {
-    if (intact > owners.length / 2 || (!mustRebuild(settings) && owners.every(have))) return true;
+    if (intact > owners.length / 2 || (!mustRebuild(settings) && owners.every(isReceivedFrom))) return true;
     const isGivenUp = (node: NodeId): boolean => abandoned.includes(node);
     withoutDead =
-      owners.some(isGivenUp) && owners.every((node) => have(node) || isGivenUp(node) || isUnfilled(core, node));
+      owners.some(isGivenUp) &&
+      owners.every((node) => isReceivedFrom(node) || isGivenUp(node) || isUnfilled(core, node));
     withoutDead ||=
       owners.some((node) => isDeadAndLeaving(core, node) || isUnfilled(core, node)) &&
       overlapsEveryQuorum(settings, intact);
   } else {
     const leavingNode = joint && leavingNodeOf(joint.change);
     const present = owners.filter((node) => node !== leavingNode || core.members.isUp(node));
-    if (intact > owners.length - settings.w || present.every(have)) return true;
-    withoutDead = present.every((node) => have(node) || isDeadAndLeaving(core, node));
+    if (intact > owners.length - settings.w || present.every(isReceivedFrom)) return true;
+    withoutDead = present.every((node) => isReceivedFrom(node) || isDeadAndLeaving(core, node));
   }
   if (withoutDead) probe('dead-source-skipped');
   return withoutDead;

@@ -40,9 +40,9 @@ export function mergeLww(a: VersionSet, b: VersionSet): VersionSet {
 export function overruledBetween(a: VersionSet, b: VersionSet): OverruledWrites | undefined {
   const winner = latest([...a.siblings, ...b.siblings]);
   if (winner === undefined) return undefined;
-  const unseen = (from: VersionSet, by: VersionSet): Sibling[] =>
+  const uncoveredSiblings = (from: VersionSet, by: VersionSet): Sibling[] =>
     from.siblings.filter((one) => !isSame(one, winner) && !covers(by.clock, one.dot));
-  const losers = [...unseen(a, b), ...unseen(b, a)];
+  const losers = [...uncoveredSiblings(a, b), ...uncoveredSiblings(b, a)];
   return losers.length === 0 ? undefined : { winner, losers };
 }
 

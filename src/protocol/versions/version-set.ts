@@ -124,17 +124,17 @@ export function mergeSets(a: VersionSet, b: VersionSet): VersionSet {
 // True if merging `b` would not change `a`. This is the fast path: most merges are between equal or successive sets.
 function includes(a: VersionSet, b: VersionSet): boolean {
   if (!isMergeOf(a.clock, b.clock)) return false;
-  for (const sibling of a.siblings) if (!survives(sibling, b)) return false;
-  for (const sibling of b.siblings) if (!holds(a, sibling) && survives(sibling, a)) return false;
+  for (const sibling of a.siblings) if (!isKeptBy(sibling, b)) return false;
+  for (const sibling of b.siblings) if (!holds(a, sibling) && isKeptBy(sibling, a)) return false;
   return true;
 }
 
 const isEmptySet = (set: VersionSet): boolean => set.clock.length === 0 && set.siblings.length === 0;
 
 const survivors = (from: VersionSet, other: VersionSet): readonly Sibling[] =>
-  from.siblings.filter((sibling) => survives(sibling, other));
+  from.siblings.filter((sibling) => isKeptBy(sibling, other));
 
-const survives = (sibling: Sibling, other: VersionSet): boolean =>
+const isKeptBy = (sibling: Sibling, other: VersionSet): boolean =>
   !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot);
 
 function holds(set: VersionSet, sibling: Sibling): boolean {

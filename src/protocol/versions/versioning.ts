@@ -37,10 +37,14 @@ export function versioningOf(settings: VersioningSettings, customMerge?: CustomM
   const merges = settings.conflicts === 'merge';
   const merge = (set: VersionSet): SiblingMerge | undefined =>
     merges ? mergeSiblings(set, settings.clockLimit, customMerge) : undefined;
-  return { ...rulesOf(settings), overruled, mergeSiblings: merge, truncate };
+  return { ...versioningFunctions(settings), overruled, mergeSiblings: merge, truncate };
 }
 
-function rulesOf({ consistency, versioning, conflicts }: VersioningSettings): Pick<Versioning, 'mint' | 'merge'> {
+function versioningFunctions({
+  consistency,
+  versioning,
+  conflicts,
+}: VersioningSettings): Pick<Versioning, 'mint' | 'merge'> {
   if (consistency === 'cp') return { mint: createRegisterVersion, merge: mergeRegisters };
   if (conflicts === 'merge') return { mint: createVersionWithAncestors, merge: mergeWithAncestors };
   if (conflicts === 'last-write-wins') return { mint: createLwwVersion, merge: mergeLww };
