@@ -14,6 +14,7 @@ import { TONE_CLASSES } from '../request-details/tone-classes';
 
 const MAX_LANES = 4;
 const MAX_VALUES = 3;
+const MIN_BARS = 3;
 
 const clientOf = ({ client }: RequestView): string => client ?? 'client';
 
@@ -32,15 +33,16 @@ interface RequestHistoryProps {
   readonly look?: 'panel' | 'list' | 'lanes';
 }
 
-export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryProps) {
+export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryProps) {
   const { view } = useView();
   const selected = useUiStore((ui) => ui.selectedRequest);
   const lesson = useShownLesson();
   const from = lesson?.story.steps[lesson.step]?.from ?? 0;
   const hasBars = useIsHighlighted('latency');
+  const most = hasBars ? Math.max(given, MIN_BARS) : given;
   const hidesEarlier = useContext(HiddenParts)?.includes('earlier') === true;
   const all = [...view.requests.recent.values()];
-  const inStep = all.filter(({ startedAt }) => startedAt >= from).length;
+  const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(useIsHighlighted('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
   // Later requests do not push the selected one out.
   const index = all.findIndex(({ request }) => request === selected);
@@ -76,7 +78,8 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
           {shown.map((request, i) => {
             const verdict = outcomeOf(request, all, anomalyOf(request, view)?.label);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
-            const isEarlier = !hasBars && inStep > 0 && request.startedAt < from;
+            const [verb, ...value] = valueText(request).split(' ');
+            const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
             return (
               <li
                 key={request.request}
@@ -88,7 +91,9 @@ export function RequestHistory({ limit: most, look = 'panel' }: RequestHistoryPr
                   <span className={lanes.length > 0 ? 'sr-only' : ''}>{clientOf(request)}: </span>
                   {request.op} <span className="font-mono">{request.key}</span>
                   {quorumOptionsText(request.quorum)}{' '}
-                  <strong className="inline-block font-mono font-semibold">{valueText(request)}</strong>
+                  <strong className="inline-block font-mono font-semibold">
+                    {verb} <span className="inline-block">{value.join(' ')}</span>
+                  </strong>
                 </p>
                 <p data-part="outcome" className="text-[max(0.75rem,0.8em)] text-ink-2">
                   <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span> · via{' '}

@@ -25,7 +25,11 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
   const lab = useLab();
   const { at, view } = useView();
   const end = (useContext(HiddenParts)?.includes('late') && request.answeredAt) || Number.POSITIVE_INFINITY;
-  const events = useEventsDuring(request).filter((event) => event.kind !== 'MessageSent' || event.at < end);
+  const events = useEventsDuring(request).flatMap((event): LabEvent | [] => {
+    if (event.at < end) return event;
+    if (event.kind === 'ReplicaTimedOut') return { ...event, replacement: undefined };
+    return event.kind === 'MessageSent' ? [] : event;
+  });
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   return (

@@ -5,7 +5,7 @@ type Bloom = NonNullable<TableSearch['bloom']>;
 
 /** The grid has about this many columns for each row. */
 const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
-const WIDTHS = { featured: 'mx-auto max-w-[22em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
+const WIDTHS = { featured: 'mx-auto max-w-[28em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
 
 export function BloomBits({
   bloom: { bits, probes },

@@ -29,7 +29,7 @@ interface Layout {
   /** Lines of entries in a card; 0 for compact cards. */
   readonly lines: number;
   /** Set in a lesson, whose few cards fill the stage. */
-  readonly lesson?: { readonly hidden: readonly string[]; readonly rem: number };
+  readonly lesson?: { readonly rem: number; readonly listsTables: boolean; readonly topColumns: number };
 }
 
 type PartProps = Pick<EngineDiagramProps, 'storage' | 'picture' | 'onFollow'> & { readonly layout: Layout };
@@ -88,21 +88,29 @@ function lessonLayoutOf(
       Math.max(...cards.map((card) => (card?.listing && 'entries' in card.listing ? card.listing.entries.length : 1))),
     );
   const top = [...(hidden.includes('log') ? [] : [log]), ...(hidden.includes('memtable') ? [] : [memtable])];
-  const columns = Math.min(3, Math.max(1, ...levels.map(({ tables }) => tables.length)));
-  let height = (top.length === 0 ? 0 : CARD + LINE * linesOf(top) + (read ? NOTE : 0)) + (hasTrail ? 3 : 0) + 4;
+  const isWide = room.width >= 36;
+  const columns = isWide ? Math.min(3, Math.max(1, ...levels.map(({ tables }) => tables.length))) : 1;
+  const listsTables = !hidden.includes('table-entries');
+  const topRows = levels.length > 0 && listsTables && isWide ? Math.min(1, top.length) : top.length;
+  let height =
+    (topRows === 0 ? 0 : topRows * (CARD + LINE * linesOf(top) + (read ? NOTE : 0))) + (hasTrail ? 3 : 0) + 4;
   for (const { tables } of levels) {
     const isSearched = tables.some(({ table }) => read?.steps.some(({ place }) => place === table));
-    height += CARD + 1 + LINE * linesOf(tables) + (isSearched ? BLOOM_STEP + LARGE_BLOOM + 2 : read ? NOTE : 0);
+    const card =
+      CARD +
+      1 +
+      (listsTables ? LINE * linesOf(tables) : 0) +
+      (isSearched ? BLOOM_STEP + LARGE_BLOOM + 2 : read ? NOTE : 0);
+    height += card * (isWide ? 1 : tables.length);
   }
-  const fitting = Math.min((room.width - 4) / (15 * Math.max(2, columns)), (room.height - 6) / height);
-  const isWide = room.width >= 36;
-  const rem = isWide ? Math.max(0.75, Math.min(1.6, fitting)) : 0.75;
+  const fitting = Math.min(isWide ? (room.width - 4) / (15 * Math.max(2, columns)) : 1, (room.height - 6) / height);
+  const rem = Math.max(0.75, Math.min(1.6, fitting));
   return {
     isWide,
     isLarge: true,
-    columns: isWide ? columns : 1,
+    columns,
     lines: isWide ? lines : Math.min(lines, 5),
-    lesson: { hidden, rem },
+    lesson: { rem, listsTables, topColumns: topRows === 1 ? top.length : 1 },
   };
 }
 
@@ -113,12 +121,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
   const hasTrail = merge !== undefined;
   const layout = hidden ? lessonLayoutOf(picture, room, hasTrail, hidden) : layoutOf(picture, room, hasTrail);
   const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
-  const topColumns =
-    !layout.isWide || (hidden && picture.levels.length === 0)
-      ? 1
-      : hidden === undefined
-        ? 3
-        : Number(hasLog) + Number(hasMemory);
+  const topColumns = layout.lesson?.topColumns ?? (layout.isWide ? 3 : 1);
   const parts = { storage, picture, layout, onFollow };
   const { levels, read } = picture;
   const trailBefore = merge && (levels.find(({ level }) => level >= merge.outputLevel) ?? levels.at(-1));
@@ -162,7 +165,8 @@ function listProps(
   place: string | number,
 ): EntryListProps {
   const isFound = read?.steps.some((step) => step.place === place && step.outcome === 'found') === true;
-  return { listing: card.listing, lines: layout.lines, focus, isFound, onFollow };
+  const lines = typeof place === 'number' && layout.lesson?.listsTables === false ? 0 : layout.lines;
+  return { listing: card.listing, lines, focus, isFound, onFollow };
 }
 
 function Log(props: PartProps) {
@@ -288,7 +292,7 @@ function Table({ table: card, ...props }: PartProps & { readonly table: TableCar
       read={read}
       passedOver={card.coversKey ? 'Not needed: the read ended earlier' : 'Skipped: the key is outside its range'}
       range={[smallest, largest]}
-      isFeatured={props.layout.lesson !== undefined && props.layout.isWide}
+      isFeatured={props.layout.lesson !== undefined && (props.layout.isWide || props.picture.read?.steps.length === 2)}
       list={listProps(props, card, table)}
       tag={read ? undefined : tagOf(props.storage, card)}
     >

@@ -1,9 +1,8 @@
 // States what is true of a key at the playhead, most surprising fact first.
 import { joinWithAnd } from '../../../base/text/format-list';
 
-import { heldBy } from '../../../trace/projections/version-graph';
 import type { VersionNode } from '../../../trace/views/views';
-import { falseSiblingsIn, lostWritesIn } from '../../selectors/key-notes';
+import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 import { overwrittenBy } from './relation';
@@ -49,8 +48,7 @@ export function headlineOf(model: KeyModel): Headline {
   const lost = overwrittenBy(current, model);
   if (lost !== undefined) {
     // A hint may still carry a write that the replicas have already discarded.
-    const isPending =
-      summary.losing.includes(lost) && (heldBy(key.holders).has(lost.id) || !lostWritesIn(key).has(lost.id));
+    const isPending = summary.losing.includes(lost) && behind.length > 0;
     const by = model.settings.consistency === 'cp' ? 'The higher counter' : 'Last-write-wins';
     return {
       headline: `${by} ${isPending ? 'will discard' : 'discarded'} ${lost.label} of ${KEY}`,

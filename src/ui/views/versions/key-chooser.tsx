@@ -20,7 +20,7 @@ export function KeyChooser({ shown }: { readonly shown: string }) {
           type="button"
           title={shown}
           aria-description="Choose another key"
-          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
+          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.lesson-stage]:min-h-0! in-[.lesson-stage]:min-w-0! in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
         >
           <bdi className="in-[.lesson-stage]:before:content-['“'] in-[.lesson-stage]:after:content-['”']">
             {truncateMiddle(shown, 28)}

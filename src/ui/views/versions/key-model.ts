@@ -139,6 +139,8 @@ function stepsOf(
     const before = steps.at(-1);
     if (frame.lanes.size === 0 || (read === undefined && before !== undefined && looksSame(before, step, home)))
       continue;
+    // A wipe stops and restarts its node in one instant.
+    if (before?.at === step.at && before.read === undefined && before.stopped.size > 0) steps.pop();
     if (isRepeatedRead(before?.read, read) && before?.read?.request.request !== selected) steps.pop();
     steps.push(step);
   }

@@ -3,7 +3,7 @@ import type { CSSProperties } from 'react';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { summaryText } from '../../format/values';
 import { ClockText } from './clock-text';
-import { mergedClock } from './version-text';
+import { breakAtCommas, mergedClock } from './version-text';
 
 type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
 
@@ -11,12 +11,14 @@ interface MergeBoxProps {
   readonly place: CSSProperties;
   /** How many characters fit on a line. */
   readonly characters: number;
+  /** Whether the merged value has two lines. */
+  readonly wraps: boolean;
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
   readonly merge: MergeNote | undefined;
 }
 
-export function MergeBox({ place, characters, siblings, merge }: MergeBoxProps) {
+export function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) {
   const frame = 'absolute flex flex-col justify-center rounded-lg border border-dashed px-1 text-center text-xs';
   if (merge === undefined)
     return (
@@ -37,7 +39,9 @@ export function MergeBox({ place, characters, siblings, merge }: MergeBoxProps) 
       className={`${frame} ${isMerged ? 'border-accent' : 'border-line-strong'}`}
     >
       <p className="truncate font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
-      <p className={`truncate ${isMerged ? 'font-mono' : 'text-warn'}`}>{result}</p>
+      <p className={`${wraps ? 'line-clamp-2' : 'truncate'} ${isMerged ? 'font-mono' : 'text-warn'}`}>
+        {wraps ? breakAtCommas(result) : result}
+      </p>
     </div>
   );
 }

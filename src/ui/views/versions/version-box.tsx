@@ -10,7 +10,7 @@ import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import type { Change } from './value-change';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
-import { describeVersion, type ShownClock } from './version-text';
+import { breakAtCommas, describeVersion, type ShownClock } from './version-text';
 
 interface VersionBoxProps {
   readonly version: VersionNode;
@@ -19,6 +19,8 @@ interface VersionBoxProps {
   /** The whole value, if it has a line of its own above the changes. */
   readonly value: string | undefined;
   readonly hasTimestamp: boolean;
+  /** Whether the value has two lines. */
+  readonly wraps: boolean;
   /** Undefined for a tombstone. */
   readonly changes: readonly Change[] | undefined;
   /** Whether this version is the common ancestor of the last merge. */
@@ -55,6 +57,7 @@ export function VersionBox({
   clock,
   value,
   hasTimestamp,
+  wraps,
   changes,
   isAncestor,
   isCompared,
@@ -71,7 +74,7 @@ export function VersionBox({
     .filter(Boolean)
     .join(' ');
   const tag = isAncestor ? 'ancestor' : TAGS[status];
-  const line = `w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`;
+  const line = `w-full font-mono ${wraps ? 'line-clamp-2' : 'truncate'} ${status === 'overruled' ? 'line-through' : ''}`;
   const isSibling = status === 'sibling' || status === 'false-sibling';
   return (
     <button
@@ -101,13 +104,13 @@ export function VersionBox({
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      {value !== undefined && <span className={line}>{value}</span>}
+      {value !== undefined && <span className={line}>{wraps ? breakAtCommas(value) : value}</span>}
       <span className={line}>
         {changes === undefined && <Tombstone version={version} model={model} status={status} />}
         {listed.map(({ kind, text, part }, i) => (
           <span key={part ?? kind} className={TONES[kind]}>
             {i > 0 && ' '}
-            {text.slice(0, 80)}
+            {wraps ? breakAtCommas(text) : text.slice(0, 80)}
           </span>
         ))}
       </span>

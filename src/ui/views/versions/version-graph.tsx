@@ -41,7 +41,7 @@ const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines the boxes have, and returns their preferred size. */
-function boxOf({ model: { key, settings }, textOf }: VersionGraphProps, hidden: readonly string[]) {
+function boxOf({ model: { key, settings }, textOf, width: room, fills }: VersionGraphProps, hidden: readonly string[]) {
   const values =
     key.versions.size > SHORT.versions ? [] : [...key.versions.values()].flatMap((one) => textOf(one) ?? []);
   const longest = Math.max(0, ...values.map(({ text }) => text.length));
@@ -52,9 +52,12 @@ function boxOf({ model: { key, settings }, textOf }: VersionGraphProps, hidden: 
     timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
     value: isShort && isStructured && !hidden.includes('change'),
   };
-  const lines = 2 + Object.values(has).filter(Boolean).length;
   const width = Math.max(COMFORTABLE_WIDTH, isShort ? Math.ceil(longest * CHARACTER) + 18 : 0);
-  return { has, width, height: BOX.frame + lines * BOX.line };
+  const isForked = [...key.holders.values()].some(({ holds }) => holds.length > 1) || key.versions.size > 2;
+  const wraps = fills && isShort && isForked && 2 * (longest * CHARACTER + 18) + GAP.track > room - 2 * PAD;
+  const lines = 2 + [...Object.values(has), wraps].filter(Boolean).length;
+  const gap = hidden.includes('ancestry') ? GAP.track : GAP.rank;
+  return { has, wraps, width, gap, height: BOX.frame + lines * BOX.line };
 }
 
 type Box = ReturnType<typeof boxOf>;
@@ -68,7 +71,7 @@ function chooseVersions(
   if (hidden.includes('ancestry')) {
     const held = heldBy(key.holders);
     const stored = all.filter(({ id }) => held.has(id));
-    return tileVersions(stored, Math.max(room.tracks, Math.ceil(Math.sqrt(stored.length / 2))));
+    return tileVersions(stored, Math.min(room.tracks, Math.max(2, Math.ceil(Math.sqrt(stored.length / 1.5)))));
   }
   const mergeBox = mergeOf(key, summary.siblings) === undefined ? 'next-put' : 'merge';
   return fitGraph(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
@@ -108,7 +111,10 @@ export function VersionGraph(props: VersionGraphProps) {
     const rivals = parents.length > 0 ? [] : versionTexts(shown.versions.filter((one) => one.parents.length === 0));
     if (value !== undefined && hides.includes('change')) return [{ kind: 'value', text: value.text } as const];
     return (
-      value && changesOf(value, parents, rivals, characters).filter(({ kind }) => !box.has.value || kind !== 'value')
+      value &&
+      changesOf(value, parents, rivals, box.wraps ? SHORT.characters : characters).filter(
+        ({ kind }) => !box.has.value || kind !== 'value',
+      )
     );
   };
   const merge = mergeOf(key, summary.siblings);
@@ -139,6 +145,7 @@ export function VersionGraph(props: VersionGraphProps) {
               model={model}
               clock={box.has.clock ? shownClock(version, model, splitsDot, characters) : undefined}
               value={box.has.value ? textOf(version)?.text : undefined}
+              wraps={box.wraps}
               hasTimestamp={box.has.timestamp}
               changes={changes(version)}
               isAncestor={merge?.ancestor.includes(version.id) === true}
@@ -150,7 +157,13 @@ export function VersionGraph(props: VersionGraphProps) {
             />
           ))}
           {shown.cells.has(MERGE) && (
-            <MergeBox place={place(MERGE)} characters={characters} siblings={summary.siblings} merge={merge} />
+            <MergeBox
+              wraps={box.wraps}
+              place={place(MERGE)}
+              characters={characters}
+              siblings={summary.siblings}
+              merge={merge}
+            />
           )}
         </fieldset>
       </div>
@@ -195,7 +208,7 @@ type Grid = ReturnType<typeof gridOf>;
 
 function gridOf({ ranks, tracks }: ShownGraph, box: Box, width: number, isSideways: boolean) {
   const [columns, rows] = isSideways ? [ranks, tracks] : [tracks, ranks];
-  const [gapX, gapY] = isSideways ? [GAP.rank, GAP.track] : [GAP.track, GAP.rank];
+  const [gapX, gapY] = isSideways ? [box.gap, GAP.track] : [GAP.track, box.gap];
   const least = isSideways ? BOX.sidewaysWidth - 16 : BOX.minWidth;
   const boxWidth = Math.max(
     least,

@@ -57,6 +57,9 @@ export function shownClock(
     : { clock, dot };
 }
 
+/** Lets compact JSON wrap after its commas. */
+export const breakAtCommas = (text: string): string => text.replaceAll(',', ',\u200b');
+
 /** Returns labels such as `D3 D4`, or a count if there are more than three. */
 export const shortLabels = (key: KeyView, ids: readonly string[]): string =>
   ids.length > 3 ? `${ids.length} siblings` : labelsOf(key, ids);

@@ -37,6 +37,7 @@ function KeyVersions({ name }: { readonly name: string }) {
   const isEmpty = model.key.versions.size === 0;
   const absence = `No version of ${KEY} ${caveat === undefined ? 'has been written yet' : 'is known'}`;
   const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : headlineOf(model);
+  const note = [detail, caveat].join(' ').trim();
   const [before, after] = headline.split(KEY);
   return (
     <ViewFrame
@@ -48,7 +49,7 @@ function KeyVersions({ name }: { readonly name: string }) {
           {after}
         </>
       }
-      detail={[detail, caveat].join(' ').trim() || undefined}
+      detail={note === '' ? undefined : <span className="in-[.lesson-stage]:@max-md:hidden">{note}</span>}
       action={isEmpty ? action : undefined}
     >
       <WallClocks model={model} isLarge={isEmpty} />
@@ -73,7 +74,7 @@ function WallClocks({ model: { home, settings }, isLarge }: { readonly model: Ke
   const isSkewed = useViewSelector(({ view }) => nodes.some((node) => view.nodes.get(node)?.clock !== undefined));
   if (!isSkewed || settings.conflicts !== 'last-write-wins') return null;
   const size = isLarge
-    ? 'my-auto text-[clamp(0.8125rem,3.4cqw,2rem)]'
+    ? 'mb-2 in-[.lesson-stage]:my-auto in-[.lesson-stage]:text-[clamp(1.5rem,3.4cqw,2rem)]'
     : 'mb-2 in-[.lesson-stage]:text-[clamp(0.8125rem,2.2cqw,1.5rem)]';
   return (
     <ul aria-label="Wall clocks" data-part="wall-clocks" className={`flex flex-wrap justify-center gap-[1em] ${size}`}>

@@ -237,7 +237,8 @@ function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y },
   const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   const loss = x2 + 80 > x(undefined) ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
   const caption = isLost ? loss : CAPTIONS[what];
-  const label = isLost ? { x: x2 + 8, y: y2 + 3.5 } : { x: (x1 + x2) / 2, y: (y1 + y2) / 2 + 3.5 };
+  const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // clear of the lines that the arrow crosses
+  const label = isLost ? { x: x2 + 8, y: y2 + 3.5 } : { x: x2 + share * (x1 - x2), y: y2 + share * (y1 - y2) + 3.5 };
   return (
     <g data-leg={what} stroke={isLost ? 'var(--bad)' : colour} strokeWidth="1.75" strokeLinecap="round" fill="none">
       <line

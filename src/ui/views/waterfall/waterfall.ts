@@ -218,6 +218,8 @@ class WaterfallBuilder {
     const { coordinator, via, replicas, preference } = this.request;
     const standsInFor = replicas.find((each) => each.node === node)?.standsInFor;
     const own = preference.includes(node) ? 'replica' : standsInFor === undefined ? '' : `fallback for ${standsInFor}`;
+    const { state, since } = this.view.nodes.get(node) ?? { state: 'live', since: 0 };
+    if (state !== 'live' && since <= this.request.startedAt && node !== coordinator) return 'down';
     if (own === 'replica' && this.view.cluster.settings?.replication === 'primary-secondary')
       return node === preference[0] ? 'primary' : 'secondary';
     if (node === coordinator) return 'coordinator';
