@@ -88,7 +88,8 @@ describe('a node that was added', () => {
       await lab.addNode();
       await lab.whenIdle();
     });
-    const reason = 'has votes from 1 of 5 nodes and needs a majority to become claimant';
+    const reason =
+      'has votes from 1 of 5 nodes and needs a majority to become claimant; if too many nodes have failed permanently, remove or replace each and then remove it again';
     expect(warnings).toEqual([
       expect.stringContaining('the addition of n6 waits at n6: n6 has no response from its contact, n1'),
       ...['n1', 'n2', 'n3'].map(
