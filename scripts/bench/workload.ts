@@ -1,8 +1,7 @@
 // The fixed benchmark workload: gets, puts with context and blind puts on five gossiping nodes. It is deterministic, so
 // every variant does the same work.
-import { assert } from '../../src/base/assert';
 import { addTime, requestId } from '../../src/base/ids';
-import { isPromise, type MaybePromise } from '../../src/base/maybe-promise';
+import { expectSync } from '../../src/base/maybe-promise';
 import { type RandomStream, randomStream } from '../../src/base/random';
 import { ClusterRun } from '../../src/cluster/conductor/run/cluster-run';
 import { newCluster } from '../../src/cluster/conductor/run/cluster-state';
@@ -97,9 +96,4 @@ class Clients {
     this.contexts.set(key, context);
     this.keyOf.delete(request);
   }
-}
-
-export function expectSync<T>(result: MaybePromise<T>): T {
-  assert(!isPromise(result), 'memory disks must be synchronous');
-  return result as T;
 }

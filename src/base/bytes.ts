@@ -71,3 +71,6 @@ export function hexOf(bytes: Uint8Array): string {
   }
   return text + String.fromCharCode(...digits);
 }
+
+export const beginsWith = (bytes: Uint8Array, prefix: readonly number[]): boolean =>
+  prefix.every((byte, i) => bytes[i] === byte);

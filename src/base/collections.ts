@@ -1,4 +1,4 @@
-// Operations on arrays, sets and maps that the language lacks.
+// Operations on arrays, sets, maps and plain objects that the language lacks.
 
 /** Appends any number of items. `list.push(...more)` overflows the stack at a few hundred thousand arguments. */
 export function append<Item>(list: Item[], more: Iterable<Item>): void {
@@ -23,6 +23,56 @@ export function countWhile<Item>(items: ArrayLike<Item>, isEarly: (item: Item) =
 /** Counts the entries of a sorted array that are at most `limit`. */
 export const countUpTo = (ascending: ArrayLike<number>, limit: number): number =>
   countWhile(ascending, (value) => value <= limit);
+
+/** Inserts an item into a list sorted by time, after any items with the same time. */
+export function insertByTime<Item extends { readonly at: number }>(list: Item[], item: Item): void {
+  const index = countWhile(list, ({ at }) => at <= item.at);
+  list.splice(index, 0, item);
+}
+
+/** Returns the map's value for a key, after creating it if there is none. */
+export function getOrInsert<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: NoInfer<Key>, value: NoInfer<Value>): unknown },
+  key: Key,
+  create: () => NoInfer<Value>,
+): Value {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const created = create();
+  map.set(key, created);
+  return created;
+}
+
+/** Groups items by key, in input order. Items without a key are left out. */
+export function groupBy<Item, Key>(
+  items: Iterable<Item>,
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== undefined) getOrInsert(groups, key, () => []).push(item);
+  }
+  return groups;
+}
+
+/** Splits items into groups that are linked directly or through other items. Keeps the input order. */
+export function connectedGroups<Item>(items: readonly Item[], areLinked: (a: Item, b: Item) => boolean): Item[][] {
+  const left = new Set(items);
+  const groups: Item[][] = [];
+  for (const first of left) {
+    const group = new Set([first]);
+    for (const item of group) for (const other of left) if (areLinked(item, other)) group.add(other);
+    for (const item of group) left.delete(item);
+    groups.push(items.filter((item) => group.has(item)));
+  }
+  return groups;
+}
+
+export const omitUndefined = <Given extends object>(
+  given: Given,
+): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
+  Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;
 
 /** Takes the oldest entries out of a set or map until it has no more than `limit`. */
 export function dropOldest<K>(

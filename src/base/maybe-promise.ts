@@ -9,6 +9,12 @@ export type Steps<T> = Generator<unknown, T, unknown>;
 export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof value === 'object' && value !== null && typeof (value as { then?: unknown }).then === 'function';
 
+/** Unwraps a result from a memory disk, which is always synchronous. */
+export function expectSync<T>(result: MaybePromise<T>): T {
+  if (isPromise(result)) throw new Error('broken invariant: memory disks must be synchronous');
+  return result;
+}
+
 /** The equivalent of `await` inside a Steps generator. Does not suspend for a plain value. */
 export function* wait<T>(value: MaybePromise<T>): Steps<T> {
   return isPromise(value) ? ((yield value) as T) : (value as T);

@@ -6,7 +6,7 @@ import { describeEvent } from '../trace/text/describe-event';
 import { isGuaranteed, verdictsOf } from './check-registry';
 import { unsettledReason } from './trace-model/quiescence';
 import { type Run, runOf } from './trace-model/run';
-import type { Verdict, Violation } from './trace-model/verdict';
+import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 
 interface GuaranteeDefinition {
   readonly name: string;
@@ -135,7 +135,7 @@ function supportingEvents(events: readonly LabEvent[], supports: GuaranteeDefini
   for (let i = events.length - 1; i >= 0 && proof.length < MAX_SUPPORTING_EVENTS; i--) {
     const event = events[i];
     if (event === undefined || !supports(event)) continue;
-    const node = event.node === 'lab' ? undefined : event.node;
+    const node = nodeOf(event.node);
     proof.push({ at: event.at, node, key: 'key' in event ? event.key : undefined, sentence: describeEvent(event) });
   }
   return proof;

@@ -1,4 +1,6 @@
 // Calls a function that the user's source declares by name, with JSON arguments. Error messages end up in the trace.
+
+import { getOrInsert } from '../base/collections';
 import { messageFields, type Reason, reasonFor } from '../base/reasons';
 import type { Json } from '../protocol/value';
 import { callError } from './call-error';
@@ -78,9 +80,7 @@ export function compileNamedFunction(
     const given = JSON.stringify(args);
     if (given.length > MAX_JSON_LENGTH) return failedCall(reasonFor('code-long-arguments', MAX_JSON_LENGTH));
     if (cache.size >= MAX_CACHED_CALLS) cache.clear();
-    const result = cache.get(given) ?? call(given);
-    cache.set(given, result);
-    return result;
+    return getOrInsert(cache, given, () => call(given));
   };
 }
 

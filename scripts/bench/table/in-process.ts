@@ -1,6 +1,7 @@
 // The benchmark rows measured in Node, bundled like the page. Prints each series as a JSON line.
 import { assert } from '../../../src/base/assert';
 import { addTime } from '../../../src/base/ids';
+import { expectSync } from '../../../src/base/maybe-promise';
 import { ClusterRun } from '../../../src/cluster/conductor/run/cluster-run';
 import { newCluster } from '../../../src/cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../../src/cluster/executors/in-process-executor';
@@ -8,7 +9,6 @@ import { create } from '../../../src/lab/node-lab';
 import { prepareBoot } from '../../../src/protocol/boot';
 import { settingsFrom } from '../../../src/protocol/settings';
 import { cpuSeconds } from '../variants';
-import { expectSync } from '../workload';
 import { clockComparison, didWork, type HotPath, merkleUpdate, ringLookup } from './hot-paths';
 import type { Point, Series } from './series';
 

@@ -1,4 +1,6 @@
 // Predicts the sides of a partition under given faults, and which keys each side can read and write.
+
+import { connectedGroups, groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { type Ring, rangeShares } from '../../protocol/ring/ring';
 import type { Settings } from '../../protocol/settings';
@@ -43,16 +45,12 @@ export function predictAvailability(
   keys: readonly string[],
 ): AvailabilityPrediction {
   const model = new RequestModel(settings, ring.nodes, faults, ring.datacenters);
-  const sides = sidesOf(model, ring.nodes, faults);
-  const live = sides.flat();
+  const live = ring.nodes.filter((node) => !faults.down.has(node));
+  const sides = connectedGroups(live, (a, b) => model.areConnected(a, b)).sort((a, b) => b.length - a.length);
   const isClean = sides.every((side) =>
     side.every((node) => live.every((other) => model.canReceive(node, other) === side.includes(other))),
   );
-  const keysOf = new Map<number, string[]>();
-  for (const key of keys) {
-    const range = ring.arcOf(ring.tokenOf(key));
-    keysOf.set(range, [...(keysOf.get(range) ?? []), key]);
-  }
+  const keysOf = groupBy(keys, (key) => ring.arcOf(ring.tokenOf(key)));
   const results = sides.map((nodes) => ({ nodes, groups: new Map<string, KeyGroup>() }));
   let writtenApart = 0;
   for (const [range, share] of rangeShares(ring).entries()) {
@@ -88,16 +86,4 @@ function availabilityOf(outcomes: readonly PredictedOutcome[]): Availability {
   const working = outcomes.find(({ ok }) => ok);
   const through = failing === undefined ? 'all' : working === undefined ? 'none' : 'some';
   return { through, answer: (failing ?? working) as PredictedOutcome };
-}
-
-function sidesOf(model: RequestModel, nodes: readonly NodeId[], { down }: Faults): readonly (readonly NodeId[])[] {
-  const left = new Set(nodes.filter((node) => !down.has(node)));
-  const sides: NodeId[][] = [];
-  for (const first of left) {
-    const side = new Set([first]);
-    for (const node of side) for (const other of left) if (model.areConnected(node, other)) side.add(other);
-    for (const node of side) left.delete(node);
-    sides.push(nodes.filter((node) => side.has(node)));
-  }
-  return sides.sort((a, b) => b.length - a.length);
 }

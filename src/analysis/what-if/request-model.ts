@@ -1,5 +1,7 @@
 // Predicts a request's outcome under faults that gossip has already detected, by applying the coordinator's rules (7,
 // 16 to 20) without running a cluster.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { isSloppy, isStrict } from '../../protocol/quorum-kind';
 import type { Datacenters } from '../../protocol/ring/datacenters';
@@ -143,12 +145,7 @@ export class RequestModel {
   /** True if the heartbeat of `node` reaches `at`, directly or through gossip. */
   private isHealthy(at: NodeId, node: NodeId): boolean {
     if (this.believesUp !== undefined) return at === node || this.believesUp(at, node);
-    let heard = this.heardBy.get(at);
-    if (heard === undefined) {
-      heard = this.reachesOf(at);
-      this.heardBy.set(at, heard);
-    }
-    return heard.has(node);
+    return getOrInsert(this.heardBy, at, () => this.reachesOf(at)).has(node);
   }
 
   private reachesOf(at: NodeId): ReadonlySet<NodeId> {

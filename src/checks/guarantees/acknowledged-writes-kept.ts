@@ -1,10 +1,11 @@
 // Checks durability: every acknowledged write, or a version that supersedes it, is on at least one disk as a replica or
 // a hint. Must hold at all times, regardless of failures, partitions and hint age (rule 26).
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, SiblingSummary } from '../../trace/events/event';
-import { accountedFor, type KeyHistory } from '../trace-model/key-history';
-import { isLater } from '../trace-model/register-order';
+import { coverageOf } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
@@ -16,6 +17,11 @@ export function acknowledgedWritesKept(run: Run): readonly Violation[] {
     copies.apply(event);
     if (event.kind === 'NodeStarted') nodes.add(event.subject);
   }
+  const siblingsAnywhere = (key: string): readonly SiblingSummary[] =>
+    [...nodes].flatMap((node) => [
+      ...(copies.replicaOn(node, key)?.siblings ?? []),
+      ...copies.hintsOf(node, key).flat(),
+    ]);
   const has = new Map<string, (dot: Dot) => boolean>();
   return run.events.flatMap((event) => {
     if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') return [];
@@ -23,25 +29,9 @@ export function acknowledgedWritesKept(run: Run): readonly Violation[] {
     const history = run.histories.get(key);
     const versions = history?.byRequest.get(request);
     if (history === undefined || versions === undefined) return [];
-    const isKept = has.get(key) ?? keptAnywhere(run, history, copies, nodes);
-    has.set(key, isKept);
+    const isKept = getOrInsert(has, key, () => coverageOf(run.settings, history, siblingsAnywhere(key)));
     if (versions.some(({ dot }) => isKept(dot))) return [];
     const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
     return [{ at, key, sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more` }];
   });
-}
-
-function keptAnywhere(
-  { settings }: Run,
-  history: KeyHistory,
-  copies: ReplicaTracker,
-  nodes: ReadonlySet<NodeId>,
-): (dot: Dot) => boolean {
-  const siblings: readonly SiblingSummary[] = [...nodes].flatMap((node) => [
-    ...(copies.replicaOn(node, history.key)?.siblings ?? []),
-    ...copies.hintsOf(node, history.key).flat(),
-  ]);
-  if (settings.consistency !== 'cp') return accountedFor(history, siblings);
-  const newest = [...siblings.map(({ dot }) => dot), ...history.reaped];
-  return (dot) => newest.some((one) => !isLater(dot, one));
 }

@@ -1,24 +1,21 @@
 // Checks that, once the cluster is healed and idle, all N home replicas hold every acknowledged put or delete, or a
 // version that supersedes it. In `cp` mode only the newest version counts.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent } from '../../trace/events/event';
+import type { Dot, LabEvent, ResponseEvent } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
-import { accountedFor, describeReplica, type KeyHistory } from '../trace-model/key-history';
-import { isLater } from '../trace-model/register-order';
-import type { TrackedReplica } from '../trace-model/replica-tracker';
+import { coverageOf, describeReplica, type KeyHistory } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
-
-type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
 
 export function acknowledgedWritesPresent(run: Run): readonly Violation[] {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
   return [...acknowledgedResponses(run.events).values()].flatMap((response) => {
     const history = run.histories.get(response.key);
     if (history === undefined) return [missingVersionViolation(response)];
-    const known = has.get(history) ?? coverageByHomeReplica(run, history);
-    has.set(history, known);
+    const known = getOrInsert(has, history, () => coverageByHomeReplica(run, history));
     return violationsOf(response, history, known);
   });
 }
@@ -34,14 +31,7 @@ function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<Request
 }
 
 const coverageByHomeReplica = (run: Run, history: KeyHistory): ReadonlyMap<NodeId, (dot: Dot) => boolean> =>
-  new Map(history.primaries.map((node) => [node, coverageAt(run, history, history.held(node))]));
-
-function coverageAt(run: Run, history: KeyHistory, held: TrackedReplica | undefined): (dot: Dot) => boolean {
-  const siblings = held?.siblings ?? [];
-  if (run.settings.consistency !== 'cp') return accountedFor(history, siblings);
-  const newest = [...siblings.map(({ dot }) => dot), ...history.reaped];
-  return (dot) => newest.some((one) => !isLater(dot, one));
-}
+  new Map(history.primaries.map((node) => [node, coverageOf(run.settings, history, history.held(node)?.siblings)]));
 
 function violationsOf(
   response: ResponseEvent,

@@ -7,7 +7,7 @@ import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/ev
 import { deletedByPurged, type KeyHistory } from '../trace-model/key-history';
 import { isLater } from '../trace-model/register-order';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
 interface ObservedSiblings {
   /** Names the replica or read in violation messages. */
@@ -41,7 +41,7 @@ export function causalMaxima({ events, histories, settings }: Run): readonly Vio
       const sentence = `${observed.subject} of ${history.key} ${what}`;
       violations.push({
         at: event.at,
-        node: event.node === 'lab' ? undefined : event.node,
+        node: nodeOf(event.node),
         key: history.key,
         sentence,
       });

@@ -1,14 +1,12 @@
 // Checks that a returned context covers only versions that the client has seen (rules 8, 9). Otherwise the next put
 // could overwrite a sibling that nobody read. Must hold at all times.
-import type { NodeId, RequestId } from '../../base/ids';
+import type { RequestId } from '../../base/ids';
 import { counterOf, versionId } from '../../trace/events/causality';
-import type { Clock, Dot, LabEvent } from '../../trace/events/event';
+import type { Clock, Dot, ResponseEvent } from '../../trace/events/event';
 import type { Ancestry, CreatedVersion } from '../trace-model/ancestry';
 import { deletedByPurged } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
-
-type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
 export function contextsShown({ events, histories, settings }: Run): readonly Violation[] {
   const given = new Map<RequestId, Clock>();
@@ -53,5 +51,3 @@ const violationOf = ({ at, node, key, op, request }: ResponseEvent, unseen: read
   key,
   sentence: `the context that ${op} ${request} of ${key} returned covers ${unseen.map((version) => versionId(version.dot)).join(', ')}, which its client was not shown`,
 });
-
-const nodeOf = (source: ResponseEvent['node']): NodeId | undefined => (source === 'lab' ? undefined : source);

@@ -3,7 +3,7 @@
 import type { RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
 export function countersUnique({ events }: Run): readonly Violation[] {
   const requestByDot = new Map<string, RequestId>();
@@ -17,6 +17,6 @@ export function countersUnique({ events }: Run): readonly Violation[] {
       return [];
     }
     const sentence = `${node} created ${versionId(dot)} of ${key} for ${request}, but had created it for ${earlier} before`;
-    return [{ at, node: node === 'lab' ? undefined : node, key, sentence }];
+    return [{ at, node: nodeOf(node), key, sentence }];
   });
 }

@@ -1,11 +1,9 @@
 // Checks that replicas, fallbacks, coordinators and link latencies respect datacenters (rules 41 to 44). Must hold at
 // all times.
 import { type RequestId, usFromMs } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 export function datacenterTopology(run: Run): readonly Violation[] {
   const changedLinks = new Set<string>();

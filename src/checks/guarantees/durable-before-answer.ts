@@ -1,8 +1,10 @@
 // Checks that a node acknowledges a write only after storing it in a replica or hint, and deletes a hint only after its
 // owner has stored all of it (rules 26, 34). Must hold at all times.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
@@ -42,10 +44,8 @@ export function durableBeforeAnswer(run: Run): readonly Violation[] {
 
 const placeOf = (node: string, key: string): string => `${node} ${key}`;
 
-function remember({ everHeld }: CheckState, event: Extract<LabEvent, { readonly kind: 'VersionStored' }>): void {
-  const place = placeOf(event.node, event.key);
-  const held: EverHeld = everHeld.get(place) ?? { covered: new Map(), shown: new Map() };
-  everHeld.set(place, held);
+function remember({ everHeld }: CheckState, event: EventOf<'VersionStored'>): void {
+  const held = getOrInsert(everHeld, placeOf(event.node, event.key), () => ({ covered: new Map(), shown: new Map() }));
   for (const pair of event.clock) {
     if (pair.counter > (held.covered.get(pair.actor)?.counter ?? 0)) held.covered.set(pair.actor, pair);
   }
@@ -70,7 +70,7 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
 function acknowledgedTooEarly(
   { copies, minted, accounted }: CheckState,
   node: NodeId,
-  { at, key, request, to }: Extract<LabEvent, { readonly kind: 'MessageSent' }>,
+  { at, key, request, to }: EventOf<'MessageSent'>,
 ): readonly Violation[] {
   const dots = request === undefined ? undefined : minted.get(request);
   if (key === undefined || dots === undefined) return [];
@@ -89,7 +89,7 @@ function acknowledgedTooEarly(
 function deletedTooEarly(
   { copies, everHeld, run, accounted }: CheckState,
   node: NodeId,
-  { at, key, owner }: Extract<LabEvent, { readonly kind: 'HintDeleted' }>,
+  { at, key, owner }: EventOf<'HintDeleted'>,
 ): readonly Violation[] {
   if (run.olderThanTrace) return [];
   const ever = everHeld.get(placeOf(owner, key));

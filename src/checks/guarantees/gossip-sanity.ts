@@ -2,12 +2,10 @@
 // marking a node down needs confirmations, an isolated node marks nobody down, and a refutation raises the incarnation.
 // Must hold at all times.
 import type { MessageId, NodeId } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 import { type Heartbeat, isNewer, MembershipViews } from '../trace-model/membership-views';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
-
-type EventOf<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
 interface CheckState {
   readonly olderThanTrace: boolean;
@@ -28,7 +26,7 @@ export function gossipSanity({ events, olderThanTrace }: Run): readonly Violatio
   return events.flatMap((event) => {
     const wrong = event.node === 'lab' ? checkStart(state, event) : checkEvent(state, event.node, event);
     state.views.apply(event);
-    return wrong.map((sentence) => ({ at: event.at, node: event.node === 'lab' ? undefined : event.node, sentence }));
+    return wrong.map((sentence) => ({ at: event.at, node: nodeOf(event.node), sentence }));
   });
 }
 

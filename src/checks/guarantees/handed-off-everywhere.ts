@@ -4,13 +4,13 @@
 // acknowledged.
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
 
-type HandOff = Extract<LabEvent, { readonly kind: 'KeyHandedOff' }>;
+type HandOff = EventOf<'KeyHandedOff'>;
 
 export function handedOffEverywhere(run: Run): Violation[] {
   const owners = new Owners(run);

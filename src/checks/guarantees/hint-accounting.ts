@@ -1,7 +1,7 @@
 // Checks the life cycle of hints (rule 26): only a stored hint is sent, deleted or expired, none disappears in a
 // restart, and none remains once the cluster is healed and idle.
 import type { LabTime, NodeId } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
@@ -80,11 +80,7 @@ function checkEvent(ledger: Ledger, event: LabEvent): readonly Violation[] {
   }
 }
 
-function send(
-  { kept }: Ledger,
-  event: Extract<LabEvent, { readonly kind: 'HintSent' }>,
-  node: NodeId,
-): readonly Violation[] {
+function send({ kept }: Ledger, event: EventOf<'HintSent'>, node: NodeId): readonly Violation[] {
   const id = idOf(node, event.owner, event.key);
   const hint = kept.get(id);
   if (hint === undefined) return [missingHintViolation(event, node, 'sent')];
@@ -100,11 +96,7 @@ function acknowledge(kept: Ledger['kept'], holder: NodeId, owner: NodeId): void 
   }
 }
 
-function checkExpiry(
-  { kept, maxAgeMs }: Ledger,
-  event: Extract<LabEvent, { readonly kind: 'HintExpired' }>,
-  node: NodeId,
-): readonly Violation[] {
+function checkExpiry({ kept, maxAgeMs }: Ledger, event: EventOf<'HintExpired'>, node: NodeId): readonly Violation[] {
   const { owner, key, ageMs } = event;
   const early = ageMs < Math.floor(maxAgeMs);
   return [
@@ -115,10 +107,7 @@ function checkExpiry(
   ];
 }
 
-function checkRejection(
-  event: Extract<LabEvent, { readonly kind: 'HintRefused' }>,
-  node: NodeId,
-): readonly Violation[] {
+function checkRejection(event: EventOf<'HintRefused'>, node: NodeId): readonly Violation[] {
   const { owner, key, because, held, limit } = event;
   if (because !== 'full' || held >= limit) return [];
   return [violation(event, node, `${node} rejected a hint of ${key} for ${owner} with ${held} of ${limit} hints`)];
@@ -140,11 +129,7 @@ const violation = (event: LabEvent & { readonly key: string }, node: NodeId, sen
 });
 
 // Registers hints that predate the trace, and reports traced hints that were not recovered.
-function recover(
-  kept: Map<string, KeptHint>,
-  event: Extract<LabEvent, { readonly kind: 'HintsRecovered' }>,
-  node: NodeId,
-): readonly Violation[] {
+function recover(kept: Map<string, KeptHint>, event: EventOf<'HintsRecovered'>, node: NodeId): readonly Violation[] {
   const found = new Set(event.hints.map(({ owner, key }) => idOf(node, owner, key)));
   const gone = [...kept].filter(([id, hint]) => hint.holder === node && !found.has(id));
   for (const [id] of gone) kept.delete(id);

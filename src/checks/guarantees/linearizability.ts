@@ -1,6 +1,8 @@
 // Checks that each key is a linearizable register (rule 18): every operation takes effect at one instant between its
 // call and its response. `ap` mode does not guarantee this (rule 17). Keys are checked separately, because
 // linearizability is a local property (Herlihy and Wing 1990, section 3.3). Must hold at all times.
+
+import { groupBy } from '../../base/collections';
 import { labTime } from '../../base/ids';
 import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
@@ -53,12 +55,7 @@ function beforeResurrections(history: readonly Operation[], events: readonly Lab
 
 /** Like `linearizabilityOfKeys`, for a history that starts from an empty store. */
 export function linearizabilityOfHistory(history: readonly Operation[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
-  const keys = new Map<string, Operation[]>();
-  for (const operation of history) {
-    const known = keys.get(operation.key);
-    if (known === undefined) keys.set(operation.key, [operation]);
-    else known.push(operation);
-  }
+  const keys = groupBy(history, ({ key }) => key);
   return [...keys].map(([key, operations]) => checkKeyHistory(key, operations, stepLimit));
 }
 

@@ -1,13 +1,13 @@
 // Checks that two Merkle roots are equal exactly when the replicas hold the same data (rules 29, 30). Applies to each
 // root comparison of a range that neither side has modified since the round began, in runs without ring changes.
+
+import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
-
-type EventOf<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;
 
 interface Replicas {
   readonly copies: ReplicaTracker;
@@ -39,9 +39,7 @@ function replicasOf({ histories }: Run): Replicas {
   for (const { key, primaries } of histories.values()) {
     const range = [...primaries].sort().join();
     rangeOf.set(key, range);
-    const keys = keysOfRange.get(range) ?? [];
-    keysOfRange.set(range, keys);
-    keys.push(key);
+    getOrInsert(keysOfRange, range, () => []).push(key);
   }
   return { copies: new ReplicaTracker(), keysOfRange, began: new Map(), changed: new Map(), rangeOf };
 }
@@ -93,10 +91,8 @@ const contents = new WeakMap<TrackedReplica, string>();
 
 function contentOf(held: TrackedReplica | undefined): string {
   if (held === undefined) return '';
-  const known = contents.get(held);
-  if (known !== undefined) return known;
-  const siblings = held.siblings.map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();
-  const content = JSON.stringify([held.clock.map(versionId).sort(), siblings]);
-  contents.set(held, content);
-  return content;
+  return getOrInsert(contents, held, () => {
+    const siblings = held.siblings.map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();
+    return JSON.stringify([held.clock.map(versionId).sort(), siblings]);
+  });
 }

@@ -1,8 +1,8 @@
 // Checks that every value returned by a get was written by an earlier put. Must hold at all times.
 import { versionId } from '../../trace/events/causality';
-import type { LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { ResponseEvent, SiblingSummary } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
 export function phantomValues({ events, olderThanTrace }: Run): readonly Violation[] {
   const written = new Set<string>();
@@ -18,14 +18,12 @@ export function phantomValues({ events, olderThanTrace }: Run): readonly Violati
   return violations;
 }
 
-type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
-
 const phantomsOf = (response: ResponseEvent, written: ReadonlySet<string>): readonly Violation[] =>
   (response.siblings ?? [])
     .filter(({ value }) => value !== undefined && !written.has(valueId(response.key, value.digest)))
     .map((sibling) => ({
       at: response.at,
-      node: response.node === 'lab' ? undefined : response.node,
+      node: nodeOf(response.node),
       key: response.key,
       sentence: phantomMessage(response, sibling),
     }));

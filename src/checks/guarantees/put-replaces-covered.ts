@@ -3,13 +3,13 @@
 // (rule 18). Must hold at all times.
 import type { NodeId, RequestId } from '../../base/ids';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
-import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/register-order';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { nodeOf, type Violation } from '../trace-model/verdict';
 
-type CreationEvent = Extract<LabEvent, { readonly kind: 'VersionMinted' }>;
+type CreationEvent = EventOf<'VersionMinted'>;
 
 /** The coordinator's replica or hint to which a version is added. The trace has no clock for a hint. */
 interface LocalState {
@@ -115,7 +115,7 @@ const difference = (a: ReadonlySet<string>, b: ReadonlySet<string>): readonly st
 
 const violationOf = ({ at, node, key, dot, request }: CreationEvent, what: string): Violation => ({
   at,
-  node: node === 'lab' ? undefined : node,
+  node: nodeOf(node),
   key,
   sentence: `${versionId(dot)} of ${key}, created for ${request}, ${what}`,
 });

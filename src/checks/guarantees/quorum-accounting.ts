@@ -1,17 +1,16 @@
 // Checks reported outcomes (rules 16, 17, 20): an `ok` write is durable for W distinct home replicas, an `ok` read had
 // R responses, and a `failed` write is never stored anywhere. A request with its own quorum must meet that
 // one (rules 38 to 40, 44, 45). Must hold at all times.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent } from '../../trace/events/event';
+import type { Dot, EventOf, LabEvent, ResponseEvent } from '../../trace/events/event';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import { quorumSize, type ReceivedEvent, unmetLevel } from '../trace-model/requested-quorum';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { nodeOf, type Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
-
-type EventOf<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;
-type ResponseEvent = EventOf<'RequestAnswered'>;
 
 interface RequestTally {
   readonly key: string;
@@ -123,7 +122,7 @@ function onVersionCreated(
   if (tally === undefined) return [];
   if (tally.answer?.outcome === 'failed') {
     const sentence = `${versionId(dot)} of ${key} was created for ${request}, which was reported as failed with nothing stored`;
-    return [{ at, node: node === 'lab' ? undefined : node, key, sentence }];
+    return [{ at, node: nodeOf(node), key, sentence }];
   }
   // A replica may already hold a newer register write, which counts as having this one.
   const owners = [...tally.primaries].filter((primary) => {
@@ -131,9 +130,7 @@ function onVersionCreated(
     return own !== undefined && accounted.inReplica(key, own, dot);
   });
   tally.durable.set(versionId(dot), { dot, owners: new Set(owners), homes: new Set(owners) });
-  if (tally.answer !== undefined) return [];
-  const ofKey = open.get(key) ?? new Set();
-  open.set(key, ofKey.add(tally));
+  if (tally.answer === undefined) getOrInsert(open, key, () => new Set()).add(tally);
   return [];
 }
 
@@ -166,7 +163,7 @@ function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): re
   if (wrong === undefined) return [];
   const { at, node, key, op, request, outcome } = event;
   const sentence = `${op} ${request} of ${key} returned ${outcome}, ${wrong}`;
-  return [{ at, node: node === 'lab' ? undefined : node, key, sentence }];
+  return [{ at, node: nodeOf(node), key, sentence }];
 }
 
 function checkRead({ answeredFor }: RequestTally, { outcome, needed }: ResponseEvent): string | undefined {

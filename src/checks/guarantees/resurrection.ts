@@ -1,20 +1,18 @@
 // Checks that deleted values stay deleted (rule 28): once the cluster is healed and idle, no home replica holds a
 // version covered by an acknowledged delete. Resurrections that `grace-only` permits are exempt
 // (resurrected-values.ts).
-import type { RequestId } from '../../base/ids';
+
+import { getOrInsert } from '../../base/collections';
 import { covers, versionId } from '../../trace/events/causality';
-import type { Clock, Dot, SiblingSummary } from '../../trace/events/event';
+import type { Dot, SiblingSummary } from '../../trace/events/event';
+import type { CreatedVersion } from '../trace-model/ancestry';
 import type { KeyHistory } from '../trace-model/key-history';
 import { findResurrections } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
-interface Deletion {
-  readonly request: RequestId;
-  readonly dot: Dot;
-  /** Covers the versions that were deleted. */
-  readonly context: Clock;
-}
+/** A tombstone. Its context covers the versions that were deleted. */
+type Deletion = CreatedVersion;
 
 export function resurrection(run: Run): readonly Violation[] {
   const exempt = permittedResurrections(run);
@@ -51,11 +49,7 @@ function acknowledgedDeletions({ events, histories }: Run): ReadonlyMap<KeyHisto
     if (event.kind !== 'RequestAnswered' || event.op !== 'delete' || event.outcome !== 'ok') continue;
     const history = histories.get(event.key);
     if (history === undefined) continue;
-    const ofKey = deletions.get(history) ?? [];
-    deletions.set(history, ofKey);
-    for (const { request, dot, context } of history.byRequest.get(event.request) ?? []) {
-      ofKey.push({ request, dot, context });
-    }
+    getOrInsert(deletions, history, () => []).push(...(history.byRequest.get(event.request) ?? []));
   }
   return deletions;
 }

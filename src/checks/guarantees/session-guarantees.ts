@@ -3,13 +3,11 @@
 // neither (rule 17).
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent } from '../../trace/events/event';
+import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
 import { deletedByPurged } from '../trace-model/key-history';
 import { isLater } from '../trace-model/register-order';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
-
-type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
 
 /** For one client and key: the highest counter seen for each actor, and the request that saw it. */
 type SessionState = ReadonlyMap<string, { readonly counter: number; readonly by: string }>;
@@ -52,7 +50,7 @@ function checkSessions(
   return violations;
 }
 
-function call({ known, atCall }: Clients, event: Extract<LabEvent, { readonly kind: 'RequestReceived' }>): void {
+function call({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
   const client = `${event.node} ${event.key}`;
   if (!atCall.has(event.request)) atCall.set(event.request, { client, known: known.get(client) ?? new Map() });
 }

@@ -1,6 +1,8 @@
 // Extracts the client history from a trace: calls and returns on registers, one register per key.
-import type { NodeId, RequestId } from '../../base/ids';
-import { LAB, type LabEvent, type SiblingSummary } from '../../trace/events/event';
+
+import type { NodeId } from '../../base/ids';
+import { type EventOf, LAB, type LabEvent, type ValueSummary } from '../../trace/events/event';
+import { collectRequests, responseValues, type TracedRequest } from '../../trace/events/traced-requests';
 
 /** A value's digest; undefined where nothing is stored. */
 export type RegisterValue = string | undefined;
@@ -31,31 +33,20 @@ export interface Operation {
   readonly label: string;
 }
 
-type Call = Extract<LabEvent, { readonly kind: 'RequestReceived' }>;
-type ResponseEvent = Extract<LabEvent, { readonly kind: 'RequestAnswered' }>;
-
 /**
  * Returns the operations in call order. A delete is a put of no value. Omits failed writes, which stored nothing (rule
  * 16), and gets without a result. Writes with no response or an `unknown` outcome stay open. REQUIRES: a complete
  * trace.
  */
 export function historyOf(events: readonly LabEvent[]): Operation[] {
-  const calls = new Map<RequestId, Call>();
-  const responses = new Map<RequestId, ResponseEvent>();
-  for (const event of events) {
-    if (event.kind === 'RequestReceived' && !calls.has(event.request)) calls.set(event.request, event);
-    if (event.kind !== 'RequestAnswered' || responses.has(event.request)) continue;
-    // Only responses from the contacted node reach the client. The lab responds on behalf of a node that died.
-    if (event.node === LAB || event.node === calls.get(event.request)?.node) responses.set(event.request, event);
-  }
-  return [...calls.values()].flatMap((call) => operationOf(call, responses.get(call.request)) ?? []);
+  return collectRequests(events).flatMap((traced) => operationOf(traced) ?? []);
 }
 
-function operationOf(call: Call, response: ResponseEvent | undefined): Operation | undefined {
+function operationOf({ received: call, answered: response }: TracedRequest): Operation | undefined {
   if (response?.outcome === 'failed') return undefined;
   const known = response?.outcome === 'ok' ? response : undefined;
   if (call.op === 'get' && known === undefined) return undefined;
-  const seen = liveValues(known?.merged === undefined ? known?.siblings : [known.merged]);
+  const seen = responseValues({ received: call, answered: known });
   const output: Output = call.op === 'get' ? { kind: 'found', values: seen.map(({ digest }) => digest) } : STORED;
   return {
     key: call.key,
@@ -70,11 +61,7 @@ function operationOf(call: Call, response: ResponseEvent | undefined): Operation
 
 const STORED: Output = { kind: 'stored' };
 
-// Clients see only live values, not tombstone siblings.
-const liveValues = (siblings: readonly Pick<SiblingSummary, 'value'>[] | undefined) =>
-  (siblings ?? []).flatMap(({ value }) => value ?? []);
-
-function labelOf({ op, request, key, node, value }: Call, seen: ReturnType<typeof liveValues>): string {
+function labelOf({ op, request, key, node, value }: EventOf<'RequestReceived'>, seen: readonly ValueSummary[]): string {
   const name = `${op} ${request} of ${key} through ${node}`;
   if (op === 'put') return `${name} (“${value?.preview ?? ''}”)`;
   if (op === 'delete') return name;

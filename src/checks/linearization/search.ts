@@ -3,6 +3,8 @@
 // completeness:
 // - A read-only operation (a get or a failed compare-and-set) is placed as soon as it is valid.
 // - An open write (unknown outcome) is placed only where the next operation observes it.
+
+import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from './history';
 import { isReturn, operationAt, Timeline } from './timeline';
 
@@ -233,9 +235,8 @@ class OpenWrites {
       const compares = input.kind === 'put' ? undefined : { expected: input.expected };
       if (compares !== undefined && compares.expected === input.value) continue; // it changes nothing
       const name = JSON.stringify([compares ?? 'put', input.value]);
-      const effect = effects.get(name) ?? { compares, value: input.value, calledAt: [], used: 0 };
+      const effect = getOrInsert(effects, name, () => ({ compares, value: input.value, calledAt: [], used: 0 }));
       effect.calledAt.push(calledAt);
-      effects.set(name, effect);
     }
     this.#effects = [...effects.values()];
     this.#comparing = this.#effects.filter(({ compares }) => compares !== undefined);

@@ -1,6 +1,6 @@
 // The causal history of one key's versions. It is queried for every stored replica, so the merged contexts of each
 // actor's versions are precomputed for each counter.
-import { countUpTo } from '../../base/collections';
+import { countUpTo, getOrInsert } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../trace/events/event';
 
@@ -28,8 +28,7 @@ export class Ancestry {
   /** Ignores a version whose counter does not exceed the actor's last one. That is a separate violation (rule 15). */
   add(version: CreatedVersion): void {
     const { actor, counter } = version.dot;
-    const line = this.#byActor.get(actor) ?? { counters: [], versions: [], joined: [] };
-    this.#byActor.set(actor, line);
+    const line = getOrInsert(this.#byActor, actor, () => ({ counters: [], versions: [], joined: [] }));
     if (counter <= (line.counters.at(-1) ?? 0)) return;
     line.counters.push(counter);
     line.versions.push(version);

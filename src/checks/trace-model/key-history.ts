@@ -1,8 +1,10 @@
 // The history of each key in a trace: every version created, the home replicas, and each node's final state. Unlike the
 // UI's projections it evicts nothing, so its size is bounded only by the trace.
+
+import { getOrInsert } from '../../base/collections';
 import { type NodeId, type RequestId, requestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
+import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { Ancestry, type CreatedVersion, coversDot, type SeenCounters } from './ancestry';
 import { isLater } from './register-order';
 import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
@@ -42,9 +44,7 @@ export function keyHistories(events: readonly LabEvent[]): ReadonlyMap<string, K
 }
 
 function historyIn(histories: Map<string, KeyHistory>, replicas: ReplicaTracker, key: string): KeyHistory {
-  const known = histories.get(key);
-  if (known !== undefined) return known;
-  const history: KeyHistory = {
+  return getOrInsert(histories, key, () => ({
     key,
     minted: [],
     ancestry: new Ancestry(),
@@ -52,18 +52,14 @@ function historyIn(histories: Map<string, KeyHistory>, replicas: ReplicaTracker,
     reaped: [],
     primaries: [],
     held: (node) => replicas.replicaOn(node, key),
-  };
-  histories.set(key, history);
-  return history;
+  }));
 }
 
 function recordVersion({ minted, ancestry, byRequest }: KeyHistory, { dot, context, request }: CreatedVersion): void {
   const version = { dot, context, request };
   minted.push(version);
   ancestry.add(version);
-  const ofRequest = byRequest.get(request);
-  if (ofRequest === undefined) byRequest.set(request, [version]);
-  else ofRequest.push(version);
+  getOrInsert(byRequest, request, () => []).push(version);
 }
 
 /**
@@ -90,7 +86,7 @@ class PreexistingVersions {
 
 const nameOf = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
 
-type StoredEvent = Extract<LabEvent, { readonly kind: 'VersionStored' }>;
+type StoredEvent = EventOf<'VersionStored'>;
 
 // A torn commit can persist a write that has no creation event. Assume that it descends from everything in its
 // replica's clock, except versions that appear as its siblings on any replica.
@@ -130,18 +126,23 @@ export function accountedFor(
   return (dot) => present.has(versionId(dot)) || coversDot(replaced, dot);
 }
 
+/** Like `accountedFor`, except that in `cp` mode any version at least as new counts. */
+export function coverageOf(
+  { consistency }: Pick<Settings, 'consistency'>,
+  history: KeyHistory,
+  siblings: readonly SiblingSummary[] = [],
+): (dot: Dot) => boolean {
+  if (consistency !== 'cp') return accountedFor(history, siblings);
+  const newest = [...siblings.map(({ dot }) => dot), ...history.reaped];
+  return (dot) => newest.some((one) => !isLater(dot, one));
+}
+
 /**
  * Returns a predicate for versions deleted by a purged tombstone (in `cp` mode, all older versions). No replica has to
  * remember them (rule 28).
  */
-export function deletedByPurged(
-  { consistency }: Pick<Settings, 'consistency'>,
-  history: KeyHistory | undefined,
-): (dot: Dot) => boolean {
-  if (history === undefined || history.reaped.length === 0) return () => false;
-  if (consistency === 'cp') return (dot) => history.reaped.some((one) => !isLater(dot, one));
-  return accountedFor(history, []);
-}
+export const deletedByPurged = (settings: Settings, history: KeyHistory | undefined): ((dot: Dot) => boolean) =>
+  history === undefined || history.reaped.length === 0 ? () => false : coverageOf(settings, history);
 
 /** Describes a replica's versions and clock for a violation message. */
 export function describeReplica(held: TrackedReplica | undefined): string {

@@ -1,6 +1,8 @@
 // Reconstructs each node's heartbeat and membership view from the trace (rules 22–24).
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 
 export interface Heartbeat {
   readonly incarnation: number;
@@ -106,7 +108,7 @@ export class MembershipViews {
 
   // Drops the state of non-members. An uncommitted ring can be replaced by one with other members, and a member that
   // reappears starts afresh.
-  #dropNonMembers(view: PeerView, { changes, change }: Extract<LabEvent, { readonly kind: 'RingAdopted' }>): void {
+  #dropNonMembers(view: PeerView, { changes, change }: EventOf<'RingAdopted'>): void {
     const known = change === undefined ? changes : [...changes, change];
     const members = new Set([
       ...this.#initialMembers,
@@ -124,13 +126,11 @@ export class MembershipViews {
   }
 
   #viewOf(node: NodeId): PeerView {
-    const view = this.#views.get(node) ?? {
+    return getOrInsert(this.#views, node, () => ({
       isIsolated: false,
       rows: new Map(),
       suspicions: new Map(),
       verdicts: new Map(),
-    };
-    this.#views.set(node, view);
-    return view;
+    }));
   }
 }

@@ -1,5 +1,7 @@
 // Decides whether replicas must have converged. That requires all faults to be healed, followed by either a full
 // anti-entropy cycle or a read of every key from all its home replicas.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { LabEvent, Settings } from '../../trace/events/event';
 
@@ -33,10 +35,10 @@ export function unsettledReason(
 function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
   const ringChange = events.findLastIndex(({ kind }) => kind === 'RingAdopted');
   if (ringChange < 0) return undefined;
-  const describeGroup = new Set(
+  const requested = new Set(
     events.slice(ringChange).flatMap((event) => (event.kind === 'CoordinationStarted' ? [event.key] : [])),
   );
-  const key = keys.find((one) => !describeGroup.has(one));
+  const key = keys.find((one) => !requested.has(one));
   return key === undefined ? undefined : `no client has requested ${key} since the ring changed`;
 }
 
@@ -45,8 +47,7 @@ function longestCycle(events: readonly LabEvent[]): number {
   const pairs = new Map<string, Set<string>>();
   for (const event of events) {
     if (event.kind !== 'AntiEntropyStarted') continue;
-    const ofNode = pairs.get(event.node) ?? new Set();
-    pairs.set(event.node, ofNode.add(`${event.range} ${event.peer}`));
+    getOrInsert(pairs, event.node, () => new Set()).add(`${event.range} ${event.peer}`);
   }
   return Math.max(1, ...[...pairs.values()].map(({ size }) => size));
 }

@@ -1,4 +1,6 @@
 // Reconstructs each node's replicas and hints from the trace, event by event.
+
+import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../../trace/events/causality';
@@ -104,15 +106,10 @@ export class ReplicaTracker {
   }
 
   #diskOf(node: NodeId): Disk {
-    const disk = this.#disks.get(node) ?? { own: new Map(), hints: new Map() };
-    this.#disks.set(node, disk);
-    return disk;
+    return getOrInsert(this.#disks, node, () => ({ own: new Map(), hints: new Map() }));
   }
 
   #hintsFor(holder: NodeId, owner: NodeId): Map<string, readonly SiblingSummary[]> {
-    const { hints } = this.#diskOf(holder);
-    const ofOwner = hints.get(owner) ?? new Map<string, readonly SiblingSummary[]>();
-    hints.set(owner, ofOwner);
-    return ofOwner;
+    return getOrInsert(this.#diskOf(holder).hints, owner, () => new Map());
   }
 }

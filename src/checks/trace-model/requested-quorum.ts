@@ -1,9 +1,9 @@
 // Translates the levels that a client requested into replica counts (rules 38 to 40, 44, 45). It deliberately shares no
 // code with the protocol, so that a mistake there is not repeated in the checks.
-import type { LabEvent, QuorumLevel } from '../../trace/events/event';
+import type { EventOf, QuorumLevel } from '../../trace/events/event';
 import type { Run } from './run';
 
-export type ReceivedEvent = Extract<LabEvent, { readonly kind: 'RequestReceived' }>;
+export type ReceivedEvent = EventOf<'RequestReceived'>;
 
 /** Replicas needed in one datacenter or, if `dc` is undefined, anywhere. */
 type Demand = readonly [dc: string | undefined, needed: number];

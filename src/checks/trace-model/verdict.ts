@@ -13,6 +13,9 @@ export interface Violation {
   readonly undecided?: true;
 }
 
+/** The node to name in a violation, given the source of an event. */
+export const nodeOf = (source: NodeId | 'lab'): NodeId | undefined => (source === 'lab' ? undefined : source);
+
 export interface Verdict {
   readonly check: string;
   /** `must`: the settings guarantee the property, so a violation is an error. `report`: the result is informational. */

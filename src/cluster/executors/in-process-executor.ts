@@ -1,6 +1,7 @@
 // Runs all nodes in one thread on memory disks: for Node.js, tests, and clusters too large for workers. Memory disks
 // are synchronous, so a whole run needs no promises.
 import { assert } from '../../base/assert';
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import type { Settings } from '../../protocol/settings';
@@ -148,11 +149,6 @@ export class InProcessExecutor implements Executor {
   }
 
   #diskOf(node: NodeId): Disk {
-    let disk = this.#disks.get(node);
-    if (disk === undefined) {
-      disk = (this.#options.diskOf ?? memoryDisk)(node);
-      this.#disks.set(node, disk);
-    }
-    return disk;
+    return getOrInsert(this.#disks, node, () => (this.#options.diskOf ?? memoryDisk)(node));
   }
 }

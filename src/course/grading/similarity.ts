@@ -28,21 +28,5 @@ export function timingFingerprint({ task, commands, until }: StudentWork): strin
 export const commandsFingerprint = ({ task, commands }: StudentWork): string | undefined =>
   commands.length === 0 ? undefined : digest([task.exercise.name, commands]);
 
-/** Groups items by key, in input order. Items without a key are left out. */
-export function groupBy<Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => string | undefined,
-): ReadonlyMap<string | undefined, readonly Item[]> {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key === undefined) continue;
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-}
-
 export const shortList = (names: readonly string[]): string =>
   names.slice(0, MAX_LISTED).join(', ') + (names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '');

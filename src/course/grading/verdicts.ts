@@ -1,6 +1,7 @@
 // Grades submitted results by replaying them, without trusting the scores they claim.
+
+import { groupBy } from '../../base/collections';
 import type { JobRunner, Outcome } from './grading-job';
-import { groupBy } from './similarity';
 
 export interface Submission {
   readonly file: string;

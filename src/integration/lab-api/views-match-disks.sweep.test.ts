@@ -3,10 +3,10 @@
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { labTime, type NodeId } from '../../base/ids';
-import { runSteps } from '../../base/maybe-promise';
+import { expectSync, runSteps } from '../../base/maybe-promise';
 import { randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
-import { diskOf, expectSync, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { NodeStorage } from '../../cluster/node/node-storage';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';

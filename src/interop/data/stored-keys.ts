@@ -1,7 +1,8 @@
 // Collects every key with its latest value or siblings by merging the disks of all nodes, including dead ones. It sends
 // no requests, so the run is unaffected.
 import { textOf } from '../../base/bytes';
-import { diskOf, expectSync, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { expectSync } from '../../base/maybe-promise';
+import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { zipFiles } from '../../cluster/conductor/disk-images/zip-files';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { decodeHint, decodePurged, decodeSet, recordNameOf } from '../../protocol/records';

@@ -1,7 +1,7 @@
 // Exports a run's requests as CSV.
 import { stringify } from 'csv-stringify/browser/esm/sync';
 import type { LabEvent } from '../../trace/events/event';
-import { collectRequests, responsePreviews, type TracedRequest } from './traced-requests';
+import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
 
 const COLUMNS = [
   'request',

@@ -3,11 +3,12 @@
 import { type EDNVal, toEDNString, toKeyword } from 'edn-data';
 import { zipSync } from 'fflate';
 import { utf8 } from '../../base/bytes';
+import { groupBy } from '../../base/collections';
 import { LabError } from '../../base/lab-error';
 import { PREVIEW_CHARACTERS, type ValueSummary } from '../../protocol/value';
 import { dotText } from '../../protocol/versions/clock';
 import type { LabEvent } from '../../trace/events/event';
-import { collectRequests, responseValues, type TracedRequest } from './traced-requests';
+import { collectRequests, responseValues, type TracedRequest } from '../../trace/events/traced-requests';
 
 interface Line {
   readonly at: number;
@@ -31,11 +32,7 @@ const MAX_ZIP_FILES = 65_535;
 
 /** A zip with one history per key, because Knossos checks a single register. Throws LabError `not-written`. */
 export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuffer> {
-  const byKey = new Map<string, TracedRequest[]>();
-  for (const traced of collectRequests(events)) {
-    if (!byKey.has(traced.received.key)) byKey.set(traced.received.key, []);
-    byKey.get(traced.received.key)?.push(traced);
-  }
+  const byKey = groupBy(collectRequests(events), ({ received }) => received.key);
   if (byKey.size > MAX_ZIP_FILES)
     throw new LabError('not-written', `A Knossos export holds at most ${MAX_ZIP_FILES} keys. Export a shorter run.`);
   const setup = ['invoke', 'ok'].map((type) => ({

@@ -3,8 +3,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hexOf, utf8 } from '../../base/bytes';
 import type { MessageId, RequestId } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
-import { collectRequests, responsePreviews, type TracedRequest } from './traced-requests';
+import type { EventOf, LabEvent } from '../../trace/events/event';
+import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
 
 interface Span {
   readonly node: string;
@@ -82,7 +82,7 @@ function rootOf(source: TracedRequest, end: number): Span {
 
 /** Each span lasts from the request to a replica until its response or timeout. */
 function replicaSpans(events: readonly LabEvent[], known: ReadonlySet<RequestId>): readonly Span[] {
-  const open = new Map<string, Extract<LabEvent, { readonly kind: 'MessageSent' }>>();
+  const open = new Map<string, EventOf<'MessageSent'>>();
   const lost = new Set<MessageId>();
   const spans: Span[] = [];
   for (const event of events) {

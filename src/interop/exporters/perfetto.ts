@@ -1,10 +1,12 @@
 // Exports a trace for Perfetto and chrome://tracing. Nodes are processes, requests are slices on their entry node,
 // messages are flows and faults are instant events. Timestamps are lab time in µs.
+
+import { getOrInsert } from '../../base/collections';
 import type { LabEvent } from '../../trace/events/event';
 import { classOf } from '../../trace/events/event-class';
+import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
 import { describeEvent } from '../../trace/text/describe-event';
 import { MESSAGE_NAMES } from '../../trace/text/message-names';
-import { collectRequests, responsePreviews, type TracedRequest } from './traced-requests';
 
 /** An entry of the Trace Event Format. */
 interface Entry {
@@ -19,11 +21,7 @@ const MAIN_THREAD = 1;
 
 export function exportPerfetto(events: readonly LabEvent[]): string {
   const numbers = new Map<string, number>();
-  const pidOf = (node: string): number => {
-    const pid = numbers.get(node) ?? numbers.size + 1;
-    numbers.set(node, pid);
-    return pid;
-  };
+  const pidOf = (node: string): number => getOrInsert(numbers, node, () => numbers.size + 1);
   const end = events.at(-1)?.at ?? 0;
   const slices = collectRequests(events).flatMap((traced) => requestSlice(traced, pidOf(traced.received.node), end));
   const others = [

@@ -1,4 +1,6 @@
 // Detects the type of a user-supplied file from its content. The file name is used only when the content is ambiguous.
+
+import { beginsWith } from '../../base/bytes';
 import { decodeText } from '../../base/text/decode-text';
 import { isLessonText } from '../../course/lessons/lesson';
 import { couchDbData } from '../data/couchdb';
@@ -129,9 +131,6 @@ function csvData(text: string): DataFile {
   if (isKeysTable(rows)) return fixedLayoutFile('Ringside CSV', '“key”', keysFromTable(rows));
   return { format: `CSV with ${dialect}`, read: (options) => readTable(rows, options) };
 }
-
-const beginsWith = (bytes: Uint8Array, begin: readonly number[]): boolean =>
-  begin.every((byte, i) => bytes[i] === byte);
 
 const ZIP = [0x50, 0x4b];
 /** Excel and Word before 2007. */

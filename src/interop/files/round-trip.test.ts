@@ -1,7 +1,8 @@
 // Tests that exported keys and values import unchanged, and that imports are ordinary requests in the run.
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { diskOf, expectSync, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { expectSync } from '../../base/maybe-promise';
+import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import type { Lab, PlainValue } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { exportFiles } from '../../storage/import-export/export-files';

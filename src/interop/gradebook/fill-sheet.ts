@@ -1,6 +1,7 @@
 // Writes points into the teacher's grade sheet. No student text is written.
+
+import { groupBy } from '../../base/collections';
 import { normalizeId, roundPoints, sumPoints } from '../../course/assignments/assignment';
-import { groupBy } from '../../course/grading/similarity';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { rowMatcher } from './match-rows';
 import { scoreText } from './reports';

@@ -1,5 +1,6 @@
 // Grades a class: points, feedback and flags per student, under the rules of the teacher's assignment file.
 import { hexOf, utf8 } from '../../base/bytes';
+import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
 import {
   type Assignment,
@@ -12,7 +13,7 @@ import {
 } from '../../course/assignments/assignment';
 import { resultOfAnswer, workOnItem } from '../../course/assignments/submission';
 import type { JobRunner, Outcome } from '../../course/grading/grading-job';
-import { groupBy, shortList } from '../../course/grading/similarity';
+import { shortList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
 import { isOtherName, type Participant, participantKey } from './participant';
 import { type Roster, supersededFile, type Upload } from './roster';

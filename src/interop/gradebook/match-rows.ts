@@ -1,7 +1,9 @@
 // Finds the rows of a grade sheet that a submission belongs to. The evidence is the account or group in the file's path
 // and the id and name that the student typed. A row matches only if they agree.
+
+import { groupBy } from '../../base/collections';
 import { normalizeId } from '../../course/assignments/assignment';
-import { groupBy, shortList } from '../../course/grading/similarity';
+import { shortList } from '../../course/grading/similarity';
 import { type Gradebook, type StudentGrade, uploaderFlag } from './gradebook';
 import { isSameName, joinedForms, joinedName, type Participant, wordsOf } from './participant';
 import type { Sheet, SheetStudent } from './sheet';

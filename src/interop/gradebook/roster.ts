@@ -1,9 +1,10 @@
 // Groups collected files by student and picks the submission to grade.
+
+import { groupBy } from '../../base/collections';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { formatOf } from '../../base/text/parse-file';
 import { type Assignment, normalizeId } from '../../course/assignments/assignment';
 import { type AssignmentSubmission, parseSubmission } from '../../course/assignments/submission';
-import { groupBy } from '../../course/grading/similarity';
 import type { CollectedFile } from './collect-files';
 import { isOtherName, isSameName, type Participant, participantKey } from './participant';
 

@@ -1,5 +1,7 @@
 // Checks Jepsen's set and counter workloads, which both consist of `add` and `read`. The rules are those of
 // jepsen.checker (set, set-full, counter) and of Maelstrom's pn-counter checker.
+
+import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
 import { type Call, isPair, splitTuple } from './calls';
 import { ednText } from './edn';
@@ -32,12 +34,7 @@ export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
     values.length > 0 &&
     [...values, ...calls.filter(({ f }) => f === 'add').map(({ argument }) => argument)].every(Number.isFinite);
   if (!isCounter && !values.every(isCollection)) return undefined;
-  const byKey = new Map<string, Call[]>();
-  for (const call of calls) {
-    const key = ednText(call.key);
-    if (!byKey.has(key)) byKey.set(key, []);
-    byKey.get(key)?.push(call);
-  }
+  const byKey = groupBy(calls, ({ key }) => ednText(key));
   const results = [...byKey].map(([key, own]) => ({ key, ...(isCounter ? checkCounter(own) : checkSet(own)) }));
   const invalid = results.filter(({ valid }) => valid === false);
   const result = invalid[0] ?? results.find(({ valid }) => valid === undefined) ?? results[0];

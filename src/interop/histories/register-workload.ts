@@ -1,4 +1,6 @@
 // Interprets a Jepsen history as operations on registers, or explains why it is another kind of workload.
+
+import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from '../../checks/linearization/history';
 import { type Call, isPair, splitTuple } from './calls';
 import { ednText } from './edn';
@@ -25,8 +27,7 @@ export function registerWorkload(paired: readonly Call[], initial: string): Regi
     // A failed operation did not happen, and a read without a result constrains nothing.
     if (call.outcome === 'fail' || (call.f === 'read' && call.outcome !== 'ok')) continue;
     const operation = toOperation(call, initial, writesSets);
-    if (!registers.has(operation.key)) registers.set(operation.key, []);
-    registers.get(operation.key)?.push(operation);
+    getOrInsert(registers, operation.key, () => []).push(operation);
   }
   if (calls.length === 0) return 'the history has no client operations';
   return {

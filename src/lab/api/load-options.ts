@@ -1,6 +1,7 @@
 // Options for generated load, with validation and defaults.
 
 import { z } from 'zod';
+import { omitUndefined } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
@@ -96,8 +97,3 @@ const loadError = (why: string): LabError =>
     'bad-load',
     `Invalid load options: ${why}. The options are ${Object.keys(loadOptionsSchema.shape).join(', ')}; all are optional.`,
   );
-
-const omitUndefined = <Given extends object>(
-  given: Given,
-): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
-  Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;

@@ -1,10 +1,10 @@
 // The interface between the Lab façade and the conductor, which runs in the same thread or in a worker. The façade
 // calls methods by name and receives an ordered feed of events. Each result carries the number of the last feed part
 // that the call produced.
-import type { LabTime } from '../../base/ids';
+
 import type { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorState, OpenedSession } from '../../cluster/conductor/conductor-api';
-import type { ClientReply } from '../../protocol/outputs';
+import type { TimedReply } from '../../cluster/wire/grant';
 import type { LabEvent } from '../../trace/events/event';
 
 export interface Feed {
@@ -13,11 +13,6 @@ export interface Feed {
   readonly events: readonly LabEvent[];
   readonly replies: readonly TimedReply[];
   readonly status: ConductorState;
-}
-
-export interface TimedReply {
-  readonly at: LabTime;
-  readonly reply: ClientReply;
 }
 
 /** Sequence number of the last feed part that a call produced. */

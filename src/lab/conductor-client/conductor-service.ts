@@ -4,6 +4,7 @@
 import { append } from '../../base/collections';
 import { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorPorts, OpenedSession, OpenOptions } from '../../cluster/conductor/conductor-api';
+import type { TimedReply } from '../../cluster/wire/grant';
 import type { LabEvent } from '../../trace/events/event';
 import type {
   CallArguments,
@@ -13,7 +14,6 @@ import type {
   Feed,
   FeedPosition,
   OpenResult,
-  TimedReply,
 } from './conductor-port';
 
 /** Backpressure limit on events that the façade has not consumed, about as many as a page handles in one frame. */

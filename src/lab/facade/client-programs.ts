@@ -1,6 +1,8 @@
 // Schedules client programs: the async functions that use named clients. Each resumes when its response or wake-up time
 // arrives. The clock stops until all are blocked again, so the trace does not depend on machine speed. While the lab is
 // playing, they resume as responses arrive.
+
+import { insertByTime } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import type { RequestCommand } from '../../cluster/conductor/commands/command';
 import type { WakeConditions } from '../../cluster/conductor/conductor-api';
@@ -15,11 +17,11 @@ interface Sleeper {
 export class ClientPrograms {
   readonly #operations: PendingOperations;
   /** Sorted by wake-up time. */
-  #sleepers: Sleeper[] = [];
+  readonly #sleepers: Sleeper[] = [];
   /** Callbacks for responses that have arrived but are not yet delivered. */
-  #held: (() => void)[] = [];
+  readonly #held: (() => void)[] = [];
   /** Requests made while another call was advancing the clock. */
-  #queued: RequestCommand[] = [];
+  readonly #queued: RequestCommand[] = [];
   /** True once a named client exists. */
   active = false;
 
@@ -38,8 +40,7 @@ export class ClientPrograms {
 
   sleepUntil(at: LabTime): Promise<void> {
     return new Promise((resolve, reject) => {
-      const place = this.#sleepers.findIndex((other) => other.at > at);
-      this.#sleepers.splice(place === -1 ? this.#sleepers.length : place, 0, { at, resolve, reject });
+      insertByTime(this.#sleepers, { at, resolve, reject });
     });
   }
 
@@ -49,9 +50,7 @@ export class ClientPrograms {
 
   /** Returns and clears the queued requests. */
   takeQueued(): readonly RequestCommand[] {
-    const queued = this.#queued;
-    this.#queued = [];
-    return queued;
+    return this.#queued.splice(0);
   }
 
   hold(deliver: () => void): void {
@@ -60,16 +59,12 @@ export class ClientPrograms {
 
   /** Delivers buffered responses in trace order, then wakes the sleepers due by `now`. */
   wake(now: LabTime): void {
-    const held = this.#held;
-    this.#held = [];
-    for (const deliver of held) deliver();
+    for (const deliver of this.#held.splice(0)) deliver();
     while ((this.#sleepers[0]?.at ?? Number.POSITIVE_INFINITY) <= now) this.#sleepers.shift()?.resolve();
   }
 
   /** Rejects all pending sleeps. */
   abandon(reason: unknown): void {
-    const sleepers = this.#sleepers;
-    this.#sleepers = [];
-    for (const { reject } of sleepers) reject(reason);
+    for (const { reject } of this.#sleepers.splice(0)) reject(reason);
   }
 }

@@ -1,5 +1,6 @@
 // Tracks the node names that API calls may use: initial and added nodes that have not left.
 
+import { omitUndefined } from '../../base/collections';
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -130,6 +131,3 @@ function objectFrom(given: unknown): Record<string, unknown> {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) throw badNode('expected an object');
   return omitUndefined(given as Record<string, unknown>);
 }
-
-const omitUndefined = (given: Record<string, unknown>): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

@@ -2,12 +2,12 @@
 
 import type { LabTime, RequestId } from '../../base/ids';
 import { describeReason } from '../../base/reasons';
+import type { TimedReply } from '../../cluster/wire/grant';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
 import { plainOf, type Value } from '../../protocol/value';
 import { encodeContext } from '../api/context-token';
 import type { OperationResult, PlainValue } from '../api/lab-api';
-import type { TimedReply } from '../conductor-client/conductor-port';
 
 interface PendingOperation {
   readonly op: 'put' | 'get' | 'delete';

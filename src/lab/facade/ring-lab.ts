@@ -64,7 +64,6 @@ import { CallQueue } from './call-queue';
 import { ClientPrograms } from './client-programs';
 import { LabNodes } from './lab-nodes';
 import { Loads } from './loads';
-import { NamedClient } from './named-client';
 import { PendingOperations } from './pending-operations';
 
 /** `whenIdle` gives up after this much lab time, because a hint for an unreachable owner may be retried forever. */
@@ -74,6 +73,8 @@ const IDLE_LIMIT_MS = 120_000;
 const MAX_LISTED = 5;
 const PAUSED =
   'The lab is paused, so the awaited call cannot finish. Call play() to resume, or step(), runFor() or whenIdle() to advance lab time.';
+
+type CallName = Parameters<typeof warnOnUnknownOptions>[1];
 
 /** Injectable dependencies. */
 export interface LabEnvironment {
@@ -131,7 +132,7 @@ export class RingLab implements ObservableLab {
       settings,
       session: port.opening.value.session,
       submit: (command) => this.queue.submit(command),
-      nodeNamed: (name) => requireNode(this.nodes.names, name),
+      nodeNamed: (name) => this.requireNode(name),
       view: () => this.view('loads'),
       now: this.now,
     });
@@ -185,28 +186,27 @@ export class RingLab implements ObservableLab {
   }
 
   put(key: string, value: unknown, options: PutOptions = {}): Promise<OperationResult> {
-    warnOnUnknownOptions(this.warnings, 'put', options);
-    return this.request(options.via, buildPut(key, value, options));
+    return this.send('put', options, buildPut(key, value, options));
   }
 
   get(key: string, options: GetOptions = {}): Promise<OperationResult> {
-    warnOnUnknownOptions(this.warnings, 'get', options);
-    return this.request(options.via, buildGet(key, options));
+    return this.send('get', options, buildGet(key, options));
   }
 
   delete(key: string, options: PutOptions = {}): Promise<OperationResult> {
-    warnOnUnknownOptions(this.warnings, 'delete', options);
-    return this.request(options.via, buildDelete(key, options));
+    return this.send('delete', options, buildDelete(key, options));
   }
 
   client(name: string): LabClient {
     const named = parseClientName(name);
     this.programs.active = true;
-    return new NamedClient(named, {
-      send: (via, build) => this.request(via, build),
+    return {
+      name: named,
+      get: (key, options = {}) => this.send('client.get', options, buildGet(key, options, named)),
+      put: (key, value, options = {}) => this.send('client.put', options, buildPut(key, value, options, named)),
+      delete: (key, options = {}) => this.send('client.delete', options, buildDelete(key, options, named)),
       wait: (labMs) => this.wait(labMs),
-      warnings: this.warnings,
-    });
+    };
   }
 
   load(options: LoadOptions = {}): Promise<LoadResult> {
@@ -230,33 +230,30 @@ export class RingLab implements ObservableLab {
 
   stopLoad = (name?: string): Promise<void> => this.loads.stop(name);
 
-  kill = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'Kill', node: requireNode(this.nodes.names, node) }));
-  start = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'Start', node: requireNode(this.nodes.names, node) }));
-  wipe = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'Wipe', node: requireNode(this.nodes.names, node) }));
+  kill = (node: string): Promise<void> => this.command(() => ({ kind: 'Kill', node: this.requireNode(node) }));
+  start = (node: string): Promise<void> => this.command(() => ({ kind: 'Start', node: this.requireNode(node) }));
+  wipe = (node: string): Promise<void> => this.command(() => ({ kind: 'Wipe', node: this.requireNode(node) }));
   flipBit = (node: string, file: DamagedFile): Promise<void> =>
-    this.command(() => ({ kind: 'FlipBit', node: requireNode(this.nodes.names, node), store: parseFileStore(file) }));
+    this.command(() => ({ kind: 'FlipBit', node: this.requireNode(node), store: parseFileStore(file) }));
   importDisk = (node: string, zip: Uint8Array): Promise<void> =>
     this.command(() => ({
       kind: 'ImportDisk',
-      node: requireNode(this.nodes.names, node),
+      node: this.requireNode(node),
       zip: toBase64(requireZipBytes(zip)),
     }));
   addNode = (options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, undefined);
   replaceNode = (node: string, options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, node);
   removeNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'RemoveNode', node: requireNode(this.nodes.names, node) }));
+    this.command(() => ({ kind: 'RemoveNode', node: this.requireNode(node) }));
   pauseNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'PauseNode', node: requireNode(this.nodes.names, node) }));
+    this.command(() => ({ kind: 'PauseNode', node: this.requireNode(node) }));
   resumeNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'ResumeNode', node: requireNode(this.nodes.names, node) }));
+    this.command(() => ({ kind: 'ResumeNode', node: this.requireNode(node) }));
   setDisk = (node: string, disk: DiskPatch): Promise<void> =>
-    this.command(() => ({ kind: 'SetDisk', node: requireNode(this.nodes.names, node), latency: parseDiskPatch(disk) }));
+    this.command(() => ({ kind: 'SetDisk', node: this.requireNode(node), latency: parseDiskPatch(disk) }));
 
   setClock = (node: string, clock: ClockPatch): Promise<void> =>
-    this.command(() => ({ kind: 'SetClock', node: requireNode(this.nodes.names, node), ...parseClockPatch(clock) }));
+    this.command(() => ({ kind: 'SetClock', node: this.requireNode(node), ...parseClockPatch(clock) }));
 
   cut(a: string, b: string, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'cut', options);
@@ -350,7 +347,7 @@ export class RingLab implements ObservableLab {
   }
 
   async exportDisk(node: string): Promise<Uint8Array> {
-    const named = requireNode(this.nodes.names, node);
+    const named = this.requireNode(node);
     return this.queue.query((port) => port.call('exportDisk', named));
   }
 
@@ -388,12 +385,18 @@ export class RingLab implements ObservableLab {
     this.listeners.emit('status', this.current);
   }
 
-  private request(via: string | undefined, build: RequestBuilder): Promise<OperationResult> {
+  private requireNode(name: string): NodeId {
+    return requireNode(this.nodes.names, name);
+  }
+
+  private send(call: CallName, options: GetOptions | PutOptions, build: RequestBuilder): Promise<OperationResult> {
+    warnOnUnknownOptions(this.warnings, call, options);
+    const { via } = options;
     const { session } = this.opened;
     const request = requestId(`r${session === 1 ? '' : `${session}.`}${this.requests + 1}`);
     let command: RequestCommand;
     try {
-      const node = via === undefined ? undefined : requireNode(this.nodes.names, via);
+      const node = via === undefined ? undefined : this.requireNode(via);
       command = { kind: 'Request', request: build(request), via: node };
       checkQuorum(this.config, command.request.quorum);
     } catch (thrown) {

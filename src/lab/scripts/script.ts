@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { fromBase64 } from '../../base/base64';
+import { omitUndefined } from '../../base/collections';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
@@ -11,7 +12,7 @@ import { type PathLocator, pathText } from '../../base/text/locator';
 import { type RejectAt, rejectingAt, validate } from '../../base/text/parse-file';
 import { checkQuorum, type QuorumOptions, quorumField } from '../../protocol/quorum-levels';
 import { settingsFrom } from '../../protocol/settings';
-import type { AddNodeOptions, ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
+import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
 import { readStep, type ScriptStep } from './script-steps';
 
 export type { ScriptStep } from './script-steps';
@@ -191,8 +192,3 @@ function requestOptions(step: StepOptions, named: ReadonlyMap<string, OperationR
     ...(step.blind === undefined || step.client === undefined ? {} : { blind: step.blind }),
   };
 }
-
-/** Removes undefined fields. */
-const omitUndefined = (
-  given: { readonly [Field in keyof AddNodeOptions]: AddNodeOptions[Field] | undefined },
-): AddNodeOptions => Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

@@ -1,6 +1,6 @@
 // Re-exports the event types, so that the checks and the UI need not import lower layers. Only types may be imported
 // from those layers, so the LAB constant is duplicated here.
-import type { LAB as LabName } from '../../cluster/wire/lab-event';
+import type { LabEvent, LAB as LabName } from '../../cluster/wire/lab-event';
 
 export type { EventBody, LabEvent, MessageKind } from '../../cluster/wire/lab-event';
 export type { LinkSettings } from '../../cluster/wire/link';
@@ -18,3 +18,6 @@ export type { SiblingSummary } from '../../protocol/versions/version-set';
 
 /** The `node` of events that the conductor itself emits. */
 export const LAB: typeof LabName = 'lab';
+
+export type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
+export type ResponseEvent = EventOf<'RequestAnswered'>;

@@ -2,8 +2,7 @@
 // fault. It retains more history than the views, which keep only the last few thousand messages.
 import { countWhile } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
-import type { LabEvent, MessageKind } from '../events/event';
-import type { EventOf } from '../text/shared-text';
+import type { EventOf, LabEvent, MessageKind } from '../events/event';
 import { MAX_EVENTS } from './trace-log';
 
 export interface Arrow {

@@ -2,7 +2,7 @@
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { addHistograms } from '../../base/latency-histogram';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
-import type { LabEvent } from '../events/event';
+import type { EventOf, LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
 import type { ClusterView } from '../views/views';
@@ -13,7 +13,6 @@ const MAX_SPANS = 100;
 /** Older loads are evicted. */
 const MAX_LOADS = 100;
 
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 type LoadCount = EventOf<'LoadCounted'>['nodes'][number];
 
 export interface LoadsState extends LoadsView {

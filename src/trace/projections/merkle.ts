@@ -1,7 +1,7 @@
 // Projects anti-entropy rounds: the trees compared, the depth reached, the keys exchanged and the cost relative to a
 // full copy (rules 29, 30).
 import type { LabTime, NodeId } from '../../base/ids';
-import { type DifferingKey, LAB, type LabEvent } from '../events/event';
+import { type DifferingKey, type EventOf, LAB, type LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { MerkleRoundView } from '../views/views';
 import type { Projection } from './projection';
@@ -24,7 +24,6 @@ export interface MerkleState {
   tombstonesReaped: number;
 }
 
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 type RoundEvent = EventOf<'MerkleLevelCompared' | 'BucketsExchanged' | 'AntiEntropyEnded'>;
 
 export const merkleProjection: Projection<MerkleState> = {

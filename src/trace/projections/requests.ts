@@ -1,7 +1,7 @@
 // Projects the lifecycle of each client request. An acknowledgement counts when the coordinator receives it
 // (ReplicaAnswered), not when it is sent.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
-import { LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
+import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import {
   type Acknowledged,
   type AcknowledgedWrite,
@@ -23,8 +23,6 @@ export interface RequestsState {
   readonly expected: Map<RequestId, readonly AcknowledgedWrite[]>;
   readonly known: ClientContexts;
 }
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 export const requestsProjection: Projection<RequestsState> = {
   initial: () => ({ recent: new Map(), acknowledged: new Map(), expected: new Map(), known: new Map() }),

@@ -2,7 +2,7 @@
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
-import type { LabEvent, NodeSettings, RingChange } from '../events/event';
+import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, RingView } from '../views/views';
 import type { Projection } from './projection';
 
@@ -13,8 +13,6 @@ export interface RingState extends Mutable<Omit<RingView, 'followed'>> {
   first: readonly NodeSettings[];
   followed: Map<NodeId, string>;
 }
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 export const ringProjection: Projection<RingState> = {
   initial: () => ({

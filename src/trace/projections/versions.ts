@@ -3,7 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
-import type { Clock, LabEvent } from '../events/event';
+import type { Clock, EventOf, LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, RequestsView, VersionNode } from '../views/views';
 import { noteOf } from './key-notes';
@@ -26,8 +26,6 @@ const MAX_NOTES = 60;
 const MAX_WRITES_IN_FLIGHT = 5;
 
 export type VersionsState = Map<string, KeyView>;
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 export const versionsProjection: Projection<VersionsState> = {
   initial: () => new Map(),

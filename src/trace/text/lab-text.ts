@@ -1,9 +1,8 @@
 // Describes network events, injected faults and node lifecycle events.
 import { assertUnreachable } from '../../base/assert';
 import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event';
-import type { LabEvent } from '../events/event';
+import type { EventOf, LabEvent } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
-import type { EventOf } from './shared-text';
 import { sourceText } from './shared-text';
 import { countText, sizeText, spanText } from './units';
 

@@ -1,7 +1,7 @@
 // Describes load events.
 import type { LoadEvent } from '../../cluster/wire/lab-event';
-import type { LabEvent, LoadPlan } from '../events/event';
-import { type EventOf, quorumOptionsText } from './shared-text';
+import type { EventOf, LabEvent, LoadPlan } from '../events/event';
+import { quorumOptionsText } from './shared-text';
 import { countText, spanText } from './units';
 
 /** `100 clients for 10 s`, `500 operations a second for 2 min`. */

@@ -1,6 +1,5 @@
 // Display names for message types and for the causes of message loss.
-import type { MessageKind } from '../events/event';
-import type { EventOf } from './shared-text';
+import type { EventOf, MessageKind } from '../events/event';
 
 export const MESSAGE_NAMES: Readonly<Record<MessageKind, string>> = {
   CoordinateWrite: 'forwarded write',

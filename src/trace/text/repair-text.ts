@@ -2,8 +2,8 @@
 import { assertUnreachable } from '../../base/assert';
 import type { RepairEvent } from '../../protocol/repair/repair-events';
 import { versionId } from '../events/causality';
-import type { Dot, LabEvent } from '../events/event';
-import { type EventOf, sourceText } from './shared-text';
+import type { Dot, EventOf, LabEvent } from '../events/event';
+import { sourceText } from './shared-text';
 import { countText, momentText, sizeText } from './units';
 
 const MAX_NAMED = 5;

@@ -1,8 +1,8 @@
 // Describes the events of a client request.
 import { assertUnreachable } from '../../base/assert';
 import type { RequestEvent } from '../../protocol/coordinator/request-events';
-import type { LabEvent, Operation, Outcome, Target } from '../events/event';
-import { clockText, type EventOf, quorumOptionsText, siblingsText, sourceText, valueText } from './shared-text';
+import type { EventOf, LabEvent, Operation, Outcome, Target } from '../events/event';
+import { clockText, quorumOptionsText, siblingsText, sourceText, valueText } from './shared-text';
 import { momentText, spanText } from './units';
 
 export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): string {

@@ -10,8 +10,6 @@ import {
   type ValueSummary,
 } from '../events/event';
 
-export type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
-
 /** Returns the event's source: a node name or "the lab". */
 export const sourceText = (event: LabEvent): string => (event.node === LAB ? 'the lab' : event.node);
 

@@ -1,8 +1,8 @@
 // Describes storage engine events.
 import { assertUnreachable } from '../../base/assert';
 import type { StorageEvent } from '../../storage/storage-event';
-import type { LabEvent } from '../events/event';
-import { type EventOf, sourceText } from './shared-text';
+import type { EventOf, LabEvent } from '../events/event';
+import { sourceText } from './shared-text';
 import { countText, sizeText } from './units';
 
 export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): string {

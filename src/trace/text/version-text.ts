@@ -3,8 +3,8 @@ import { assertUnreachable } from '../../base/assert';
 import type { HandoffEvent } from '../../protocol/handoff/hint-events';
 import type { TimedDot, VersionEvent } from '../../protocol/versions/version-events';
 import { versionId } from '../events/causality';
-import type { LabEvent, StoreCause } from '../events/event';
-import { clockText, type EventOf, siblingsText, sourceText, valueText } from './shared-text';
+import type { EventOf, LabEvent, StoreCause } from '../events/event';
+import { clockText, siblingsText, sourceText, valueText } from './shared-text';
 import { countText, spanText } from './units';
 
 const CAUSE_TEXT: { readonly [Cause in StoreCause]: string } = {

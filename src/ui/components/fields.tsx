@@ -1,5 +1,5 @@
 // Form controls in the page's style. `onChange` receives the new value.
-import { type ComponentProps, type ReactNode, useRef } from 'react';
+import { type ChangeEvent, type ComponentProps, type ReactNode, useRef } from 'react';
 import { Button } from './button';
 import { INPUT_CLASS } from './input-class';
 
@@ -90,13 +90,25 @@ export function CheckboxGroup<Word extends string>({ title, all, labels, chosen,
   );
 }
 
-interface FileButtonProps extends ComponentProps<typeof Button>, Pick<ComponentProps<'input'>, 'accept' | 'multiple'> {
-  /** The file input's accessible name. The button shows it too, unless it has children. */
+interface FileInputProps extends Pick<ComponentProps<'input'>, 'ref' | 'accept' | 'multiple'> {
+  /** The accessible name. */
   readonly label: string;
   readonly onFiles: (files: readonly [File, ...File[]]) => void;
 }
 
-/** A button that opens the file chooser. */
+/** A hidden file input, which another control opens with `click()`. */
+export function FileInput({ label, onFiles, ...rest }: FileInputProps) {
+  const onChange = ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const [first, ...others] = target.files ?? [];
+    target.value = ''; // so that choosing the same file again fires another event
+    if (first !== undefined) onFiles([first, ...others]);
+  };
+  return <input {...rest} type="file" aria-label={label} className="hidden" onChange={onChange} />;
+}
+
+type FileButtonProps = ComponentProps<typeof Button> & Omit<FileInputProps, 'ref'>;
+
+/** A button that opens the file chooser. It shows the label unless it has children. */
 export function FileButton({ label, accept, multiple, onFiles, children = `${label}…`, ...rest }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
@@ -104,19 +116,7 @@ export function FileButton({ label, accept, multiple, onFiles, children = `${lab
       <Button {...rest} onClick={() => input.current?.click()}>
         {children}
       </Button>
-      <input
-        ref={input}
-        type="file"
-        accept={accept}
-        multiple={multiple}
-        aria-label={label}
-        className="hidden"
-        onChange={({ target }) => {
-          const [first, ...others] = target.files ?? [];
-          target.value = ''; // so that choosing the same file again fires another event
-          if (first !== undefined) onFiles([first, ...others]);
-        }}
-      />
+      <FileInput ref={input} label={label} accept={accept} multiple={multiple} onFiles={onFiles} />
     </>
   );
 }

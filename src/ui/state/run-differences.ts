@@ -1,4 +1,6 @@
 // Finds where each run in a side-by-side comparison diverges from the first run.
+
+import { getOrInsert } from '../../base/collections';
 import { type LabTime, labTime } from '../../base/ids';
 import { Comparison, type Difference } from '../../trace/log/first-difference';
 import type { TraceLog } from '../../trace/log/trace-log';
@@ -11,11 +13,8 @@ const comparisons = new WeakMap<TraceLog, WeakMap<TraceLog, Comparison>>();
 export function differenceOf(first: string, id: string): Difference | undefined {
   const [one, other] = [labOf(first)?.trace, labOf(id)?.trace];
   if (one === undefined || other === undefined || one === other) return undefined;
-  const withOne = comparisons.get(one) ?? new WeakMap<TraceLog, Comparison>();
-  comparisons.set(one, withOne);
-  const comparison = withOne.get(other) ?? new Comparison(one, other);
-  withOne.set(other, comparison);
-  return comparison.first();
+  const withOne = getOrInsert(comparisons, one, () => new WeakMap());
+  return getOrInsert(withOne, other, () => new Comparison(one, other)).first();
 }
 
 /** Returns the earliest time at which the two runs responded differently to the same request. */

@@ -2,6 +2,7 @@
 // from the trace. Preferences persist in localStorage and are validated on load.
 import { z } from 'zod';
 import { create } from 'zustand';
+import { omitUndefined } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import { EVENT_CLASS_NAMES, type EventClass } from '../../trace/events/event-class';
@@ -198,9 +199,3 @@ useUiStore.subscribe((now, before) => {
   // Overwrite only changed preferences, because another tab may have changed the others.
   writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences(), ...pickPreferences(changed) });
 });
-
-function omitUndefined(preferences: z.output<typeof preferencesSchema>): Partial<Preferences> {
-  return Object.fromEntries(
-    Object.entries(preferences).filter(([, value]) => value !== undefined),
-  ) as Partial<Preferences>;
-}

@@ -6,6 +6,7 @@ import { zipSync } from 'fflate';
 import { textOf, utf8 } from '../../../base/bytes';
 import type { NodeId } from '../../../base/ids';
 import { LabError, thrownMessage } from '../../../base/lab-error';
+import { expectSync } from '../../../base/maybe-promise';
 import { decodeRingConfiguration } from '../../../protocol/membership/ring-state';
 import {
   dataKey,
@@ -24,7 +25,7 @@ import type { RingConfiguration } from '../../../protocol/ring/configuration';
 import type { Engine } from '../../../storage/engine/engine';
 import { CorruptionError } from '../../../storage/format/corruption';
 import { type ExportedFile, exportFiles } from '../../../storage/import-export/export-files';
-import { diskOf, expectSync, findLevelDbDirectory, openEngineSync } from './leveldb-files';
+import { diskOf, findLevelDbDirectory, openEngineSync } from './leveldb-files';
 import { zipFiles } from './zip-files';
 
 /** Uncompressed limit: more than a lab ever holds, but small enough to pass in a command. */

@@ -1,5 +1,6 @@
 // Loads the files of a LevelDB directory into a memory disk that an engine can open.
-import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
+
+import { expectSync } from '../../../base/maybe-promise';
 import type { Disk } from '../../../storage/disk/disk';
 import { memoryDisk } from '../../../storage/disk/memory-disk';
 import { type Engine, openEngine } from '../../../storage/engine/engine';
@@ -37,9 +38,3 @@ export function diskOf(files: readonly ExportedFile[]): Disk {
 
 /** REQUIRES: a memory disk. Throws a LabError if it is corrupt. */
 export const openEngineSync = (disk: Disk): Engine => expectSync(openEngine(disk, { onEvent: () => undefined }));
-
-/** Unwraps a result from a memory disk, which is always synchronous. */
-export function expectSync<T>(result: MaybePromise<T>): T {
-  if (isPromise(result)) throw new Error('a memory disk answers at once');
-  return result;
-}

@@ -1,5 +1,6 @@
 // Extracts the files of a zip from any archiver, and explains what to do if it cannot be read.
 import { unzipSync } from 'fflate';
+import { beginsWith } from '../../../base/bytes';
 import type { ExportedFile } from '../../../storage/import-export/export-files';
 
 /** Other archive formats, by magic number. */
@@ -57,9 +58,6 @@ function otherArchive(bytes: Uint8Array): string | undefined {
   const [name] = OTHER_ARCHIVES.find(([, begin]) => beginsWith(bytes, begin)) ?? [];
   return name && `packed with ${name}: zip the files instead`;
 }
-
-const beginsWith = (bytes: Uint8Array, begin: readonly number[]): boolean =>
-  begin.every((byte, i) => bytes[i] === byte);
 
 const CENTRAL_HEADER = 0x02014b50;
 const END_RECORD = 0x06054b50;

@@ -1,6 +1,8 @@
 // Preserves each client's request order. A program sends a request after the previous response. In a replay with
 // another seed or other settings, that response may arrive later than it was logged, so the request is held until it
 // does.
+
+import { getOrInsert, insertByTime } from '../../../base/collections';
 import type { LabTime, RequestId } from '../../../base/ids';
 import type { RequestCommand } from '../commands/command';
 
@@ -50,7 +52,8 @@ export class ClientOrder {
     const before = new Set(meanwhile === true ? [] : this.#unanswered.get(request.client ?? ''));
     const context = request.op === 'get' ? undefined : request.context;
     if (typeof context === 'object' && 'answer' in context && isOpen(context.answer)) before.add(context.answer);
-    if (request.client !== undefined) this.#trackUnanswered(request.client, request.request);
+    if (request.client !== undefined)
+      getOrInsert(this.#unanswered, request.client, () => new Set()).add(request.request);
     if (before.size > 0) this.#held.set(request.request, { command, before });
     return before.size > 0;
   }
@@ -62,18 +65,12 @@ export class ClientOrder {
     for (const [id, { command, before }] of this.#held) {
       if (!before.delete(request) || before.size > 0) continue;
       this.#held.delete(id);
-      const place = this.#due.findIndex(({ at }) => at > next);
-      this.#due.splice(place === -1 ? this.#due.length : place, 0, { at: next, command });
+      insertByTime(this.#due, { at: next, command });
     }
   }
 
   /** Removes and returns the next request due at `at`. */
   takeNext(at: number): RequestCommand | undefined {
     return this.nextAt === at ? this.#due.shift()?.command : undefined;
-  }
-
-  #trackUnanswered(client: string, request: RequestId): void {
-    const unanswered = this.#unanswered.get(client) ?? new Set();
-    this.#unanswered.set(client, unanswered.add(request));
   }
 }

@@ -53,7 +53,7 @@ export class RequestRouter {
   readonly #contexts = new ClientContexts();
   #closed = 0;
   /** Replies not yet collected for the clients. */
-  #replies: TimedReply[] = [];
+  readonly #replies: TimedReply[] = [];
 
   constructor(settings: Settings, roster: Roster, recorder: TraceRecorder, ring: RingTracker, links: LinkTable) {
     this.#ring = ring;
@@ -104,9 +104,7 @@ export class RequestRouter {
   }
 
   takeReplies(): TimedReply[] {
-    const taken = this.#replies;
-    this.#replies = [];
-    return taken;
+    return this.#replies.splice(0);
   }
 
   /**

@@ -1,5 +1,6 @@
 // Starts, kills and wipes nodes through the executor, and traces the result.
 
+import { insertByTime } from '../../../base/collections';
 import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { LabError, thrownReason } from '../../../base/lab-error';
 import { type Steps, wait } from '../../../base/maybe-promise';
@@ -108,8 +109,7 @@ function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaul
  */
 export function scheduleRestart({ restarts, links }: ClusterState, { record, at: crashedAt, failure }: Crash): void {
   const at = addTime(crashedAt, links.lookaheadUs);
-  const place = restarts.findIndex((other) => other.at > at);
-  restarts.splice(place === -1 ? restarts.length : place, 0, { at, record, neededBytes: failure.neededBytes });
+  insertByTime(restarts, { at, record, neededBytes: failure.neededBytes });
 }
 
 /** REQUIRES: a restart is due. */

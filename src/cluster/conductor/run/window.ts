@@ -1,6 +1,7 @@
 // Runs one simulation window: grants it to every host with events due, then merges their reports into the trace in
 // order.
 import TinyQueue from 'tinyqueue';
+import { insertByTime } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId } from '../../../base/ids';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import { DISK_FULL } from '../../../storage/disk/disk';
@@ -84,8 +85,7 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
   yield* wait(state.executor.kill(record.node));
   if (failure.code === LEFT) yield* wait(state.executor.wipe(record.node));
   const crash: Crash = { at: addTime(failure.at, 1), record, failure };
-  const place = state.crashes.findIndex((other) => other.at > crash.at);
-  state.crashes.splice(place === -1 ? state.crashes.length : place, 0, crash);
+  insertByTime(state.crashes, crash);
   if (failure.code === DISK_FULL) scheduleRestart(state, crash);
 }
 

@@ -11,7 +11,7 @@ export interface Goal {
 }
 
 export class Goals {
-  #goals: Goal[] = [];
+  readonly #goals: Goal[] = [];
 
   get count(): number {
     return this.#goals.length;
@@ -28,9 +28,7 @@ export class Goals {
   /** Ends the goals that are met or have reached their limit. */
   settle(now: LabTime): void {
     if (!this.someEnded(now)) return;
-    const goals = this.#goals;
-    this.#goals = [];
-    for (const goal of goals) {
+    for (const goal of this.#goals.splice(0)) {
       const met = goal.isMet();
       if (met || now >= goal.limit) goal.end(met);
       else this.#goals.push(goal);
@@ -47,8 +45,6 @@ export class Goals {
   }
 
   rejectAll(reason: unknown): void {
-    const goals = this.#goals;
-    this.#goals = [];
-    for (const goal of goals) goal.reject(reason);
+    for (const goal of this.#goals.splice(0)) goal.reject(reason);
   }
 }

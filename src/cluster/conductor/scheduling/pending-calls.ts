@@ -13,7 +13,7 @@ interface Call {
 }
 
 export class PendingCalls {
-  #waiting: Call[] = [];
+  readonly #waiting: Call[] = [];
 
   get count(): number {
     return this.#waiting.length;
@@ -41,8 +41,7 @@ export class PendingCalls {
 
   /** Runs the queued calls in order, notifies listeners, then settles the calls' promises. */
   async runAll(notifyListeners: () => Promise<void>): Promise<void> {
-    const calls = this.#waiting;
-    this.#waiting = [];
+    const calls = this.#waiting.splice(0);
     const resolvers: (() => void)[] = [];
     try {
       for (const call of calls) resolvers.push(await call.run());
@@ -56,8 +55,6 @@ export class PendingCalls {
   }
 
   rejectAll(reason: unknown): void {
-    const calls = this.#waiting;
-    this.#waiting = [];
-    for (const call of calls) call.reject(reason);
+    for (const call of this.#waiting.splice(0)) call.reject(reason);
   }
 }

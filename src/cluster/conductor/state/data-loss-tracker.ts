@@ -3,6 +3,8 @@
 //
 // The data counts as restored once no hints remain and the nodes have then run anti-entropy on all their ranges with
 // every other replica. If hints were lost too, every node must do so, because hints hold other nodes' data.
+
+import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { mustRebuild } from '../../../protocol/repair/amnesia';
 import { rangesOf } from '../../../protocol/ring/ranges';
@@ -109,8 +111,7 @@ export class DataLossTracker {
   }
 
   #recordCorruption(node: NodeId, where: string): void {
-    const known = this.#damage.get(node) ?? new Set();
-    this.#damage.set(node, known);
+    const known = getOrInsert(this.#damage, node, () => new Set());
     if (known.has(where)) return;
     known.add(where);
     this.#recordLoss(node);

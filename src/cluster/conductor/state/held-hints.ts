@@ -1,4 +1,6 @@
 // Counts hints by holder and owner, from the nodes' events. A lab is idle only when none can be delivered.
+
+import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { LAB, type LabEvent } from '../../wire/lab-event';
 
@@ -51,9 +53,7 @@ export class HeldHints {
   }
 
   #holderOf(node: NodeId): Holder {
-    const known = this.#holders.get(node) ?? { held: 0, byOwner: new Map<NodeId, number>() };
-    this.#holders.set(node, known);
-    return known;
+    return getOrInsert(this.#holders, node, () => ({ held: 0, byOwner: new Map() }));
   }
 
   #add(holder: Holder, owner: NodeId, more: number): void {

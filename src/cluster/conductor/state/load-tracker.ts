@@ -1,5 +1,7 @@
 // Tracks running loads: their clients on each node, their results and their completion. Metrics are traced at multiples
 // of COUNT_EVERY_US, so they do not depend on window boundaries.
+
+import { getOrInsert } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId, usFromMs } from '../../../base/ids';
 import { histogramOf } from '../../../base/latency-histogram';
 import type { LoadCount } from '../../wire/lab-event';
@@ -129,9 +131,8 @@ export class LoadTracker {
 }
 
 function countOf({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
-  const nodes = counts.get(number) ?? new Map<NodeId, IntervalCount>();
-  counts.set(number, nodes);
-  const count = nodes.get(node) ?? {
+  const nodes = getOrInsert(counts, number, () => new Map());
+  return getOrInsert(nodes, node, () => ({
     asked: 0,
     ok: 0,
     refused: 0,
@@ -139,9 +140,7 @@ function countOf({ counts }: RunningLoad, number: number, node: NodeId): Interva
     lost: 0,
     siblings: 0,
     latencies: new Map(),
-  };
-  nodes.set(node, count);
-  return count;
+  }));
 }
 
 function toLoadCounts(node: NodeId, count: IntervalCount | undefined): LoadCount[] {

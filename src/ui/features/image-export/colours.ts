@@ -1,4 +1,5 @@
 // Converts CSS colours to hex, because many SVG editors cannot read `color(srgb …)` or `oklch(…)`.
+import { getOrInsert } from '../../../base/collections';
 
 export interface HexColour {
   /** `#rrggbb` */
@@ -10,13 +11,7 @@ export interface HexColour {
 const cache = new Map<string, HexColour>();
 let pixel: CanvasRenderingContext2D | undefined;
 
-export function toHexColour(css: string): HexColour {
-  const cached = cache.get(css);
-  if (cached !== undefined) return cached;
-  const colour = readPixel(css);
-  cache.set(css, colour);
-  return colour;
-}
+export const toHexColour = (css: string): HexColour => getOrInsert(cache, css, () => readPixel(css));
 
 function readPixel(css: string): HexColour {
   pixel ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true }) ?? undefined;

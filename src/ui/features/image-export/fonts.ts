@@ -1,4 +1,5 @@
 // Embeds the page's fonts in an exported SVG, limited to the families and Unicode subsets it uses.
+import { getOrInsert } from '../../../base/collections';
 
 export async function fontRules(drawing: Element): Promise<string> {
   const used = charactersByFamily(drawing);
@@ -20,8 +21,7 @@ function charactersByFamily(drawing: Element): ReadonlyMap<string, ReadonlySet<n
   const used = new Map<string, Set<number>>();
   for (const text of drawing.querySelectorAll('text, tspan')) {
     const family = stripQuotes((text.closest('[font-family]')?.getAttribute('font-family') ?? '').split(',')[0] ?? '');
-    const characters = used.get(family) ?? new Set();
-    used.set(family, characters);
+    const characters = getOrInsert(used, family, () => new Set());
     for (const character of text.textContent ?? '') characters.add(character.codePointAt(0) ?? 0);
   }
   return used;

@@ -1,5 +1,6 @@
 // Buttons that save a diagram as SVG or PNG.
 
+import { thrownMessage } from '../../../base/lab-error';
 import { download } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -43,7 +44,7 @@ async function saveImage(element: Element, name: string, format: ImageFormat): P
     const file = format === 'svg' ? svgFile(image) : await pngFile(image);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {
-    toast.error(`The diagram could not be exported: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+    toast.error(`The diagram could not be exported: ${thrownMessage(thrown)}`);
   }
 }
 

@@ -1,6 +1,7 @@
 // The hypothetical node failures and partitions that the what-if dialog edits.
 
 import type { Faults } from '../../../analysis/what-if/request-model';
+import { connectedGroups } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { isResponsive } from '../../selectors/node-conditions';
@@ -16,15 +17,7 @@ export interface FaultScenario {
 /** Builds a scenario from the cluster's actual faults. Each connected component is one side. */
 export function scenarioFromView(nodes: readonly NodeId[], view: ClusterView): FaultScenario {
   const isOpen = (a: NodeId, b: NodeId) => !view.links.cut.has(`${a}>${b}`) && !view.links.cut.has(`${b}>${a}`);
-  const sides = new Map<NodeId, number>();
-  let next = 0;
-  for (const first of nodes) {
-    if (sides.has(first)) continue;
-    const side = new Set([first]);
-    for (const node of side) for (const other of nodes) if (isOpen(node, other)) side.add(other);
-    for (const node of side) sides.set(node, next);
-    next++;
-  }
+  const sides = new Map(connectedGroups(nodes, isOpen).flatMap((side, i) => side.map((node) => [node, i] as const)));
   const internalCuts = [...view.links.cut.values()].filter(({ from, to }) => sides.get(from) === sides.get(to));
   return {
     down: new Set(nodes.filter((node) => !isResponsive(view, node))),

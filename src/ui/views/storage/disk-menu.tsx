@@ -1,10 +1,11 @@
 // Exports and imports a node's disk as a zipped LevelDB directory, and injects bit flips.
+
 import { ChevronDown } from 'lucide-react';
 import { useRef } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { DamagedFile } from '../../../lab/api/lab-api';
-import { takeSelectedFile } from '../../browser/file-input';
 import { Button } from '../../components/button';
+import { FileInput } from '../../components/fields';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { useActions, useViewSelector } from '../../context/lab-context';
@@ -54,16 +55,11 @@ export function DiskMenu({ node }: { readonly node: NodeId }) {
           Simulates disk corruption; {node} {isLive ? 'restarts with the corrupt file' : 'will detect it on startup'}.
         </p>
       </Menu>
-      <input
+      <FileInput
         ref={input}
-        type="file"
         accept=".zip"
-        aria-label={`Zip to import as the disk of ${node}`}
-        className="hidden"
-        onChange={(event) => {
-          const file = takeSelectedFile(event.target);
-          if (file !== undefined) void importDisk(node, file);
-        }}
+        label={`Zip to import as the disk of ${node}`}
+        onFiles={([file]) => void importDisk(node, file)}
       />
     </>
   );

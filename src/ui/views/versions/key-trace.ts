@@ -3,7 +3,7 @@
 import type { LabTime, MessageId, NodeId, RequestId } from '../../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../../base/trace-limits';
 import { versionId } from '../../../trace/events/causality';
-import type { LabEvent, SiblingSummary, StoreCause } from '../../../trace/events/event';
+import type { EventOf, LabEvent, SiblingSummary, StoreCause } from '../../../trace/events/event';
 import type { TraceLog } from '../../../trace/log/trace-log';
 import { initialState } from '../../../trace/projections/cluster-fold';
 import { hintsProjection } from '../../../trace/projections/hints';
@@ -55,8 +55,6 @@ export interface KeyPast {
   /** False if the start of the session was dropped from the trace, so an absent lane may have held something. */
   readonly isComplete: boolean;
 }
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 export const laneId = (node: NodeId, owner?: NodeId): string => (owner === undefined ? node : `${node}>${owner}`);
 

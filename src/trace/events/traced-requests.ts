@@ -1,9 +1,7 @@
-// Extracts all requests from a trace for the exporters. The `requests` view keeps only the most recent ones.
+// Extracts all requests from a trace. The `requests` view keeps only the most recent ones.
 import type { RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
-import { LAB, type LabEvent } from '../../trace/events/event';
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
+import { type EventOf, LAB, type LabEvent } from './event';
 
 export interface TracedRequest {
   readonly received: EventOf<'RequestReceived'>;
