@@ -203,7 +203,7 @@ function advanceRunsTo(
 export const currentScene = ({ story, step, phase }: ActiveLesson): Scene => sceneOf(story, step, phase === 'asking');
 
 /** The comparison runs that the current step shows. */
-export const shownBeside = (active: ActiveLesson): readonly string[] =>
+export const visibleComparisonRuns = (active: ActiveLesson): readonly string[] =>
   currentScene(active).hide?.includes('beside') ? [] : active.beside;
 
 function showCurrentScene(): void {

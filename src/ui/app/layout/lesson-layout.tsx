@@ -9,7 +9,7 @@ import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
 import { NodeList } from '../../features/node-list/node-list';
-import { type ActiveLesson, currentScene, shownBeside } from '../../state/lesson-player';
+import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
@@ -29,7 +29,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const [frame, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? window.innerWidth;
   const scene = currentScene(lesson);
-  const beside = shownBeside(lesson);
+  const beside = visibleComparisonRuns(lesson);
   const isCompared = beside.length > 0;
   const hasColumn = captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;

@@ -3,7 +3,7 @@
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
 import { summarizeSettings } from '../../format/settings-summary';
-import { type ActiveLesson, shownBeside } from '../../state/lesson-player';
+import { type ActiveLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { labOf, nameOf, useRuns } from '../../state/runs';
 import { LabelScale } from '../../views/common/use-theme';
@@ -23,7 +23,7 @@ const NO_PARTS: readonly string[] = [];
 
 export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const { run, phase } = lesson;
-  const beside = shownBeside(lesson);
+  const beside = visibleComparisonRuns(lesson);
   const leader = useLab();
   const isCompared = beside.length > 0;
   const hasStarted = useViewSelector(

@@ -1,4 +1,4 @@
-// The gossip view: who has heard from whom, how one node's heartbeat spreads, and how a suspicion of it proceeds.
+// The gossip view: each node's membership table, the spread of one node's heartbeat, and the progress of a suspicion.
 import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { nodesRemovedBy } from '../../../trace/projections/ring';

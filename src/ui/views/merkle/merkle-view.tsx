@@ -27,7 +27,7 @@ export function MerkleView() {
   const lab = useLab();
   const actions = useActions();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  // A choice lapses when the user selects another key or cluster.
+  // The choice is reset when the user selects another key or cluster.
   const [chosen, setChosen] = useState({ lab, selectedKey, choice: {} as MerkleChoice });
   const choice = chosen.lab === lab && chosen.selectedKey === selectedKey ? chosen.choice : {};
   const choose = (next: MerkleChoice): void => setChosen({ lab, selectedKey, choice: next });
@@ -256,7 +256,7 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
     onChoose({ round: round.round });
     replayRound(lab, round);
   };
-  const diverge = (): Promise<void> => {
+  const makeDiffer = (): Promise<void> => {
     onChoose({});
     return makeReplicasDiffer(lab, actions);
   };
@@ -282,7 +282,7 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
         <PredictedCost scene={scene} />
       )}
       <Buttons>
-        <Button disabled={isDisabled} onClick={() => run(diverge)}>
+        <Button disabled={isDisabled} onClick={() => run(makeDiffer)}>
           {MAKE_DIFFERENCE}
         </Button>
         {last && <ReplayButton round={last} onChoose={onChoose} />}

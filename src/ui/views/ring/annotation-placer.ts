@@ -12,7 +12,7 @@ import {
 } from './label-placement';
 import { distanceToSegment, isInsidePolygon } from './link-hits';
 import type { Region } from './region-geometry';
-import { between, clamp, type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { clamp, interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
 
 /** A label and the line that joins it to its node. */
 export interface Callout {
@@ -34,7 +34,7 @@ const OVER_LABEL_COST = 200;
 const OVER_NODE_COST = 600;
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
-const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x - by,
   y: y - by,
   width: width + 2 * by,
@@ -56,7 +56,7 @@ export class AnnotationPlacer {
     const nodes = [...points.values()];
     const { centre, nodeRadius, orbit, size } = layout;
     // The smallest nodes have their names outside.
-    const names = size === 'dot' ? nodes.map((at) => between(centre, at, 1 + (nodeRadius + 14) / orbit)) : [];
+    const names = size === 'dot' ? nodes.map((at) => interpolatePoint(centre, at, 1 + (nodeRadius + 14) / orbit)) : [];
     this.obstacles = {
       boxes: [...occupied, ...names.map((at) => boxAround(at, 26, 14))],
       discs: nodes.map((at) => ({ centre: at, radius: nodeRadius })),
@@ -72,12 +72,14 @@ export class AnnotationPlacer {
   }
 
   /** Returns a free box inside the region, or undefined if none fits. */
-  within({ labelAt, outline }: Region, size: Size): Box | undefined {
-    return this.near(labelAt, size, (box) => samplesOf(grown(box, 4)).every((at) => isInsidePolygon(at, outline)));
+  placeInRegion({ labelAt, outline }: Region, size: Size): Box | undefined {
+    return this.placeNear(labelAt, size, (box) =>
+      samplesOf(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
+    );
   }
 
   /** Returns the free box nearest to a point, or undefined if none fits. */
-  near(at: Point, { width, height }: Size, isAllowed = (_: Box) => true): Box | undefined {
+  placeNear(at: Point, { width, height }: Size, isAllowed = (_: Box) => true): Box | undefined {
     for (let reach = 0; reach < this.layout.inner; reach += 8) {
       const box = DIRECTIONS.map((angle) => boxAround(polar(at, reach, angle), width, height)).find(
         (each) => this.isFree(each) && isAllowed(each),
@@ -114,7 +116,7 @@ export class AnnotationPlacer {
   }
 
   /** Returns the cheapest free position around the node, or undefined if there is none. */
-  beside(node: NodeId, size: Size, style: CalloutStyle): Callout | undefined {
+  placeBesideNode(node: NodeId, size: Size, style: CalloutStyle): Callout | undefined {
     const at = this.points.get(node);
     if (at === undefined) return undefined;
     const outwards = Math.atan2(at.x - this.layout.centre.x, this.layout.centre.y - at.y);
@@ -137,16 +139,20 @@ export class AnnotationPlacer {
   private calloutAt(at: Point, angle: number, gap: number, { width, height }: Size): Callout {
     const { layout } = this;
     const tip = polar(at, layout.nodeRadius + gap, angle);
-    const shift = (component: number) => (clamp(2 * component, -1, 1) - 1) / 2;
-    const x = clamp(tip.x + width * shift(Math.sin(angle)), 4, layout.width - 4 - width);
-    const y = clamp(tip.y + height * shift(-Math.cos(angle)), 4, layout.height - 4 - height);
+    const anchorOffset = (component: number) => (clamp(2 * component, -1, 1) - 1) / 2;
+    const x = clamp(tip.x + width * anchorOffset(Math.sin(angle)), 4, layout.width - 4 - width);
+    const y = clamp(tip.y + height * anchorOffset(-Math.cos(angle)), 4, layout.height - 4 - height);
     const onBox = { x: clamp(tip.x, x + 2, x + width - 2), y: clamp(tip.y, y + 2, y + height - 2) };
-    return { box: { x, y, width, height }, onBox, onNode: between(at, onBox, layout.nodeRadius / distance(at, onBox)) };
+    return {
+      box: { x, y, width, height },
+      onBox,
+      onNode: interpolatePoint(at, onBox, layout.nodeRadius / distance(at, onBox)),
+    };
   }
 
   private isFree(box: Box): boolean {
     const { width, height } = this.layout;
-    const padded = grown(box, 2);
+    const padded = inflateBox(box, 2);
     return isInside(padded, { x: 0, y: 0, width, height }) && collisions(padded, this.obstacles) === 0;
   }
 
@@ -158,7 +164,8 @@ export class AnnotationPlacer {
     const line = alongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
     const crossedLabels = this.obstacles.boxes.filter((other) => line.some((piece) => boxesOverlap(piece, other)));
-    // No label is better than a line through text. Among the smallest nodes, every line passes close to a name.
+    // Omit the label rather than draw its line through text. With the smallest nodes, every line passes close to a
+    // name.
     if (this.layout.size !== 'dot' && (crossesNode || crossedLabels.length > 1)) return Number.POSITIVE_INFINITY;
     const isOnOtherSide = this.regions.some(
       ({ group, outline }) => !group.nodes.includes(node) && samples.some((at) => isInsidePolygon(at, outline)),
@@ -176,4 +183,6 @@ export class AnnotationPlacer {
 
 /** Approximates a callout's line with small boxes. */
 const alongLine = ({ onNode, onBox }: Callout): readonly Box[] =>
-  [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].map((fraction) => boxAround(between(onNode, onBox, fraction), 8, 8));
+  [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].map((fraction) =>
+    boxAround(interpolatePoint(onNode, onBox, fraction), 8, 8),
+  );

@@ -4,7 +4,7 @@ import { drawShape } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
 import { type MessagePaths, pointOnPath } from './message-paths';
 import type { MessageSprite } from './message-sprites';
-import { between } from './ring-geometry';
+import { interpolatePoint } from './ring-geometry';
 
 /** With deliveries on more links, labels would hide the ring. */
 const MAX_LABELS = 8;
@@ -34,7 +34,7 @@ export function drawHintDeliveries(
     const text = `hint to ${truncateMiddle(flight.to, 10)}`;
     context.font = `500 ${12 * scale}px ${sans}`;
     const width = context.measureText(text).width + 12 * scale;
-    const { x, y } = between(start, head, 0.45);
+    const { x, y } = interpolatePoint(start, head, 0.45);
     context.beginPath();
     context.roundRect(x - width / 2, y - 9 * scale, width, 18 * scale, 5);
     context.fill();

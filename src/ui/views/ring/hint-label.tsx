@@ -5,7 +5,7 @@ import { countText } from '../../format/numbers';
 import type { Callout } from './annotation-placer';
 import type { HintAnnotation } from './annotations';
 import { centreOf } from './label-placement';
-import { between } from './ring-geometry';
+import { interpolatePoint } from './ring-geometry';
 import { fitText, LABEL_FONT_PX } from './text-fit';
 import type { RingFrame } from './use-ring-scene';
 
@@ -27,7 +27,7 @@ export function HintLabel({ frame: { layout, points, indexOf }, hint, callout, s
   const colour = owner === undefined || others.length > 0 ? 'var(--ink-2)' : nodeColour(indexOf(owner));
   const { x, y } =
     callout?.onNode ??
-    between(points.get(hint.node) ?? layout.centre, layout.centre, (layout.nodeRadius + 2) / layout.orbit);
+    interpolatePoint(points.get(hint.node) ?? layout.centre, layout.centre, (layout.nodeRadius + 2) / layout.orbit);
   const reach = layout.size === 'full' ? 7.5 * scale : 5;
   return (
     <g data-hints={hint.node} data-part="hint">

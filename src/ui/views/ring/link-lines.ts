@@ -4,7 +4,7 @@ import type { ClusterView, LinksView } from '../../../trace/views/views';
 import { type Box, boxAround, centreOf, choosePosition, type Obstacles } from './label-placement';
 import type { LinkLine } from './link-hits';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
-import { between, linkSegment, MAX_NODES_WITH_LINKS, type Point, type RingLayout } from './ring-geometry';
+import { interpolatePoint, linkSegment, MAX_NODES_WITH_LINKS, type Point, type RingLayout } from './ring-geometry';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;
@@ -75,7 +75,7 @@ function placeMarkersAndLabels(
   const taken: Point[] = [];
   const discs = nodes.map((centre) => ({ centre, radius: layout.nodeRadius + HALO }));
   const marked = links.map((link) => {
-    const middle = between(link.a, link.b, 0.5);
+    const middle = interpolatePoint(link.a, link.b, 0.5);
     if (link.cut === 'no' || link.crossesPartition) return { ...link, mark: middle };
     const mark = freeSpot(link.a, link.b, taken, discs);
     taken.push(mark);
@@ -103,7 +103,7 @@ function labelSpots({ a, b }: BareLink, label: string) {
   const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
   return LABEL_OFFSETS.flatMap((offset) =>
     SPOTS.map((fraction) => {
-      const on = between(a, b, fraction);
+      const on = interpolatePoint(a, b, fraction);
       const at = { x: on.x + across.x * offset, y: on.y + across.y * offset };
       return { box: linkLabelBox(at, label), on, beside: offset !== 0 };
     }),
@@ -168,7 +168,7 @@ const HALO = 8;
 function freeSpot(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
   const clearance = (spot: Point) =>
     Math.min(...discs.map(({ centre, radius }) => distance(centre, spot) - radius + HALO));
-  const spots = MARK_SPOTS.map((fraction) => between(a, b, fraction));
+  const spots = MARK_SPOTS.map((fraction) => interpolatePoint(a, b, fraction));
   const clear = spots.filter((spot) => clearance(spot) >= MARK_RADIUS);
   const free = clear.find((spot) => taken.every((other) => distance(other, spot) >= MARK_GAP)) ?? clear[0];
   return free ?? spots.reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best));

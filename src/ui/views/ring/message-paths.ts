@@ -1,6 +1,6 @@
 // The paths that messages follow between nodes. The two directions are offset to opposite sides of the link.
 import type { NodeId } from '../../../base/ids';
-import { between, linkSegment, type Point } from './ring-geometry';
+import { interpolatePoint, linkSegment, type Point } from './ring-geometry';
 
 export interface MessagePaths {
   readonly points: ReadonlyMap<NodeId, Point>;
@@ -22,7 +22,7 @@ export function pointOnPath(paths: MessagePaths, from: NodeId, to: NodeId, along
   const id = `${from}>${to}`;
   if (!paths.cache.has(id)) paths.cache.set(id, computePath(paths, from, to));
   const path = paths.cache.get(id);
-  return path === undefined ? undefined : between(path.a, path.b, along);
+  return path === undefined ? undefined : interpolatePoint(path.a, path.b, along);
 }
 
 function computePath({ points, radius }: MessagePaths, from: NodeId, to: NodeId) {

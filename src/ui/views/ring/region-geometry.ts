@@ -1,7 +1,7 @@
 // Divides the inside of the ring into sectors by group of nodes.
 import type { NodeId } from '../../../base/ids';
 import type { NodeGroup } from './node-groups';
-import { between, type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
 
 export interface Region {
   readonly group: NodeGroup;
@@ -76,7 +76,7 @@ export function regionsOf(
       colour: COLOURS[groups.indexOf(group) % COLOURS.length] ?? 'none',
       outline: [hub, ...arc],
       border: [hub, polar(centre, rim, from)],
-      labelAt: between(hub, polar(centre, orbit, start + sweep / 2), 0.36),
+      labelAt: interpolatePoint(hub, polar(centre, orbit, start + sweep / 2), 0.36),
     };
   });
 }

@@ -1,4 +1,4 @@
-// What each replica holds of the selected key, and the sentence above the ring.
+// Builds the label of each replica of the selected key, and the headline above the ring.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
@@ -19,7 +19,7 @@ interface DrawnCluster {
 
 export interface ReplicaLabel {
   readonly node: NodeId;
-  /** `stored` makes no judgement. */
+  /** `stored` is neutral: it does not say whether the version is current. */
   readonly status: 'current' | 'sibling' | 'stale' | 'stored';
   /** The versions held and the status, such as `D2 stale`. */
   readonly text: string;

@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { nodeTextColour } from '../../format/node-colours';
-import { shownBeside, useShownLesson } from '../../state/lesson-player';
+import { useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
 import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
@@ -20,10 +20,10 @@ import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
 import { ReplicaPill } from './replica-pill';
-import { angleOf, between, polar, type Token, TURN } from './ring-geometry';
+import { angleOf, interpolatePoint, polar, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
-import { fewTokens } from './token-marks';
+import { tokensToLabel } from './token-marks';
 import { type RingFrame, type RingScene, useStepScene } from './use-ring-scene';
 import { useStableValue } from './use-stable-value';
 
@@ -79,7 +79,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const replicas = useStableValue(hidden.includes('replica') ? [] : (scene.selectedKey?.replicas.labels ?? []));
   const quorums = useStableValue(scene.quorums);
   // Without the band, nothing else names the selected key.
-  const isAlone = lesson !== undefined && shownBeside(lesson).length === 0;
+  const isAlone = lesson !== undefined && visibleComparisonRuns(lesson).length === 0;
   const caption = isAlone && !frame.hasBand && !frame.isCompact ? scene.selectedKey?.name : undefined;
   return (
     <LabelLayer
@@ -106,7 +106,7 @@ function occupiedBoxes({ selectedKey, links }: RingScene): readonly Box[] {
     ...links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition).map(({ mark }) => mark),
   ];
   const onChangedLinks = links.flatMap(({ label, a, b }) =>
-    label === undefined ? [] : [0.25, 0.75].map((along) => between(a, b, along)),
+    label === undefined ? [] : [0.25, 0.75].map((along) => interpolatePoint(a, b, along)),
   );
   return [
     ...onChangedLinks.map((at) => boxAround(at, 8, 8)),
@@ -129,7 +129,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const { frame, annotations, replicas, quorums, caption, occupied, isLesson, scale } = props;
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
-  const tokens = isCompact ? [] : fewTokens(frame);
+  const tokens = isCompact ? [] : tokensToLabel(frame);
   const isCramped = isCompact && frame.hasBand;
   const slots =
     isCramped || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
@@ -146,7 +146,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   if (description === '') return null;
   const regions = regionsOf(layout, frame.angles, groups, frame.isAtTokens);
   const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()]);
-  const scaled = (width: number, height: number) => ({ width: width * scale, height: height * scale });
+  const scaledSize = (width: number, height: number) => ({ width: width * scale, height: height * scale });
   const draw = (label: TextLabel) => drawLabel(placer, label, scale);
   const clientStyle = frame.hasBand
     ? CLIENT_STYLE
@@ -196,14 +196,14 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
         );
       })}
       {hints.map((hint) => {
-        const size = scaled(textWidth(hintText(hint)) + 12, 18);
+        const size = scaledSize(textWidth(hintText(hint)) + 12, 18);
         const callout =
-          isCompact || hints.length > MAX_HINT_LABELS ? undefined : placer.beside(hint.node, size, HINT_STYLE);
+          isCompact || hints.length > MAX_HINT_LABELS ? undefined : placer.placeBesideNode(hint.node, size, HINT_STYLE);
         return <HintLabel key={hint.node} frame={frame} hint={hint} callout={callout} scale={scale} />;
       })}
       {(isCramped ? [] : clients).map((client) => {
         const { width, height } = clientSize(client, isLesson);
-        const callout = placer.beside(client.node, scaled(width, height), clientStyle);
+        const callout = placer.placeBesideNode(client.node, scaledSize(width, height), clientStyle);
         return callout && <ClientLabel key={client.name} client={client} callout={callout} scale={scale} />;
       })}
     </svg>
@@ -256,7 +256,7 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
     part: 'wrap',
     texts: ['hash wraps around'],
     fill: 'var(--ink-2)',
-    place: (placer, size) => placer.near(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
+    place: (placer, size) => placer.placeNear(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
   };
   return isAtTokens && tokens.length > 0 ? [...labels, wrap] : labels;
 }
@@ -272,7 +272,7 @@ const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: read
       place: (placer, size) =>
         hasBand
           ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
-          : placer.near(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
+          : placer.placeNear(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
     }),
   );
 
@@ -286,7 +286,7 @@ function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum): Text
     texts: [`${op} quorum`],
     fill: QUORUM_COLOURS[op],
     place: (placer, size) =>
-      placer.near({ x: spots.length > 1 ? x : x - 1.6 * layout.nodeRadius - size.width / 2, y }, size),
+      placer.placeNear({ x: spots.length > 1 ? x : x - 1.6 * layout.nodeRadius - size.width / 2, y }, size),
   };
 }
 
@@ -303,7 +303,7 @@ function placeName(
   const texts = sides.length === 0 ? [`Datacenter ${name}`, name, shortName] : [name, shortName];
   for (const text of texts.slice(isCompact ? 1 : 0)) {
     const size = { width: (textWidth(text, 700) * height) / LABEL_FONT_PX, height };
-    const box = (isOutside ? placer.atBand(outwards, size) : undefined) ?? placer.within(region, size);
+    const box = (isOutside ? placer.atBand(outwards, size) : undefined) ?? placer.placeInRegion(region, size);
     if (box !== undefined) return { text, box };
   }
   return undefined;
@@ -318,7 +318,7 @@ function placeReplica(placer: AnnotationPlacer, frame: RingFrame, replica: Repli
   if (box !== undefined) return { text: preferred, box, callout: undefined };
   const prefix = frame.layout.size === 'dot' && !frame.isCompact ? `${fitText(node, 60)}: ` : '';
   for (const text of [prefix + preferred, shortText]) {
-    const callout = placer.beside(node, sizeOf(text), REPLICA_STYLE);
+    const callout = placer.placeBesideNode(node, sizeOf(text), REPLICA_STYLE);
     if (callout !== undefined) return { text, box: callout.box, callout };
   }
   return undefined;

@@ -28,7 +28,7 @@ const MessageCanvas = prefetchedComponent(async () => (await import('./message-c
 const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-/** A lower diagram has no room for its opening sentence. In px at the default font size. */
+/** Below this height, the diagram has no room for its headline. In px at the default font size. */
 const MIN_HEIGHT_FOR_HEADLINE = 330;
 
 export function RingDiagram() {

@@ -275,6 +275,7 @@ const HEAD = 7;
 
 function arrowheadPath(a: SuspicionLine['a'], b: SuspicionLine['b']): string {
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
-  const wing = (turn: number) => `${b.x - HEAD * Math.cos(angle + turn)} ${b.y - HEAD * Math.sin(angle + turn)}`;
-  return `M${wing(0.5)}L${b.x} ${b.y}L${wing(-0.5)}`;
+  const arrowheadPoint = (turn: number) =>
+    `${b.x - HEAD * Math.cos(angle + turn)} ${b.y - HEAD * Math.sin(angle + turn)}`;
+  return `M${arrowheadPoint(0.5)}L${b.x} ${b.y}L${arrowheadPoint(-0.5)}`;
 }

@@ -158,7 +158,7 @@ export function linkSegment(
   return { a: { x: from.x + ux * inset, y: from.y + uy * inset }, b: { x: to.x - ux * inset, y: to.y - uy * inset } };
 }
 
-export const between = (a: Point, b: Point, fraction: number): Point => ({
+export const interpolatePoint = (a: Point, b: Point, fraction: number): Point => ({
   x: a.x + (b.x - a.x) * fraction,
   y: a.y + (b.y - a.y) * fraction,
 });

@@ -209,13 +209,13 @@ function NodeText({
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
   // A hint has its own label, which names the owner.
-  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipped(standsInFor, 6)}` : undefined);
+  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipText(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
     <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>
       {rack !== undefined && (
         <text y={-radius * 0.07 - name.size} fontSize={wordSize} fontWeight="600" fill="var(--ink-2)" {...OUTLINED}>
-          rack {clipped(rack, 6)}
+          rack {clipText(rack, 6)}
         </text>
       )}
       <text y={-radius * 0.07} {...nameStyle}>
@@ -283,7 +283,7 @@ const labelColour = (state: NodeStatus['state'], label: string): string =>
       ? 'var(--warn)'
       : 'var(--ink-2)';
 
-const clipped = (text: string, characters: number): string => {
+const clipText = (text: string, characters: number): string => {
   const room = Math.max(2, Math.floor(characters));
   return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
 };

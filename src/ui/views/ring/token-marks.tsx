@@ -8,13 +8,13 @@ const MAX_NAMED_TOKENS = 24;
 const SPOKE_STEPS = 8;
 
 /** Empty if there are too many to name, and under `modulo` placement, which has slots instead. */
-export const fewTokens = ({ ring: { tokens, slotOf }, hasBand }: RingFrame): readonly Token[] =>
+export const tokensToLabel = ({ ring: { tokens, slotOf }, hasBand }: RingFrame): readonly Token[] =>
   hasBand && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
 
 export const TokenMarks = memo(function TokenMarks({ frame }: { readonly frame: RingFrame }) {
   const { layout, angles, isAtTokens, indexOf } = frame;
   const { centre, inner, outer, orbit, nodeRadius } = layout;
-  const marks = fewTokens(frame).map(({ token, node }) => {
+  const marks = tokensToLabel(frame).map(({ token, node }) => {
     const angle = angleOf(token);
     const mark = polar(centre, (inner + outer) / 2, angle);
     // A node that had to make room for a neighbour is joined to its token along a curve.

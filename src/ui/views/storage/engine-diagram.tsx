@@ -68,7 +68,7 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
     const roomy = linesBeside(used + LARGE_BLOOM * searches.filter((count) => count > 0).length);
     return { isWide, isLarge, columns, lines: Math.max(ROOMY_LINES - 1, Math.min(12, roomy)) };
   }
-  // When space is short, the steps of a read matter more than the entries that it passed.
+  // When space is short, a read's steps take priority over the entry lists.
   const forSteps = Math.min(Math.max(2, ...searches), cardsPerRow(COMPACT_WIDTH.least));
   return { isWide, isLarge, columns: Math.max(forSteps, cardsPerRow(COMPACT_WIDTH.preferred)), lines: 0 };
 }
@@ -272,7 +272,7 @@ function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly
   );
 }
 
-/** Every table that the read searched, filled up to `count` with the tables around the key in focus. */
+/** Returns every table that the read searched, plus tables near the selected key, up to `count` in total. */
 function shownTables(tables: readonly TableCard[], { read, focus = '' }: StoragePicture, count: number): TableCard[] {
   const searched = tables.filter(({ table }) => read?.steps.some(({ place }) => place === table));
   const reaching = tables.findIndex(({ level, largest }) => level === 0 || largest >= focus);
