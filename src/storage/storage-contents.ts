@@ -6,7 +6,10 @@ export interface ListedEntry<Value> {
   readonly sequence: number;
   /** Undefined for the engine's own tombstone. */
   readonly value: Value | undefined;
-  /** Whether the engine holds a newer entry for this key; undefined if a table that might could not be read. */
+  /**
+   * Whether the engine holds a newer entry for this key. Undefined if a newer table that may hold the key is
+   * unreadable.
+   */
   readonly isShadowed: boolean | undefined;
 }
 

@@ -54,7 +54,7 @@ describe('comparePlacements', () => {
     }
   });
 
-  it('counts a node without a key in the mean', () => {
+  it('includes nodes that own no keys in the mean load', () => {
     const [, oneToken] = comparePlacements({ nodes: 4, keys: ['one'] }, []).placements;
     expect(oneToken?.peak).toBe(4);
     expect(oneToken?.loads.filter(({ keys }) => keys === 0)).toHaveLength(3);

@@ -115,7 +115,7 @@ async function commandRedis(url: string | undefined, command: string): Promise<u
 }
 
 describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
-  it('is reported to everyone while it hangs', async () => {
+  it('being unresponsive is reported to all clients', async () => {
     const { teach, join, redis, logged } = await startServers(true);
     const teacher = await teach();
     const ann = await join(teacher, 'Ann');

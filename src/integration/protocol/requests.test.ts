@@ -61,7 +61,7 @@ describe('an operation result', () => {
 });
 
 describe('rule 17: two copies for the same home replica count once', () => {
-  it('hints that form a quorum are for different owners, who all have the write after healing', async () => {
+  it('a quorum of hints covers distinct home replicas, and each has the write after healing', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.partition([['n1', 'n2']]); // isolates both from the key's preference list, n5 n3 n4
     const put = await lab.put('torn', 'v', { via: 'n1' });

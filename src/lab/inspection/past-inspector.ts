@@ -21,8 +21,8 @@ export class PastInspector {
   constructor(private readonly lab: ObservableLab) {}
 
   /**
-   * Answers as of all events up to and including `at`. Cancels the previous call, which returns undefined. Rejects with
-   * a LabError if the past cannot be reproduced in time.
+   * Runs the query on the state after all events up to and including `at`. Cancels the previous call, which returns
+   * undefined. Rejects with a LabError if the past cannot be reproduced in time.
    */
   async inspect<Q extends Query>(query: Q, at: LabTime): Promise<ResultOf<Q> | undefined> {
     if (this.lab instanceof WatchedLab) return this.lab.inspect();

@@ -107,7 +107,7 @@ async function storeWork(
   }
 }
 
-/** Code has no timestamp, so a draft in this browser is replaced only if the file solves the exercise and it does not. */
+/** Code has no timestamp, so a local draft is replaced only if it is unsolved and the file has a solution. */
 async function storeCode(name: string, { solution, attempt = solution, hints = 0 }: ItemWork): Promise<void> {
   const local = await readCode(name);
   if (typeof attempt?.source !== 'string' || local?.solution !== undefined) return;
