@@ -116,7 +116,7 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
  * Returns a predicate for versions that are among the siblings, were purged, or are superseded by either. The replica's
  * clock is not used: a store that drops a sibling but keeps the clock has lost that write.
  */
-export function accountedFor(
+function accountedFor(
   { ancestry, reaped }: KeyHistory,
   siblings: readonly Pick<SiblingSummary, 'dot'>[],
 ): (dot: Dot) => boolean {
