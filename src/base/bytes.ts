@@ -72,5 +72,14 @@ export function hexOf(bytes: Uint8Array): string {
   return text + String.fromCharCode(...digits);
 }
 
+/** Returns undefined if the bytes are not valid UTF-8. */
+export function tryTextOf(bytes: Uint8Array): string | undefined {
+  try {
+    return textOf(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
 export const beginsWith = (bytes: Uint8Array, prefix: readonly number[]): boolean =>
   prefix.every((byte, i) => bytes[i] === byte);

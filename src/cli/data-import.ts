@@ -5,8 +5,14 @@ import { basename, join } from 'node:path';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { didYouMean } from '../base/text/did-you-mean';
 import { joinWithAnd } from '../base/text/format-list';
-import type { DataFile, ImportOptions, NumberFormat, ParsedData, SkippedEntry } from '../interop/data/data-file';
-import { describeLayout } from '../interop/data/import-summary';
+import {
+  type DataFile,
+  describeLayout,
+  type ImportOptions,
+  type NumberFormat,
+  type ParsedData,
+  type SkippedEntry,
+} from '../interop/data/data-file';
 import { putEntries } from '../interop/data/put-entries';
 import { type DetectedFile, detectFile } from '../interop/files/detect-file';
 import { INPUT_FORMATS, type InputFormat } from '../interop/files/input-formats';

@@ -1,6 +1,6 @@
 // The storage engine's trace events, as plain JSON values.
 
-import { textOf } from '../base/bytes';
+import { tryTextOf } from '../base/bytes';
 import type { Reason } from '../base/reasons';
 
 /** The outcome of a memtable lookup. */
@@ -138,11 +138,10 @@ const BACKSLASH = 0x5c;
 export function printableKey(key: Uint8Array): string {
   // Fast path: nearly all keys are plain ASCII, and every traced read formats its key.
   if (key.length < 1_024 && isPlainAscii(key)) return Reflect.apply(String.fromCharCode, undefined, key);
-  try {
-    return textOf(key).replace(/[\p{C}\\]/gu, (character) => escapeBytes(new TextEncoder().encode(character)));
-  } catch {
-    return escapeBytes(key);
-  }
+  const text = tryTextOf(key);
+  return (
+    text?.replace(/[\p{C}\\]/gu, (character) => escapeBytes(new TextEncoder().encode(character))) ?? escapeBytes(key)
+  );
 }
 
 function isPlainAscii(key: Uint8Array): boolean {

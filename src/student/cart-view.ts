@@ -1,9 +1,8 @@
 // Shows the student's node and the cart as of the student's last response.
 import type { CartOperation } from '../classroom/client/student-client';
-import { SUGGESTED_ITEMS } from '../classroom/wire/cart';
+import { SUGGESTED_ITEMS, seatOf } from '../classroom/wire/cart';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Side } from '../classroom/wire/schemas';
-import { seatOf } from '../classroom/wire/seating';
 import { button, create, element, setChildren, setText } from './dom';
 
 interface CartViewProps {

@@ -4,8 +4,8 @@
 // at all times, except that clock truncation can cause false siblings (rule 14).
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
+import { isLater } from '../trace-model/ancestry';
 import { deletedByPurged, type KeyHistory } from '../trace-model/key-history';
-import { isLater } from '../trace-model/register-order';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 

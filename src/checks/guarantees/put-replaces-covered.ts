@@ -4,7 +4,7 @@
 import type { NodeId, RequestId } from '../../base/ids';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
-import { isLater } from '../trace-model/register-order';
+import { isLater } from '../trace-model/ancestry';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';

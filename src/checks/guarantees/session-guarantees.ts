@@ -4,8 +4,8 @@
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
+import { isLater } from '../trace-model/ancestry';
 import { deletedByPurged } from '../trace-model/key-history';
-import { isLater } from '../trace-model/register-order';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 

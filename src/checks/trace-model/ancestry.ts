@@ -91,3 +91,7 @@ function join(seen: SeenCounters | undefined, context: Clock): SeenCounters {
 function raiseCounters(seen: Map<string, number>, by: Iterable<readonly [string, number]> | undefined): void {
   for (const [actor, counter] of by ?? []) if (counter > (seen.get(actor) ?? 0)) seen.set(actor, counter);
 }
+
+/** The total order of register versions (rule 18): by counter, then by actor name. */
+export const isLater = (a: Dot, b: Dot): boolean =>
+  a.counter > b.counter || (a.counter === b.counter && a.actor > b.actor);

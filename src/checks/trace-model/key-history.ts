@@ -5,8 +5,7 @@ import { getOrInsert } from '../../base/collections';
 import { type NodeId, type RequestId, requestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
-import { Ancestry, type CreatedVersion, coversDot, type SeenCounters } from './ancestry';
-import { isLater } from './register-order';
+import { Ancestry, type CreatedVersion, coversDot, isLater, type SeenCounters } from './ancestry';
 import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
 
 export interface KeyHistory {

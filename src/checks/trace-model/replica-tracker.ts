@@ -5,7 +5,7 @@ import type { LabTime, NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
-import { isLater } from './register-order';
+import { isLater } from './ancestry';
 
 export interface TrackedReplica {
   readonly clock: Clock;

@@ -6,9 +6,7 @@ import { STUDENT_RATE, TEACHER_RATE } from '../wire/limits';
 import { RejectedError, type Rejection } from '../wire/rejections';
 import { checkStudent, type Identity } from './admission';
 import { type ClassServer, type ClassSocket, disconnectAudience, studentOf, studentsOf, teacherOf } from './audiences';
-import type { Handler } from './handler';
-import { studentHandlers } from './student-handlers';
-import { teacherHandlers } from './teacher-handlers';
+import { type Handler, studentHandlers, teacherHandlers } from './handlers';
 
 interface SessionOptions {
   readonly publicUrl: () => string | undefined;

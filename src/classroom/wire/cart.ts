@@ -1,5 +1,19 @@
-// The shared cart's key and the items that students can add without typing.
+// The shared cart: its key, the items that students can add without typing, and the node that each student uses.
+import { assert } from '../../base/assert';
+import type { Side } from './schemas';
 
 export const CART_KEY = 'cart:class';
 /** These stay visible when the teacher hides student text. */
 export const SUGGESTED_ITEMS: readonly string[] = ['pen', 'ink', 'book', 'lamp', 'mug', 'tea'];
+
+/**
+ * Assigns students to nodes. The teacher's page and the phones compute the same result. Students alternate between the
+ * sides in order of joining, and between the nodes of their side.
+ */
+export function seatOf(student: number, sides: readonly Side[]): { readonly side: Side; readonly node: string } {
+  const index = student - 1;
+  const side = sides[index % sides.length];
+  const node = side?.nodes[Math.floor(index / sides.length) % side.nodes.length];
+  assert(side !== undefined && node !== undefined, 'there must be a side, and every side must have a node');
+  return { side, node };
+}

@@ -12,7 +12,7 @@ import { rangesOf } from '../../protocol/ring/ranges';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { Settings } from '../../protocol/settings';
 import { type Sibling, summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
-import type { Disk } from '../../storage/disk/disk';
+import { type Disk, withSession } from '../../storage/disk/disk';
 import type { Engine } from '../../storage/engine/engine';
 import { readContents } from '../../storage/engine/engine-contents';
 import { prefixBounds } from '../../storage/format/key-range';
@@ -46,20 +46,17 @@ export const inspectNode = <Q extends NodeQuery>(node: InspectedNode, query: Q):
   runNodeQuery(node, query) as Steps<NodeResultOf<Q>>;
 
 /** Recovers the disk in memory and commits nothing. REQUIRES: the node is stopped. */
-export function* inspectStoppedNode<Q extends NodeQuery>(
+export function inspectStoppedNode<Q extends NodeQuery>(
   node: NodeId,
   settings: Settings,
   disk: Disk,
   query: Q,
 ): Steps<NodeResultOf<Q>> {
-  const session = yield* wait(disk.open());
-  try {
+  return withSession(disk, function* (session) {
     const opened: Disk = { open: () => session, destroy: () => undefined };
     const engine = yield* wait(openNodeEngine(opened, settings, () => undefined));
     return yield* inspectNode({ node, settings, engine, index: undefined }, query);
-  } finally {
-    yield* wait(session.close());
-  }
+  });
 }
 
 function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultOf<NodeQuery>> {

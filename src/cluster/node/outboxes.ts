@@ -1,4 +1,6 @@
 // Buffers a host's outgoing messages during a window, one batch per destination.
+
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { Batch, Envelope } from '../wire/envelope';
 import type { SentCount } from '../wire/grant';
@@ -7,12 +9,7 @@ export class Outboxes {
   readonly #byDestination = new Map<NodeId, Envelope[]>();
 
   outboxFor(node: NodeId): Envelope[] {
-    let outbox = this.#byDestination.get(node);
-    if (outbox === undefined) {
-      outbox = [];
-      this.#byDestination.set(node, outbox);
-    }
-    return outbox;
+    return getOrInsert(this.#byDestination, node, () => []);
   }
 
   /**

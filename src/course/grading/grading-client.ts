@@ -1,8 +1,16 @@
-// Grades an attempt in a Web Worker.
+// Grades exercise attempts and checks coding exercises in Web Workers.
+
+import { LabError } from '../../base/lab-error';
+import { realClock } from '../../cluster/wall-clock';
 import { connectWorker } from '../../lab/workers/worker-rpc';
+import type { CheckStage, CodeCheck } from '../coding/check';
 import type { StudentWork } from './attempt';
+import type { CheckWorker } from './code-check.worker';
 import type { Grade } from './grading';
 import type { GradingWorker } from './grading.worker';
+
+/** The sandbox's step limit does not cover the time spent inside a built-in, such as a string search. */
+const MAX_SECONDS_PER_RUN = 20;
 
 /** Resolves to undefined if `signal` aborts. Rejects with LabError `grading-failed`. */
 export function gradeInWorker(
@@ -19,4 +27,40 @@ export function gradeInWorker(
   return call('grade', task.link, work, (now) => signal.aborted || onProgress(now))
     .catch((thrown: unknown) => (signal.aborted ? undefined : Promise.reject(thrown)))
     .finally(terminate);
+}
+
+/**
+ * Checks a coding exercise in a Web Worker, which is terminated if it stops making progress. Resolves to undefined if
+ * `signal` aborts. Rejects with LabError `grading-failed` or `bad-config`.
+ */
+export function checkCodeInWorker(
+  name: string,
+  source: string,
+  signal: AbortSignal,
+  onProgress: (stage: CheckStage) => void,
+): Promise<CodeCheck | undefined> {
+  const worker = new Worker(new URL('./code-check.worker.ts', import.meta.url), { type: 'module', name: 'code check' });
+  const { call, terminate, isStopped } = connectWorker<CheckWorker>(worker, {
+    label: 'grading',
+    code: 'grading-failed',
+    signal,
+  });
+  let cancelTimeout = (): void => {};
+  return new Promise<CodeCheck | undefined>((resolve, reject) => {
+    const message = `Stopped after ${MAX_SECONDS_PER_RUN} seconds. Check for an infinite loop or a very slow operation.`;
+    const onStage = (stage: CheckStage): void => {
+      if (isStopped()) return;
+      cancelTimeout();
+      cancelTimeout = realClock.after(MAX_SECONDS_PER_RUN * 1000, () =>
+        reject(new LabError('grading-failed', message)),
+      );
+      onProgress(stage);
+    };
+    call('check', name, source, onStage).then(resolve, (thrown) =>
+      signal.aborted ? resolve(undefined) : reject(thrown),
+    );
+  }).finally(() => {
+    cancelTimeout();
+    terminate();
+  });
 }

@@ -78,3 +78,9 @@ export const rejectTooMany = (what: string): never =>
 export function checkSize(size: number): void {
   if (size > MAX_DATA_MIB * 1024 * 1024) rejectData(`it is larger than ${MAX_DATA_MIB} MiB: split it`);
 }
+
+/** Describes how a file was interpreted, in the same words on the page and in the CLI. */
+export function describeLayout(format: string, { header, keySource }: ParsedData): string {
+  const headerText = header === undefined ? '' : ` Header: ${header === 0 ? 'none' : `row ${header}`}.`;
+  return `Format: ${format}.${headerText} Key: ${keySource}.`;
+}

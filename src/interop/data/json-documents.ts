@@ -1,7 +1,7 @@
 // Parses JSON and JSON Lines. Numbers that a double cannot represent exactly become strings.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { parsesLosslessly } from '../../base/text/json-number';
-import { parseJson } from '../../base/text/json-text';
+import { parseJson, tryParseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { MAX_ENTRIES, rejectData } from './data-file';
 import type { Located } from './records';
@@ -64,19 +64,10 @@ function parseLines(text: string, expectsLines: boolean, maxLines: number): read
   if (!isLines) return undefined;
   if (filled.length > maxLines) return rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
   return filled.map(({ line, location }) => {
-    try {
-      return { location, value: JSON.parse(line) as unknown };
-    } catch {
-      return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}”`);
-    }
+    const value = tryParseJson(line);
+    if (value === undefined) return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}”`);
+    return { location, value };
   });
 }
 
-function isValidJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
+const isValidJson = (text: string): boolean => tryParseJson(text) !== undefined;

@@ -1,6 +1,6 @@
 // Imports the live keys and values of any LevelDB directory. A Ringside node's disk is recognised, and its key prefixes
 // and vector clocks are decoded.
-import { hexOf, textOf } from '../../base/bytes';
+import { hexOf, tryTextOf } from '../../base/bytes';
 import { findLevelDbDirectory } from '../../cluster/conductor/disk-images/leveldb-files';
 import { zipFiles } from '../../cluster/conductor/disk-images/zip-files';
 import { IDENTITY_KEY } from '../../protocol/records';
@@ -61,11 +61,7 @@ function plainEntries(records: readonly KeyValue[]): readonly Entry[] {
 
 /** Decodes UTF-8 text. Returns undefined for invalid UTF-8 or control characters other than whitespace. */
 function printableText(bytes: Uint8Array): string | undefined {
-  try {
-    const text = textOf(bytes);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters indicate binary data
-    return /[\0-\x08\x0e-\x1f]/.test(text) ? undefined : text;
-  } catch {
-    return undefined;
-  }
+  const text = tryTextOf(bytes);
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters indicate binary data
+  return /[\0-\x08\x0e-\x1f]/.test(text ?? '') ? undefined : text;
 }

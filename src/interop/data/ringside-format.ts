@@ -4,6 +4,7 @@ import { stringify } from 'csv-stringify/browser/esm/sync';
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
 import { hexOf } from '../../base/bytes';
+import { tryParseJson } from '../../base/text/json-text';
 import { parseFile } from '../../base/text/parse-file';
 import type { PlainValue } from '../../lab/api/lab-api';
 import type { Entry, ParsedData, SkippedEntry } from './data-file';
@@ -125,9 +126,6 @@ function decodeCell(type: string, text: string): PlainValue | undefined {
       : Uint8Array.from(pairs ?? [], (pair) => Number.parseInt(pair, 16));
   }
   if (type !== 'json') return undefined;
-  try {
-    return JSON.parse(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text) as PlainValue; // spreadsheets save booleans in upper case
-  } catch {
-    return undefined;
-  }
+  // Spreadsheets save booleans in upper case.
+  return tryParseJson(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text) as PlainValue | undefined;
 }

@@ -2,6 +2,7 @@
 
 import { beginsWith } from '../../base/bytes';
 import { decodeText } from '../../base/text/decode-text';
+import { tryParseJson } from '../../base/text/json-text';
 import { isLessonText } from '../../course/lessons/lesson';
 import { couchDbData } from '../data/couchdb';
 import { csvRows } from '../data/csv-rows';
@@ -13,6 +14,7 @@ import { jsonData } from '../data/json-data';
 import { parseJsonDocuments } from '../data/json-documents';
 import { levelData, zippedLevelData } from '../data/leveldb-data';
 import { multipartData } from '../data/multipart';
+import { isObject } from '../data/records';
 import { isKeysTable, keysFromJson, keysFromTable } from '../data/ringside-format';
 import { readTable } from '../data/table';
 import { detectHistory, type HistorySource } from '../histories/history-file';
@@ -107,11 +109,8 @@ function ringsideFormat(text: string): RingsideFile['is'] | undefined {
 /** True if `steps` is a top-level field rather than part of nested data. Invalid JSON that mentions it also counts. */
 function hasSteps(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
-  try {
-    return 'steps' in (JSON.parse(text) as object);
-  } catch {
-    return true;
-  }
+  const file = tryParseJson(text);
+  return !isObject(file) || 'steps' in file;
 }
 
 /**
@@ -163,10 +162,6 @@ function stripCodeFence(text: string): string {
 function detectFormat(text: string): string | undefined {
   const first = FIRST.exec(text)?.[1];
   if (first !== undefined || !/^\s*\{/.test(text) || !/"format"\s*:\s*"ringside-/.test(text)) return first;
-  try {
-    const { format } = JSON.parse(text) as { readonly format?: unknown };
-    return /^ringside-(\w+)$/.exec(String(format))?.[1];
-  } catch {
-    return undefined;
-  }
+  const file = tryParseJson(text);
+  return isObject(file) ? /^ringside-(\w+)$/.exec(String(file.format))?.[1] : undefined;
 }

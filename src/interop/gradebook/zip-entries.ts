@@ -1,7 +1,7 @@
 // Lists a zip's entries from its central directory (APPNOTE.TXT, 4.3). Unlike fflate's `unzipSync`, this reads entries
 // one at a time, keeps duplicate names, and stops inflating an entry that is larger than it declares.
 import { Inflate, strFromU8 } from 'fflate';
-import { concatBytes, textOf } from '../../base/bytes';
+import { concatBytes, tryTextOf } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
 
 export interface FileEntry {
@@ -77,13 +77,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
 }
 
 /** Many archivers write UTF-8 names without setting the flag for it. */
-function decodeName(bytes: Uint8Array): string {
-  try {
-    return textOf(bytes);
-  } catch {
-    return strFromU8(bytes, true);
-  }
-}
+const decodeName = (bytes: Uint8Array): string => tryTextOf(bytes) ?? strFromU8(bytes, true);
 
 function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
   const parts: Uint8Array[] = [];

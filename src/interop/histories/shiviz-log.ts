@@ -1,9 +1,9 @@
 // Parses a ShiViz log. As in ShiViz's file upload, line 1 may be a regular expression for events and line 2 a delimiter
 // between executions.
 import { thrownMessage } from '../../base/lab-error';
+import { tryParseJson } from '../../base/text/json-text';
 import { rejectData } from '../data/data-file';
-import { type ClockedEvent, clockDiagram } from './clock-diagram';
-import { checkEventCount, type Execution } from './space-time';
+import { assignColumns, checkEventCount, type Execution, type SpaceTime } from './space-time';
 
 const CLOCK = /\{\s*"(?:[^"\\]|\\.)*"\s*:\s*\d+(?:\s*,\s*"(?:[^"\\]|\\.)*"\s*:\s*\d+)*\s*\}/;
 const SAMPLE_LINES = 100;
@@ -125,12 +125,9 @@ function matchEvents(
 
 /** Returns an empty clock for invalid text. TLC, the TLA+ model checker, prints clocks with escaped quotes. */
 function parseClock(text: string): ReadonlyMap<string, number> {
-  try {
-    const entries = Object.entries<number>(JSON.parse(/^\s*\{\s*\\"/.test(text) ? text.replaceAll('\\"', '"') : text));
-    return new Map(entries.every(([, count]) => Number.isInteger(count)) ? entries : []);
-  } catch {
-    return new Map();
-  }
+  const clock = tryParseJson(/^\s*\{\s*\\"/.test(text) ? text.replaceAll('\\"', '"') : text);
+  const entries = Object.entries<number>(clock ?? {});
+  return new Map(entries.every(([, count]) => Number.isInteger(count)) ? entries : []);
 }
 
 /** True if the line has a clock and also names one of its hosts, which sets it apart from other JSON. */
@@ -187,4 +184,48 @@ function inferEvents(log: string): readonly ClockedEvent[] {
 function hostOf(text: string, clock: ReadonlyMap<string, number>, counts: ReadonlyMap<string, number>): string {
   const next = [...clock.keys()].filter((host) => clock.get(host) === (counts.get(host) ?? 0) + 1);
   return next.find((host) => text.includes(host)) ?? next[0] ?? clock.keys().next().value ?? '';
+}
+
+interface ClockedEvent {
+  readonly host: string;
+  readonly text: string;
+  readonly clock: ReadonlyMap<string, number>;
+}
+
+const sumOf = ({ clock }: ClockedEvent): number => [...clock.values()].reduce((sum, count) => sum + count, 0);
+
+/** Keeps the file order if it is causal. Otherwise sorts by clock sum, which is consistent with happens-before. */
+function inCausalOrder(events: readonly ClockedEvent[]): readonly ClockedEvent[] {
+  const seen = new Map<string, number>();
+  const isInOrder = events.every(({ host, clock }) => {
+    seen.set(host, clock.get(host) ?? 0);
+    return [...clock].every(([other, count]) => other === host || count <= (seen.get(other) ?? 0));
+  });
+  if (isInOrder) return events;
+  const sums = new Map(events.map((event) => [event, sumOf(event)]));
+  return events.toSorted((a, b) => (sums.get(a) ?? 0) - (sums.get(b) ?? 0));
+}
+
+/**
+ * Builds a space-time diagram from events with vector clocks. A message is inferred wherever a host's clock advances
+ * in another host's component.
+ */
+function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
+  const events = inCausalOrder(logged);
+  const rowOf = new Map<string, number>();
+  const known = new Map<string, ReadonlyMap<string, number>>();
+  const arrows = events.flatMap(({ host, clock }, to) => {
+    rowOf.set(`${clock.get(host)} ${host}`, to);
+    const before = known.get(host);
+    known.set(host, clock);
+    const advanced = [...clock].filter(([other, count]) => other !== host && count > (before?.get(other) ?? 0));
+    const from = advanced.flatMap(([other, count]) => rowOf.get(`${count} ${other}`) ?? []);
+    // An event that another candidate has already seen arrived transitively and gets no arrow.
+    const isDirect = (row: number): boolean => {
+      const { host: sender, clock: sent } = events[row] as ClockedEvent;
+      return !from.some((other) => other !== row && (events[other]?.clock.get(sender) ?? 0) >= (sent.get(sender) ?? 0));
+    };
+    return from.filter(isDirect).map((row) => ({ from: row, to }));
+  });
+  return { ...assignColumns(events), arrows, spans: [] };
 }

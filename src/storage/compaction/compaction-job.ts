@@ -1,5 +1,7 @@
 // One compaction, run in bounded steps (leveldb db/db_impl.cc, DoCompactionWork). It drops versions that are shadowed
 // in every snapshot, and tombstones with no older version beneath them.
+
+import { groupBy } from '../../base/collections';
 import type { Steps } from '../../base/maybe-promise';
 import type { Compression } from '../format/compression';
 import { TABLE_CHUNK_BYTES, TYPE_DELETION } from '../format/constants';
@@ -142,10 +144,6 @@ export class CompactionJob {
 
 // Level-0 tables overlap, so each needs its own source. Each deeper level forms one sorted run.
 function sourcesOf(inputs: readonly TableMeta[], tables: TableStore): EntrySource[] {
-  const runs = new Map<string, TableMeta[]>();
-  for (const meta of inputs) {
-    const run = meta.level === 0 ? `table ${meta.table}` : `level ${meta.level}`;
-    runs.set(run, [...(runs.get(run) ?? []), meta]);
-  }
+  const runs = groupBy(inputs, ({ level, table }) => (level === 0 ? `table ${table}` : `level ${level}`));
   return Array.from(runs.values(), (run) => tablesSource(run, tables, EVERY_KEY, 'up', { ahead: 'all' }));
 }

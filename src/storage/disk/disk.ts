@@ -1,7 +1,9 @@
 // The interface between the engine and its storage backend. A disk holds one node's files as chunks and guarantees
 // atomic, durable transactions. Every implementation must pass disk-contract.ts.
+
+import { assert } from '../../base/assert';
 import { LabError } from '../../base/lab-error';
-import type { MaybePromise } from '../../base/maybe-promise';
+import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 
 /** Above 64 KiB Chromium puts IndexedDB values into files of their own, which relaxed durability does not sync. */
 export const MAX_CHUNK_BYTES = 60 * 1024;
@@ -22,6 +24,11 @@ export type DiskWrite =
 /** Returns the number of bytes that the writes store. */
 export const sizeOf = (writes: readonly DiskWrite[]): number =>
   writes.reduce((sum, write) => sum + (write.kind === 'DeleteFile' ? 0 : write.value.length), 0);
+
+export function assertChunkSizes(writes: readonly DiskWrite[]): void {
+  const fits = (write: DiskWrite): boolean => write.kind === 'DeleteFile' || write.value.length <= MAX_CHUNK_BYTES;
+  assert(writes.every(fits), 'a chunk must not exceed MAX_CHUNK_BYTES');
+}
 
 /** A stored file's chunk counts. `chunks < nextChunk` means that a chunk is missing. */
 export interface StoredFile {
@@ -60,6 +67,14 @@ export interface DiskSession {
   close(): MaybePromise<void>;
 }
 
+/** Returns the writes that delete every file of these stores. */
+export function* deletionsOf(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
+  const writes: DiskWrite[] = [];
+  for (const store of stores)
+    for (const { file } of yield* wait(session.listFiles(store))) writes.push({ kind: 'DeleteFile', store, file });
+  return writes;
+}
+
 /** Reads chunks for an inspection, which must not change the run. */
 export const peekChunks = (session: DiskSession, ...range: Parameters<DiskSession['readChunks']>) =>
   session.peekChunks ? session.peekChunks(...range) : session.readChunks(...range);
@@ -79,3 +94,13 @@ const SMALL_BYTES = 64;
  */
 export const standaloneBytes = (value: Uint8Array): Uint8Array =>
   value.length > SMALL_BYTES && value.length === value.buffer.byteLength ? value : value.slice();
+
+/** Opens a session for the duration of `work`. REQUIRES: no engine has the disk open. */
+export function* withSession<T>(disk: Disk, work: (session: DiskSession) => Steps<T>): Steps<T> {
+  const session = yield* wait(disk.open());
+  try {
+    return yield* work(session);
+  } finally {
+    yield* wait(session.close());
+  }
+}

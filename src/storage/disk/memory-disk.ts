@@ -1,14 +1,15 @@
 // A synchronous in-memory disk. It outlives the engines that use it, so a killed node can restart from its committed
 // data.
 
-import { assert, assertUnreachable } from '../../base/assert';
+import { assertUnreachable } from '../../base/assert';
+import { getOrInsert } from '../../base/collections';
 import { LabError } from '../../base/lab-error';
 import {
+  assertChunkSizes,
   type Disk,
   type DiskSession,
   type DiskWrite,
   type FileStore,
-  MAX_CHUNK_BYTES,
   type StoredFile,
   standaloneBytes,
 } from './disk';
@@ -96,12 +97,7 @@ class MemorySession implements DiskSession {
 
   commit(writes: readonly DiskWrite[]): void {
     this.assertLive();
-    for (const write of writes) {
-      assert(
-        write.kind === 'DeleteFile' || write.value.length <= MAX_CHUNK_BYTES,
-        'a chunk must not exceed MAX_CHUNK_BYTES',
-      );
-    }
+    assertChunkSizes(writes);
     for (const write of writes) apply(this.contents, write);
   }
 
@@ -121,11 +117,9 @@ function apply({ meta, files }: Contents, write: DiskWrite): void {
     case 'PutMeta':
       meta.set(write.name, standaloneBytes(write.value));
       return;
-    case 'PutChunk': {
-      const chunks: Chunks = files[write.store].get(write.file) ?? new Map();
-      files[write.store].set(write.file, chunks.set(write.chunk, standaloneBytes(write.value)));
+    case 'PutChunk':
+      getOrInsert(files[write.store], write.file, () => new Map()).set(write.chunk, standaloneBytes(write.value));
       return;
-    }
     case 'DeleteFile':
       files[write.store].delete(write.file);
       return;

@@ -1,5 +1,6 @@
 // CRC-32C using slicing-by-8 (Kounavis and Berry, "A systematic approach to building high performance software-based
 // CRC generators", 2005). Existing packages either need Node's Buffer or iterate bytewise at a tenth of the speed.
+import { CRC_MASK_DELTA } from './constants';
 
 const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
@@ -41,4 +42,13 @@ function slicedTables(): Int32Array {
     tables[i] = (tables[shorter & 0xff] as number) ^ (shorter >>> 8);
   }
   return tables;
+}
+
+/**
+ * The checksum that precedes every log record and follows every table block: CRC-32C, rotated and masked (leveldb
+ * util/crc32c.h). Returns the masked CRC-32C of `bytes`. `before` is the unmasked CRC of any preceding bytes.
+ */
+export function maskedCrc(bytes: Uint8Array, before = 0): number {
+  const crc = crc32c(bytes, before);
+  return (((crc >>> 15) | (crc << 17)) + CRC_MASK_DELTA) >>> 0;
 }

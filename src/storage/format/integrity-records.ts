@@ -3,8 +3,8 @@
 // files stay LevelDB-compatible.
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from './byte-reader';
-import { maskedCrc } from './checksum';
 import { corrupt } from './corruption';
+import { maskedCrc } from './crc32c';
 
 /** The `meta` key of the mark that the caller last passed to `commit`. */
 export const MARK = 'MARK';

@@ -27,10 +27,7 @@ export interface TableMeta {
   largest: Uint8Array;
 }
 
-export interface TablePlace {
-  level: number;
-  table: number;
-}
+export type TablePlace = Pick<TableMeta, 'level' | 'table'>;
 
 export interface CompactPointer {
   level: number;

@@ -7,6 +7,7 @@ import {
   FILE_STORES,
   type FileStore,
   type StoredFile,
+  withSession,
 } from '../disk/disk';
 import { META_KEYS } from './import-files';
 
@@ -17,9 +18,8 @@ export type DiskCopy = readonly Exclude<DiskWrite, { kind: 'DeleteFile' }>[];
  * Returns undefined if the disk exceeds `maxBytes`. REQUIRES: no engine has it open, because this opens its own
  * session.
  */
-export function* copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefined> {
-  const session = yield* wait(disk.open());
-  try {
+export function copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefined> {
+  return withSession(disk, function* (session) {
     const parts: DiskCopy[number][] = [];
     for (const name of META_KEYS) {
       const value = yield* wait(session.readMeta(name));
@@ -36,9 +36,7 @@ export function* copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefi
       }
     }
     return parts;
-  } finally {
-    yield* wait(session.close());
-  }
+  });
 }
 
 type NumberedChunk = readonly [chunk: number, value: Uint8Array];

@@ -1,25 +1,14 @@
 // Exports a node's disk as a directory that LevelDB itself can open.
 import { concatBytes } from '../../base/bytes';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
-import { type Disk, type DiskSession, FILE_STORES, type FileStore } from '../disk/disk';
+import { type Disk, type DiskSession, FILE_STORES, type FileStore, withSession } from '../disk/disk';
 import { CURRENT, manifestName } from '../persistence/manifest';
 
 /** A file name of a LevelDB directory, and the file's bytes. */
 export type ExportedFile = [name: string, bytes: Uint8Array];
 
 /** Reads a disk's files. REQUIRES: no engine has it open, because this opens its own session. */
-export function exportFiles(disk: Disk): MaybePromise<ExportedFile[]> {
-  return runSteps(
-    (function* (): Steps<ExportedFile[]> {
-      const session = yield* wait(disk.open());
-      try {
-        return yield* readFiles(session);
-      } finally {
-        yield* wait(session.close());
-      }
-    })(),
-  );
-}
+export const exportFiles = (disk: Disk): MaybePromise<ExportedFile[]> => runSteps(withSession(disk, readFiles));
 
 /** Reads all files through an open session. */
 export function* readFiles(session: DiskSession): Steps<ExportedFile[]> {

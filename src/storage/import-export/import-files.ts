@@ -1,6 +1,6 @@
 // Imports a LevelDB directory into a node's disk in one atomic transaction.
 import { type Steps, wait } from '../../base/maybe-promise';
-import { type Disk, type DiskWrite, FILE_STORES, type FileStore } from '../disk/disk';
+import { type Disk, type DiskWrite, deletionsOf, FILE_STORES, type FileStore, withSession } from '../disk/disk';
 import { TABLE_CHUNK_BYTES } from '../format/constants';
 import { LOG_END, MANIFEST_SUM, MARK, UNKNOWN_END } from '../format/integrity-records';
 import { CURRENT } from '../persistence/manifest';
@@ -12,18 +12,13 @@ export const META_KEYS = [CURRENT, LOG_END, MANIFEST_SUM, MARK] as const;
 /**
  * Replaces the disk's contents with `files`, which may be incomplete or corrupt. REQUIRES: no engine has the disk open.
  */
-export function* replaceFiles(disk: Disk, files: readonly ExportedFile[]): Steps<void> {
-  const session = yield* wait(disk.open());
-  try {
+export function replaceFiles(disk: Disk, files: readonly ExportedFile[]): Steps<void> {
+  return withSession(disk, function* (session) {
     const writes: DiskWrite[] = META_KEYS.map((name) => ({ kind: 'PutMeta', name, value: UNKNOWN_END }));
-    for (const store of FILE_STORES) {
-      for (const { file } of yield* wait(session.listFiles(store))) writes.push({ kind: 'DeleteFile', store, file });
-    }
+    writes.push(...(yield* deletionsOf(session, FILE_STORES)));
     for (const [name, bytes] of files) writes.push(...fileWrites(name, bytes));
     yield* wait(session.commit(writes));
-  } finally {
-    yield* wait(session.close());
-  }
+  });
 }
 
 /** Returns the writes that store one LevelDB file; none for files that the engine does not keep (LOCK, LOG). */

@@ -1,14 +1,13 @@
 // One connection to a node's database. Converts failures to LabErrors, and acknowledges a commit only on its
 // transaction's `complete` event.
 import { unwrap } from 'idb';
-import { assert } from '../../base/assert';
 import type { LabError } from '../../base/lab-error';
 import {
+  assertChunkSizes,
   type DiskSession,
   type DiskWrite,
   FILE_STORES,
   type FileStore,
-  MAX_CHUNK_BYTES,
   type StoredFile,
   standaloneBytes,
 } from '../disk/disk';
@@ -50,12 +49,7 @@ export class IndexedDbSession implements DiskSession {
   }
 
   async commit(writes: readonly DiskWrite[]): Promise<void> {
-    for (const write of writes) {
-      assert(
-        write.kind === 'DeleteFile' || write.value.length <= MAX_CHUNK_BYTES,
-        'a chunk must not exceed MAX_CHUNK_BYTES',
-      );
-    }
+    assertChunkSizes(writes);
     await this.request(async () => {
       this.readTransaction = undefined;
       try {

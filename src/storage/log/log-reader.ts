@@ -3,8 +3,8 @@
 
 import { concatBytes } from '../../base/bytes';
 import { type Reason, reasonFor } from '../../base/reasons';
-import { maskedCrc } from '../format/checksum';
 import { LOG_BLOCK_BYTES, LOG_HEADER_BYTES, RECORD_FIRST, RECORD_FULL, RECORD_LAST } from '../format/constants';
+import { maskedCrc } from '../format/crc32c';
 
 export interface LogContents {
   /** The complete records before any corruption, in order. */

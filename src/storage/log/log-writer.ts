@@ -1,7 +1,6 @@
 // Frames records for the commit log and the MANIFEST, splitting them into fragments that never cross a 32 KiB block
 // (leveldb doc/log_format.md, db/log_writer.cc). Its only state is the file offset.
 import type { ByteWriter } from '../../base/byte-writer';
-import { maskedCrc } from '../format/checksum';
 import {
   LOG_BLOCK_BYTES,
   LOG_HEADER_BYTES,
@@ -10,7 +9,7 @@ import {
   RECORD_LAST,
   RECORD_MIDDLE,
 } from '../format/constants';
-import { crc32c } from '../format/crc32c';
+import { crc32c, maskedCrc } from '../format/crc32c';
 
 /** Precomputed CRC of each type byte, which starts a fragment's checksum. */
 const CRC_OF_TYPE = Array.from({ length: 1 + RECORD_LAST }, (_, type) => crc32c(Uint8Array.of(type)));

@@ -1,6 +1,6 @@
 // Tracks the live files and persists them in the MANIFEST (leveldb doc/impl.md, db/version_set.cc). Each change is one
 // record. A long MANIFEST is replaced by a new one that starts with the full state.
-import { concatBytes, textOf, utf8 } from '../../base/bytes';
+import { concatBytes, tryTextOf, utf8 } from '../../base/bytes';
 import { COMPARATOR_NAME, LEVELS, MAX_FILE_NUMBER, MAX_SEQUENCE } from '../format/constants';
 import { corrupt } from '../format/corruption';
 import { compareInternalKeys } from '../format/internal-key';
@@ -160,15 +160,7 @@ export const manifestName = (file: number): string => `MANIFEST-${String(file).p
 
 /** The number of the MANIFEST that CURRENT names. Throws a LabError when it names none. */
 export function manifestFileOf(current: Uint8Array): number {
-  const name = /^MANIFEST-(\d{6,15})\n$/.exec(asText(current))?.[1];
+  const name = /^MANIFEST-(\d{6,15})\n$/.exec(tryTextOf(current) ?? '')?.[1];
   if (name === undefined) throw corrupt('CURRENT', 'no-manifest');
   return Number(name);
-}
-
-function asText(bytes: Uint8Array): string {
-  try {
-    return textOf(bytes);
-  } catch {
-    return '';
-  }
 }

@@ -3,11 +3,10 @@
 
 import { ByteWriter } from '../../base/byte-writer';
 import type { ByteReader } from '../format/byte-reader';
-import { maskedCrc } from '../format/checksum';
 import { type Compression, compressBlock, decompressBlock } from '../format/compression';
 import { BLOCK_TRAILER_BYTES } from '../format/constants';
 import { corrupt } from '../format/corruption';
-import { crc32c } from '../format/crc32c';
+import { crc32c, maskedCrc } from '../format/crc32c';
 
 export interface BlockHandle {
   offset: number;

@@ -1,7 +1,7 @@
 // Injects a single bit flip, to show how the store handles disk corruption.
 import { concatBytes } from '../../base/bytes';
 import { type Steps, wait } from '../../base/maybe-promise';
-import type { Disk, DiskWrite, FileStore, StoredFile } from '../disk/disk';
+import { type Disk, type DiskWrite, type FileStore, type StoredFile, withSession } from '../disk/disk';
 import { TABLE_CHUNK_BYTES } from '../format/constants';
 import { MARK } from '../format/integrity-records';
 import { fileName } from '../import-export/export-files';
@@ -11,9 +11,8 @@ import { liveTables } from './inspect-disk';
  * Flips bit `number % 8` of the middle byte of the store's newest file. Returns the file name, or undefined if there is
  * no file. REQUIRES: no engine has the disk open.
  */
-export function* flipBitOnDisk(disk: Disk, store: FileStore, number: number): Steps<string | undefined> {
-  const session = yield* wait(disk.open());
-  try {
+export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Steps<string | undefined> {
+  return withSession(disk, function* (session) {
     // An interrupted compaction can leave newer tables that are never read.
     const live = store === 'sst' ? yield* liveTables(session) : undefined;
     const isCandidate = ({ file, chunks, nextChunk }: StoredFile): boolean =>
@@ -37,9 +36,7 @@ export function* flipBitOnDisk(disk: Disk, store: FileStore, number: number): St
       : [];
     yield* wait(session.commit([flipped, ...markWrites]));
     return fileName(store, file);
-  } finally {
-    yield* wait(session.close());
-  }
+  });
 }
 
 // If the middle falls in a chunk's zero padding (table-builder.ts), use the start of the next block.

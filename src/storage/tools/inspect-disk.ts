@@ -1,7 +1,7 @@
 // Reads a disk that no engine has open, through a brief session of its own. Nothing is written, so recovery's clean-up
 // is left to the next engine.
 import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
-import type { Disk, DiskSession } from '../disk/disk';
+import { type Disk, type DiskSession, withSession } from '../disk/disk';
 import { openRange } from '../engine/range-path';
 import { CorruptionError } from '../format/corruption';
 import { MARK } from '../format/integrity-records';
@@ -19,14 +19,11 @@ export interface DiskInspection {
   readonly entries: readonly KeyValue[] | undefined;
 }
 
-export function* inspectDisk(disk: Disk, prefix: Uint8Array): Steps<DiskInspection> {
-  const session = yield* wait(disk.open());
-  try {
+export function inspectDisk(disk: Disk, prefix: Uint8Array): Steps<DiskInspection> {
+  return withSession(disk, function* (session) {
     const mark = yield* wait(session.readMeta(MARK));
     return { mark: mark?.length ? mark : undefined, entries: yield* entriesOf(session, prefix) };
-  } finally {
-    yield* wait(session.close());
-  }
+  });
 }
 
 /** Returns the tables listed in the MANIFEST, or undefined if recovery finds the disk corrupt. */

@@ -9,7 +9,7 @@ import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { describeSettingsDiff } from '../format/settings-summary';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
-import { useUiStore } from '../state/ui-store';
+import { openDialog, useUiStore } from '../state/ui-store';
 
 /** A branch with different settings diverges at time zero. */
 const BEGINNING = labTime(0);
@@ -53,6 +53,6 @@ export function branchActions(lab: ObservableLab) {
 
 function showBranchError(thrown: unknown): void {
   const isOver = thrown instanceof LabError && thrown.code === 'run-goes-on';
-  const newCluster = { label: 'New cluster…', onClick: () => useUiStore.getState().choose({ dialog: 'new-cluster' }) };
+  const newCluster = { label: 'New cluster…', onClick: () => openDialog('new-cluster') };
   toast.error(thrownMessage(thrown), isOver ? { action: newCluster } : {});
 }

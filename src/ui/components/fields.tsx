@@ -1,7 +1,10 @@
 // Form controls in the page's style. `onChange` receives the new value.
 import { type ChangeEvent, type ComponentProps, type ReactNode, useRef } from 'react';
 import { Button } from './button';
-import { INPUT_CLASS } from './input-class';
+
+/** CSS classes shared by form inputs. */
+export const INPUT_CLASS =
+  'w-full rounded-md border border-line bg-panel px-2.5 font-mono text-xs text-ink placeholder:text-ink-2 focus:border-accent aria-invalid:border-bad';
 
 type ControlProps<Tag extends 'input' | 'select' | 'textarea', Value = string> = Omit<
   ComponentProps<Tag>,

@@ -28,9 +28,8 @@ import { SettingsChip } from '../features/settings/settings-chip';
 import { autoPause, autoResume } from '../state/auto-pause';
 import { useAreSettingsHidden } from '../state/exercise-state';
 import { useGuidedLesson } from '../state/lesson-player';
-import { comparedRunIds, shownRun, useRuns } from '../state/runs';
-import { type PhoneTab, STAGE_NAMES, useUiStore } from '../state/ui-store';
-import { useInCourse } from '../state/use-in-course';
+import { comparedRunIds, shownRun, useInCourse, useRuns } from '../state/runs';
+import { openDialog, type PhoneTab, STAGE_NAMES, useUiStore } from '../state/ui-store';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';
@@ -156,7 +155,6 @@ function EmbedControls() {
 
 function CompactClusterMenu() {
   const { loadSamples, healAll } = useActions();
-  const choose = useUiStore((ui) => ui.choose);
   const canAct = useCanAct();
   const areSettingsHidden = useAreSettingsHidden();
   return (
@@ -164,19 +162,19 @@ function CompactClusterMenu() {
       <MenuItem disabled={!canAct} onSelect={() => void loadSamples()}>
         Load sample data
       </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'cut' })} hint="c">
+      <MenuItem disabled={!canAct} onSelect={() => openDialog('cut')} hint="c">
         Cut a link…
       </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'partition' })} hint="p">
+      <MenuItem disabled={!canAct} onSelect={() => openDialog('partition')} hint="p">
         Make a partition…
       </MenuItem>
       <MenuItem disabled={!canAct} onSelect={() => void healAll()}>
         Heal every link
       </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => choose({ dialog: 'add-node' })}>
+      <MenuItem disabled={!canAct} onSelect={() => openDialog('add-node')}>
         Add a node…
       </MenuItem>
-      <MenuItem disabled={areSettingsHidden} onSelect={() => choose({ dialog: 'settings' })}>
+      <MenuItem disabled={areSettingsHidden} onSelect={() => openDialog('settings')}>
         All settings
       </MenuItem>
     </Menu>

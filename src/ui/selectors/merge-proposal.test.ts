@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { changesText } from '../features/merging/sibling-changes';
+import { changesText } from '../features/merging/sibling-text';
 import { alternativeProposal, describeProposal, findResurrected, proposeMerge, safeMergeValue } from './merge-proposal';
 
 const ground = (base: PlainValue, together: PlainValue | undefined) => ({

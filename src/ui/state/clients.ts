@@ -3,6 +3,8 @@
 import { type ClientForm, DEFAULT_FORM, MAX_CLIENTS, validateClientName } from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
+/** DOM id of the form's key input. */
+export const KEY_INPUT_ID = 'client-key';
 const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', 'robot'] as const;
 
 const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
@@ -75,4 +77,10 @@ export function removeClient(name: string): void {
   kept.delete(name);
   const next = remaining[Math.min(clients.indexOf(name), remaining.length - 1)] ?? first;
   choose({ clients: remaining, client: client === name ? next : client, forms: kept });
+}
+
+/** Focuses the client form, first opening the tab or drawer that contains it. */
+export function focusClientForm(): void {
+  useUiStore.getState().choose({ phoneTab: 'client', drawer: 'client' });
+  setTimeout(() => document.getElementById(KEY_INPUT_ID)?.focus(), 0);
 }

@@ -235,17 +235,23 @@ async function replayRun(
   return { ...played, isSame, id, name: name ?? id, fork, skippedCommands, route, onClose };
 }
 
-/** Resolves when no opening is pending. */
-export const whenOpened = (): Promise<void> =>
-  new Promise((resolve) => {
-    const settle = ({ opening }: Runs): void => {
-      if (opening !== undefined) return;
+/** Resolves once `read` returns a value. `store` must notify whenever that may have changed. */
+export function waitFor<Value>(store: { subscribe(listener: () => void): () => void }, read: () => Value | undefined) {
+  return new Promise<Value>((resolve) => {
+    const check = (): void => {
+      const value = read();
+      if (value === undefined) return;
       unsubscribe();
-      resolve();
+      resolve(value);
     };
-    const unsubscribe = useRuns.subscribe(settle);
-    settle(useRuns.getState());
+    const unsubscribe = store.subscribe(check);
+    check();
   });
+}
+
+/** Resolves when no opening is pending. */
+export const whenOpened = (): Promise<true> =>
+  waitFor(useRuns, () => useRuns.getState().opening === undefined || undefined);
 
 /** Displays a run, keeping the playhead position if the run has reached that time. */
 export function showRun(id: string): void {
@@ -318,7 +324,7 @@ function switchTo(id: string, viewPosition: ViewPosition): void {
   showOnPage(id === MAIN_RUN ? undefined : next);
   // A comparison of specific runs ends when another run is shown.
   useRuns.setState(({ compares }) => ({ shown: id, compares: compares === true || (isCompared && compares) }));
-  if (from !== to && !isCompared) swapRunUiState(from, to, MAIN_RUN);
+  if (from !== to && !isCompared) swapRunUiState(from, to);
   useUiStore
     .getState()
     .select({ selectedMessage: undefined, selectedRequest: undefined, selectedEventIndex: undefined });
@@ -347,12 +353,12 @@ const savedStates = new Map<string, RunUiState>();
 
 /**
  * Saves and restores each run's view, selection and client forms when the user switches runs. A run that has not been
- * displayed yet starts with the inspector tab of the `main` run.
+ * displayed yet starts with the inspector tab of the main run.
  */
-function swapRunUiState(from: string, to: string, main: string): void {
+function swapRunUiState(from: string, to: string): void {
   const { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab } = useUiStore.getState();
   savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab });
-  const initial = { ...INITIAL_STATE, inspectorTab: savedStates.get(main)?.inspectorTab ?? inspectorTab };
+  const initial = { ...INITIAL_STATE, inspectorTab: savedStates.get(MAIN_RUN)?.inspectorTab ?? inspectorTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
 
@@ -361,3 +367,6 @@ const savedForms = (id: string): RunUiState['forms'] => (savedStates.get(id) ?? 
 
 /** Called when a run is closed or its cluster is replaced. */
 const discardRunUiState = (id: string): void => void savedStates.delete(id);
+
+/** Whether the displayed run belongs to a lesson or an exercise. */
+export const useInCourse = (): boolean => useRuns((runs) => shownRun(runs)?.activity !== undefined);

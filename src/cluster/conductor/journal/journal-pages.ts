@@ -2,7 +2,7 @@
 import { concatBytes, textOf } from '../../../base/bytes';
 import { labTime } from '../../../base/ids';
 import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
-import { type DiskSession, type DiskWrite, type FileStore, isDiskFull } from '../../../storage/disk/disk';
+import { type DiskSession, type DiskWrite, deletionsOf, type FileStore, isDiskFull } from '../../../storage/disk/disk';
 import type { LoggedCommand } from '../commands/command';
 import {
   CLUSTER_PAGE,
@@ -43,9 +43,7 @@ export function* resetJournal(
   freeSpace: () => MaybePromise<void>,
 ): Steps<void> {
   const old: DiskWrite[] = [{ kind: 'DeleteFile', store: 'manifest', file: SNAPSHOT_PAGE }];
-  for (const store of ['wal', 'sst'] as const) {
-    for (const { file } of yield* wait(session.listFiles(store))) old.push({ kind: 'DeleteFile', store, file });
-  }
+  old.push(...(yield* deletionsOf(session, ['wal', 'sst'])));
   const first = [...clusterPageWrites(page), headWrite(INITIAL_HEAD)];
   try {
     yield* wait(session.commit([...old, ...first]));
@@ -70,10 +68,7 @@ export function* hasCompleteLog(
 
 /** Deletes a log that cannot be replayed. */
 export function* removeLog(session: DiskSession): Steps<void> {
-  const old: DiskWrite[] = [];
-  for (const store of ['wal', 'sst'] as const) {
-    for (const { file } of yield* wait(session.listFiles(store))) old.push({ kind: 'DeleteFile', store, file });
-  }
+  const old = yield* deletionsOf(session, ['wal', 'sst']);
   if (old.length > 0) yield* wait(session.commit(old));
 }
 

@@ -275,18 +275,7 @@ export class ClusterRun {
       this.#moveTo(limit);
       return false;
     }
-    if (this.#log.nextAt === from) {
-      yield* this.#replayNext();
-      return true;
-    }
-    if (this.#restartAt === from) {
-      yield* this.#restart();
-      return true;
-    }
-    if (router.nextAt === from) {
-      this.#sendNext();
-      return true;
-    }
+    if (this.#isActionDue(from)) return yield* this.#runAction(from);
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, router.nextAt);
     const until = windowEnd(from, links.lookaheadUs, barrier);
     yield* runWindow(this.#state, roster.dueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
@@ -295,7 +284,7 @@ export class ClusterRun {
   }
 
   *#step(): Steps<boolean> {
-    const { roster, crashes, router } = this.#state;
+    const { roster, crashes } = this.#state;
     const at = this.nextAt;
     if (at === Number.POSITIVE_INFINITY) return false;
     this.#moveTo(at);
@@ -304,18 +293,7 @@ export class ClusterRun {
       this.#state.emitDueEvents(at, at);
       return true;
     }
-    if (this.#log.nextAt === at) {
-      yield* this.#replayNext();
-      return true;
-    }
-    if (this.#restartAt === at) {
-      yield* this.#restart();
-      return true;
-    }
-    if (router.nextAt === at) {
-      this.#sendNext();
-      return true;
-    }
+    if (this.#isActionDue(at)) return yield* this.#runAction(at);
     this.#insideInstant = true;
     if (this.#state.emitUndeliverable(at + 1)) return true;
     const next = roster.next();
@@ -335,6 +313,18 @@ export class ClusterRun {
 
   get #restartAt(): number {
     return this.#state.restarts[0]?.at ?? Number.POSITIVE_INFINITY;
+  }
+
+  #isActionDue(at: number): boolean {
+    return this.#log.nextAt === at || this.#restartAt === at || this.#state.router.nextAt === at;
+  }
+
+  /** Runs the conductor's own next action: a logged command, else a restart, else a held request. */
+  *#runAction(at: number): Steps<true> {
+    if (this.#log.nextAt === at) yield* this.#replayNext();
+    else if (this.#restartAt === at) yield* this.#restart();
+    else this.#sendNext();
+    return true;
   }
 
   *#restart(): Steps<void> {

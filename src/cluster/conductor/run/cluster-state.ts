@@ -12,7 +12,6 @@ import type { NodeClock } from '../../wire/node-clock';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import type { Journal } from '../journal/journal';
 import { RequestRouter } from '../requests/request-router';
-import { captureSnapshot } from '../state/capture-snapshot';
 import { DataLossTracker } from '../state/data-loss-tracker';
 import { HeldHints } from '../state/held-hints';
 import { type InFlightMessage, InFlightMessages } from '../state/in-flight-messages';
@@ -285,4 +284,39 @@ export class ClusterState {
     const from = nodeId(node);
     this.recorder.recordLabEvent(at, { kind: 'MessageLost', id, from, to, type, because: 'dead' });
   }
+}
+
+/** Captures a snapshot of a running cluster. */
+function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
+  const { options, session, roster, links, ring, flips } = state;
+  const named = new Set(options.settings.nodes.map(({ id }) => id));
+  const hosts = roster.records.filter((record) => record.state !== 'left' || named.has(record.node));
+  return {
+    session,
+    at,
+    hosts: hosts.map((record) => captureHost(state, record)),
+    links: links.changes,
+    ring: ring.known,
+    asked: ring.asked,
+    flips,
+  };
+}
+
+function captureHost(
+  { restarts, dataLoss, ring, diskLatencies, clocks }: ClusterState,
+  record: NodeRecord,
+): HostSnapshot {
+  const { node, incarnation, hasStored, joining } = record;
+  const isUp = record.state === 'live' || restarts.some((restart) => restart.record === record);
+  return {
+    node,
+    state: record.state === 'left' ? 'left' : !isUp ? 'down' : record.paused ? 'paused' : 'up',
+    incarnation,
+    hasStored,
+    hasLostData: dataLoss.nodes.includes(node),
+    ...(ring.isAbandoned(node) && { isAbandoned: true }),
+    disk: diskLatencies.get(node),
+    clock: clocks.get(node),
+    joining,
+  };
 }

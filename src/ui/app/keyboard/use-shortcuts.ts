@@ -6,9 +6,9 @@ import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
 import { nodesNow } from '../../context/nodes';
 import { leavePresentation, lessonShortcut } from '../../features/lessons/lesson-shortcuts';
-import { focusClientForm } from '../../state/focus-client-form';
+import { focusClientForm } from '../../state/clients';
 import { isLessonFinished, shownLesson } from '../../state/lesson-player';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import { leaveField, ownsSpace, trackFocus } from './focus';
 import { pressedKey } from './pressed-key';
 
@@ -59,7 +59,7 @@ function plainKey(
   lab: ObservableLab,
   actions: Actions,
 ): (() => void) | undefined {
-  const { select, choose, selectedNode } = useUiStore.getState();
+  const { select, selectedNode } = useUiStore.getState();
   const hasArrows = target?.closest(WIDGETS_WITH_ARROWS) != null;
   const isWidgetKey = key === ' ' ? ownsSpace(target) : hasArrows && /^(Arrow|Page)/.test(key);
   const lessonAction = isWidgetKey ? undefined : lessonShortcut(key);
@@ -80,9 +80,9 @@ function plainKey(
         ? () => void toast('Select a node first: click it or press 1 to 9.')
         : () => void actions.toggleNode(selectedNode);
     case 'c':
-      return () => choose({ dialog: 'cut' });
+      return () => openDialog('cut');
     case 'p':
-      return () => choose({ dialog: 'partition' });
+      return () => openDialog('partition');
     case 'w':
       return focusClientForm;
     case 'b':
@@ -90,7 +90,7 @@ function plainKey(
     case 'u':
       return () => void actions.undoLastFault();
     case '?':
-      return () => choose({ dialog: 'help' });
+      return () => openDialog('help');
     default: {
       const node = /^[1-9]$/.test(key) ? nodesNow(lab)[Number(key) - 1] : undefined;
       return node === undefined ? undefined : () => select({ selectedNode: node });

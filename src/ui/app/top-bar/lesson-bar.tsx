@@ -4,11 +4,10 @@ import { Logo } from '../../components/logo';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { LabClock } from '../../features/playback/lab-clock';
 import { SettingsChip } from '../../features/settings/settings-chip';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { AppearanceMenu } from './appearance-menu';
 
 export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
-  const choose = useUiStore((ui) => ui.choose);
   return (
     <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1 max-sm:gap-x-2 max-sm:px-3">
       <h1 className="max-sm:sr-only">
@@ -23,7 +22,7 @@ export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
           <LabClock compact={false} />
         </span>
       </div>
-      <Button look="quiet" onClick={() => choose({ dialog: 'share' })}>
+      <Button look="quiet" onClick={() => openDialog('share')}>
         Share
       </Button>
       <AppearanceMenu />

@@ -6,7 +6,7 @@ import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 
 const PHASE_TITLES = {
   stalled: 'The lab has stalled',
@@ -22,7 +22,6 @@ export function StatusBanner() {
     executor === 'workers' ? reasonAllCrashed(view) : undefined,
   );
   const { watching, replacing, takeOver } = usePage();
-  const choose = useUiStore((ui) => ui.choose);
   if (phase === 'closed' && replacing) return null;
   if (phase !== 'open') {
     return (
@@ -32,7 +31,7 @@ export function StatusBanner() {
         advice="You can still inspect the run up to this point."
       >
         <Button onClick={() => location.reload()}>Reload</Button>
-        <Button onClick={() => choose({ dialog: 'new-cluster' })}>New cluster…</Button>
+        <Button onClick={() => openDialog('new-cluster')}>New cluster…</Button>
       </ErrorBanner>
     );
   }

@@ -4,7 +4,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import type { CheckStage, CodeCheck } from '../../../course/coding/check';
 import type { CodingExercise } from '../../../course/coding/coding-exercise';
 import { codingRunOf } from '../../../course/coding/fault-runs';
-import { checkCodeInWorker } from '../../../course/grading/code-check-client';
+import { checkCodeInWorker } from '../../../course/grading/grading-client';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
 import { closeRun, openRun } from '../../state/runs';

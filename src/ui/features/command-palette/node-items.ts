@@ -1,10 +1,11 @@
 // Command palette items for each node and datacenter.
+
 import type { NodeId } from '../../../base/ids';
 import { nodesNow } from '../../context/nodes';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import { hintsHeldBy } from '../../selectors/held-hints';
-import { openDialog, useUiStore } from '../../state/ui-store';
+import { openDialog, type UiState, useUiStore } from '../../state/ui-store';
 import type { PaletteContext, PaletteItem } from './palette-item';
 
 const MAX_NODES = 64;
@@ -57,11 +58,8 @@ function lifecycleItems({ view, actions, canAct }: PaletteContext, node: NodeId)
 function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
   const disabled = !canAct;
   const hints = hintsHeldBy(view.hints, node);
-  const show = (choice: Partial<Parameters<ReturnType<typeof useUiStore.getState>['choose']>[0]>) => {
-    const { select, choose } = useUiStore.getState();
-    select({ selectedNode: node });
-    choose({ drawer: 'inspector', phoneTab: 'inspect', ...choice });
-  };
+  const show = (choice: Partial<UiState>) =>
+    useUiStore.setState({ selectedNode: node, drawer: 'inspector', phoneTab: 'inspect', ...choice });
   return [
     { label: `Wipe the disk of ${node}`, disabled, run: () => void actions.wipeNode(node) },
     { label: `Flip a bit in the log of ${node}`, disabled, run: () => void actions.flipBit(node, 'log') },

@@ -19,7 +19,7 @@ import {
   useProgress,
 } from '../../state/course-progress';
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { readCode, readSolutions } from '../../state/work-store';
 import { BUILT_IN_LESSONS as lessons } from '../lessons/built-in-lessons';
 import {
@@ -90,7 +90,7 @@ export function CoursePage() {
             href={CLUSTER_ROUTE}
             title="Open a run"
             about="Load a run file or a saved run."
-            onClick={() => useUiStore.getState().choose({ dialog: 'runs' })}
+            onClick={() => openDialog('runs')}
           />
         </nav>
         <AssignmentLinks />

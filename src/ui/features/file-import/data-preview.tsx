@@ -2,8 +2,14 @@
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
-import type { Entry, ImportOptions, NumberFormat, ParsedData, SkippedEntry } from '../../../interop/data/data-file';
-import { describeLayout } from '../../../interop/data/import-summary';
+import {
+  describeLayout,
+  type Entry,
+  type ImportOptions,
+  type NumberFormat,
+  type ParsedData,
+  type SkippedEntry,
+} from '../../../interop/data/data-file';
 import { putEntries } from '../../../interop/data/put-entries';
 import { readDataInWorker } from '../../../interop/files/files-client';
 import type { PlainValue } from '../../../lab/api/lab-api';

@@ -34,14 +34,12 @@ function useDroppedFile(): boolean {
       event.preventDefault();
       void openDropped(dropped, openRun);
     };
-    window.addEventListener('dragover', onDragOver);
-    window.addEventListener('dragleave', leave);
-    window.addEventListener('drop', drop);
-    return () => {
-      window.removeEventListener('dragover', onDragOver);
-      window.removeEventListener('dragleave', leave);
-      window.removeEventListener('drop', drop);
-    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    window.addEventListener('dragover', onDragOver, { signal });
+    window.addEventListener('dragleave', leave, { signal });
+    window.addEventListener('drop', drop, { signal });
+    return () => listening.abort();
   }, [openRun]);
   return isOver;
 }

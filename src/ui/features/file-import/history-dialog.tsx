@@ -1,9 +1,17 @@
 // Shows an imported log or history as a space-time diagram, with its linearizability verdict if it has one.
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
+import { checkHistoryInWorker, minimiseInWorker } from '../../../interop/files/files-client';
+import type { HistoryVerdict } from '../../../interop/histories/check-history';
 import { filterRows } from '../../../interop/histories/filter-rows';
 import type { HistoryFile } from '../../../interop/histories/history-file';
-import { describeMinimisation } from '../../../interop/histories/minimisation';
+import {
+  DEFAULT_BUDGET_SECONDS,
+  describeMinimisation,
+  type Minimisation,
+  runMinimisation,
+} from '../../../interop/histories/minimisation';
 import type { SpaceTime } from '../../../interop/histories/space-time';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
@@ -11,7 +19,6 @@ import { Checkbox, Input, Labelled, Select } from '../../components/fields';
 import { truncateMiddle } from '../../format/truncate';
 import { SpaceTimeDiagram } from '../../views/space-time/space-time-diagram';
 import { FormatField } from './format-field';
-import { type CheckState, useHistoryCheck } from './use-history-check';
 
 const SYMBOLS = { true: '✓', false: '✗', undefined: '?' } as const;
 const COLOURS = { true: 'text-ok', false: 'text-bad', undefined: 'text-ink-2' } as const;
@@ -116,4 +123,50 @@ function InitialValueForm({ onSubmit }: { readonly onSubmit: (initial: string | 
       <Button type="submit">Check again</Button>
     </form>
   );
+}
+
+interface CheckState {
+  /** Undefined while the check is running. */
+  readonly verdict?: HistoryVerdict | undefined;
+  readonly minimisation?: Minimisation;
+}
+
+/**
+ * Checks the open history in the file worker, then minimises its counterexample. Checks again whenever `initial`
+ * changes. `cancel` keeps the smallest counterexample so far.
+ */
+function useHistoryCheck(initial: string | undefined): CheckState & { readonly cancel: () => void } {
+  const [state, setState] = useState<CheckState>({});
+  const controller = useRef<AbortController>(undefined);
+  useEffect(() => {
+    const own = new AbortController();
+    controller.current = own;
+    let isCurrent = true;
+    const update = (next: CheckState): void => {
+      if (isCurrent) setState(next);
+    };
+    const check = async (): Promise<void> => {
+      update({});
+      const verdict = await checkHistoryInWorker(initial);
+      update({ verdict });
+      if (verdict?.valid !== false || !isCurrent) return;
+      const onProgress = (minimisation: Minimisation): void => update({ verdict, minimisation });
+      onProgress(
+        await runMinimisation(minimiseInWorker, {
+          signal: own.signal,
+          budgetSeconds: DEFAULT_BUDGET_SECONDS,
+          onProgress,
+        }),
+      );
+    };
+    check().catch((thrown: unknown) => {
+      const message = `The check failed: ${thrownMessage(thrown).replace(/\.$/, '')}.`;
+      update({ verdict: { valid: undefined, linearizable: undefined, message, assumptions: [] } });
+    });
+    return () => {
+      isCurrent = false;
+      own.abort();
+    };
+  }, [initial]);
+  return { ...state, cancel: () => controller.current?.abort() };
 }

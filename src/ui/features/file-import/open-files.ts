@@ -11,7 +11,7 @@ import { toast } from '../../browser/toast';
 import type { Page } from '../../context/page-context';
 import { importProgress } from '../../state/course-progress';
 import { startLesson } from '../../state/lesson-player';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
@@ -43,7 +43,7 @@ async function withErrorToast(name: string, work: () => Promise<void>): Promise<
 function showInDialog(file: SelectedFile): void {
   useSelectedFile.setState(({ count }) => ({ file, count: count + 1 }));
   if (window.location.hash === COURSE_ROUTE) window.location.assign(CLUSTER_ROUTE);
-  useUiStore.getState().choose({ dialog: 'data' });
+  openDialog('data');
 }
 
 async function contentOf(dropped: DroppedItems): Promise<FileContent> {

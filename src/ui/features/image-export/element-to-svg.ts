@@ -2,8 +2,7 @@
 import { drawingOf } from '../../views/common/canvas';
 import { toHexColour } from './colours';
 import { fontRules } from './fonts';
-import { SvgContext } from './svg-context';
-import { SVG, svgElement } from './svg-element';
+import { SVG, SvgContext, svgElement } from './svg-context';
 
 const COPIED = [
   'stroke-width',

@@ -1,7 +1,15 @@
 // Records canvas drawing calls as SVG elements. Implements only the subset of CanvasRenderingContext2D that the
 // diagrams use.
 import { toHexColour } from './colours';
-import { svgElement } from './svg-element';
+
+export const SVG = 'http://www.w3.org/2000/svg';
+
+/** Creates SVG elements. */
+export function svgElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const element = document.createElementNS(SVG, name);
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value));
+  return element;
+}
 
 interface Style {
   fillStyle: string;

@@ -1,16 +1,15 @@
 // Lends the page's main cluster to the class: students' requests, and the split and heal of the room.
 import type { RequestResult } from '../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../classroom/client/shared-cart';
-import { CART_KEY } from '../../../classroom/wire/cart';
+import { CART_KEY, seatOf } from '../../../classroom/wire/cart';
 import type { Participant } from '../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../classroom/wire/schemas';
-import { seatOf } from '../../../classroom/wire/seating';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { nodesNow } from '../../context/nodes';
 import { isResponsive } from '../../selectors/node-conditions';
 import { leaveLesson } from '../../state/lesson-player';
-import { MAIN_RUN, showRun, useRuns } from '../../state/runs';
+import { MAIN_RUN, showRun, useRuns, waitFor } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { partitionSides } from '../../views/ring/partition-sides';
 import { type LiveClass, useClass } from './class-store';
@@ -45,20 +44,6 @@ function sidesOf(lab: ObservableLab): Side[] {
 export function cartActivity(): Activity | undefined {
   const { mainLab } = useRuns.getState();
   return mainLab && { kind: 'cart', sides: sidesOf(mainLab) };
-}
-
-/** Resolves once `read` returns a value. `store` must notify whenever that may have changed. */
-function waitFor<Value>(store: { subscribe(listener: () => void): () => void }, read: () => Value | undefined) {
-  return new Promise<Value>((resolve) => {
-    const check = (): void => {
-      const value = read();
-      if (value === undefined) return;
-      unsubscribe();
-      resolve(value);
-    };
-    const unsubscribe = store.subscribe(check);
-    check();
-  });
 }
 
 /** After a reload, requests can arrive before the cluster is open. */

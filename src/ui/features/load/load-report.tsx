@@ -1,4 +1,5 @@
 // Metrics for one load: throughput and latency (over the last second while running), a chart and per-node totals.
+
 import type { LabTime } from '../../../base/ids';
 import { countedUntil, type LoadFigures, loadResultOf, recentMetrics } from '../../../trace/projections/load-metrics';
 import { endOf, isLoadRunning } from '../../../trace/projections/loads';
@@ -124,11 +125,6 @@ function Row({ name, figures }: { readonly name: React.ReactNode; readonly figur
 const numberText = (value: number): string => Math.round(value).toLocaleString('en');
 const msText = (ms: number | undefined): string => (ms === undefined ? '–' : durationText(ms));
 
-interface ResponseCounts {
-  readonly ok: number;
-  readonly not: number;
-}
-
 /** Bar chart of successful and failed responses over a load's last ten seconds, in 100 ms buckets. */
 function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: LabTime }) {
   if (load.recent.length === 0) return null;
@@ -159,7 +155,7 @@ function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: L
   );
 }
 
-const sumOf = ({ nodes }: LoadSpan): ResponseCounts =>
+const sumOf = ({ nodes }: LoadSpan) =>
   nodes.reduce(
     (sum, { ok, refused, unknown, lost }) => ({ ok: sum.ok + ok, not: sum.not + refused + unknown + lost }),
     { ok: 0, not: 0 },

@@ -4,7 +4,7 @@ import { type NodeId, nodeId } from '../../../base/ids';
 import type { AddNodeOptions } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/input-class';
+import { INPUT_CLASS } from '../../components/fields';
 import { useActions, useLab, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';

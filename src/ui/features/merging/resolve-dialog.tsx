@@ -13,9 +13,7 @@ import { useCanAct } from '../../context/page-context';
 import { contextText, type ParsedValue, parseValueInput, toValueInput, type ValueType } from '../../format/values';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useUiStore } from '../../state/ui-store';
-import { changesText } from './sibling-changes';
-import { type SiblingOrigins, siblingOrigins } from './sibling-origins';
-import { describeUnseenVersions } from './unseen-versions';
+import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
 
 const TYPES = [
   { value: 'string', label: 'text' },

@@ -8,7 +8,7 @@ import { useActions, useView, useViewSelector } from '../../context/lab-context'
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { summarizeNode } from '../../selectors/node-summary';
-import { focusClientForm } from '../../state/focus-client-form';
+import { focusClientForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 
 const MAX_NODES = 100;

@@ -10,7 +10,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames } from '../../selectors/datacenters';
 import { describeKeyMovement, describeRingChange } from '../../selectors/ring-change-summary';
 import { useLastFault } from '../../state/fault-history';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { NodeRow } from './node-row';
 
 const DatacenterRows = lazyComponent(async () => (await import('./datacenter-rows')).DatacenterRows);
@@ -73,22 +73,15 @@ function LastRingChange() {
   const { config } = useLab();
   const { view } = useView();
   const canAct = useCanAct();
-  const choose = useUiStore((ui) => ui.choose);
   const { changes, moves } = view.ring;
   const last = changes.at(-1);
   const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last); // the next change may have started
   return (
     <div className="px-3.5 pt-1">
-      <Button
-        look="quiet"
-        size="small"
-        className="-ml-2"
-        disabled={!canAct}
-        onClick={() => choose({ dialog: 'add-node' })}
-      >
+      <Button look="quiet" size="small" className="-ml-2" disabled={!canAct} onClick={() => openDialog('add-node')}>
         <Plus aria-hidden size="0.875rem" /> add node
       </Button>
-      <Button look="quiet" size="small" disabled={!canAct} onClick={() => choose({ dialog: 'partition' })}>
+      <Button look="quiet" size="small" disabled={!canAct} onClick={() => openDialog('partition')}>
         <Scissors aria-hidden size="0.875rem" /> partition
       </Button>
       {last !== undefined && (

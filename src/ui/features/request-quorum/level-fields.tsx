@@ -2,7 +2,7 @@
 import { thrownMessage } from '../../../base/lab-error';
 import { checkQuorum, QUORUM_NAMES, quorumField } from '../../../lab/settings/quorum-queries';
 import type { QuorumLevel, QuorumOptions, Settings } from '../../../trace/events/event';
-import { INPUT_CLASS } from '../../components/input-class';
+import { INPUT_CLASS } from '../../components/fields';
 import { useLab } from '../../context/lab-context';
 
 export interface LevelFieldsProps {

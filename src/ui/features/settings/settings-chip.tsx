@@ -7,11 +7,10 @@ import { countText } from '../../format/numbers';
 import { summarizeSettings } from '../../format/settings-summary';
 import { useAreSettingsHidden } from '../../state/exercise-state';
 import { MAIN_RUN, useRuns } from '../../state/runs';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 
 export function SettingsChip() {
   const lab = useLab();
-  const choose = useUiStore((ui) => ui.choose);
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const nodes = useNodes();
   const isHidden = useAreSettingsHidden();
@@ -22,7 +21,7 @@ export function SettingsChip() {
     <button
       type="button"
       title="All settings of this cluster"
-      onClick={() => choose({ dialog: 'settings' })}
+      onClick={() => openDialog('settings')}
       className="min-w-0 truncate rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       {isFirstScreen ? (

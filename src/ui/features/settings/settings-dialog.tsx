@@ -11,7 +11,7 @@ import { useLab } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useAreSettingsHidden } from '../../state/exercise-state';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { describeSetting, settingValue, valueText } from './setting';
 import { settingGroupsFor } from './settings-catalogue';
 
@@ -28,7 +28,6 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
 
 function AllSettings({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
-  const choose = useUiStore((ui) => ui.choose);
   const copy = async () => {
     if (await copyText(JSON.stringify({ config: lab.config, seed: lab.seed }, undefined, 2))) {
       toast('Config and seed copied to the clipboard.');
@@ -61,7 +60,7 @@ function AllSettings({ onClose }: { readonly onClose: () => void }) {
             <Lock aria-hidden size="0.875rem" /> read-only
           </span>
           <Button onClick={() => void copy()}>Copy as JSON</Button>
-          <Button look="primary" onClick={() => choose({ dialog: 'new-cluster' })}>
+          <Button look="primary" onClick={() => openDialog('new-cluster')}>
             New cluster…
           </Button>
         </>

@@ -1,7 +1,7 @@
 // The key's name in the headline. It opens a searchable list of the keys in the trace.
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { INPUT_CLASS } from '../../components/input-class';
+import { INPUT_CLASS } from '../../components/fields';
 import { Popover } from '../../components/popover';
 import { useView } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';

@@ -1,9 +1,8 @@
 import { Crc32c } from '@aws-crypto/crc32c';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskedCrc } from './checksum';
 import { CRC_MASK_DELTA } from './constants';
-import { crc32c } from './crc32c';
+import { crc32c, maskedCrc } from './crc32c';
 
 /** Removes the mask, to compare with the published CRCs. */
 function unmasked(masked: number): number {

@@ -1,0 +1,115 @@
+// Describes siblings for the resolve dialog: who wrote them, what they change, and which versions a read missed.
+
+import { findIdentityField, itemIdentity } from '../../../base/identity-field';
+import { joinWithAnd } from '../../../base/text/format-list';
+import type { PlainValue } from '../../../lab/api/lab-api';
+import { covers, versionId } from '../../../trace/events/causality';
+import type { ClusterView, RequestView } from '../../../trace/views/views';
+import { clockText } from '../../format/numbers';
+import { truncateMiddle } from '../../format/truncate';
+import { labelsOf, summarizeKey } from '../../selectors/key-summary';
+import { isJsonObject } from '../../selectors/sibling-union';
+
+const MAX_NAMED_ITEMS = 4;
+const MAX_NAME_LENGTH = 24;
+
+export interface SiblingOrigins {
+  /** One entry per value in response order; undefined if the version was evicted from the view. */
+  readonly values: readonly (string | undefined)[];
+  /** Origins of tombstone siblings, which have no value in the response. */
+  readonly deletions: readonly string[];
+}
+
+export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOrigins {
+  const siblings = read.siblings ?? [];
+  const key = view.versions.get(read.key);
+  const originOf = ({ dot }: (typeof siblings)[number], verb: string): string | undefined => {
+    const version = key?.versions.get(versionId(dot));
+    if (version === undefined) return undefined;
+    const { label, client, coordinator, mintedAt, request } = version;
+    if (request === undefined) return `${label}, ${verb} before the trace began`;
+    return `${label}, ${verb}${client === undefined ? '' : ` by ${client}`} at ${clockText(mintedAt)} via ${coordinator}`;
+  };
+  return {
+    values: siblings.filter(({ value }) => value !== undefined).map((one) => originOf(one, 'written')),
+    deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originOf(one, 'deleted') ?? []),
+  };
+}
+
+/**
+ * Warns about versions that a resolving write would not supersede, because the preceding read did not see them. `read`
+ * is a get of all replicas. Returns undefined if all responded and nothing was written since.
+ */
+export function describeUnseenVersions(read: RequestView, view: ClusterView): string | undefined {
+  const unreachable = read.replicas.filter(({ state }) => state !== 'acknowledged').map(({ node }) => node);
+  const { key, siblings } = summarizeKey(view, read.key);
+  const unseen = siblings.filter(({ dot }) => !covers(read.context, dot)).map(({ id }) => id);
+  const names = unreachable.join(', ');
+  if (key === undefined || unseen.length === 0)
+    return unreachable.length === 0
+      ? undefined
+      : `${names} could not be reached but ${unreachable.length === 1 ? 'has' : 'have'} no other versions.`;
+  const warning = `${labelsOf(key, unseen)} will remain concurrent with your value`;
+  return unreachable.length === 0
+    ? `${warning}: it was written after your read. Read again.`
+    : `${names} could not be reached: ${warning}. Resolve again when ${names} can be reached.`;
+}
+
+/**
+ * Summarises how a sibling differs from the common ancestor. Returns text such as `adds "ink", removes "pen"`, or
+ * undefined if there is no ancestor or no change.
+ */
+export function changesText(before: PlainValue | undefined, after: PlainValue): string | undefined {
+  if (before === undefined) return undefined;
+  const { added, removed, changed } = changesOf(before, after);
+  const parts = [
+    ['adds', added],
+    ['removes', removed],
+    ['changes', changed],
+  ] as const;
+  const phrases = parts.flatMap(([verb, names]) => (names.length === 0 ? [] : [`${verb} ${listNames(names)}`]));
+  return phrases.length === 0 ? undefined : phrases.join(', ');
+}
+
+interface Changes {
+  readonly added: readonly string[];
+  readonly removed: readonly string[];
+  readonly changed: readonly string[];
+}
+
+function changesOf(before: PlainValue, after: PlainValue): Changes {
+  const [oldParts, newParts] = [partsOf(before, after), partsOf(after, before)];
+  if (oldParts === undefined || newParts === undefined)
+    return {
+      added: [],
+      removed: [],
+      changed: textOf(before) === textOf(after) ? [] : [`${textOf(before)} to ${textOf(after)}`],
+    };
+  return {
+    added: [...newParts.keys()].filter((name) => !oldParts.has(name)),
+    removed: [...oldParts.keys()].filter((name) => !newParts.has(name)),
+    changed: [...newParts]
+      .filter(([name, text]) => oldParts.has(name) && oldParts.get(name) !== text)
+      .map(([name]) => name),
+  };
+}
+
+/**
+ * Indexes array items by id field or JSON text, and object fields by name. Undefined unless both values are arrays or
+ * both are objects.
+ */
+function partsOf(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
+  if (Array.isArray(value) && Array.isArray(other)) {
+    const field = findIdentityField([value, other]);
+    return new Map(value.map((item) => [field === undefined ? textOf(item) : itemIdentity(item, field), textOf(item)]));
+  }
+  if (!isJsonObject(value) || !isJsonObject(other)) return undefined;
+  return new Map(Object.entries(value).map(([field, part]) => [field, textOf(part)]));
+}
+
+const textOf = (value: unknown): string => JSON.stringify(value) ?? '';
+
+const listNames = (names: readonly string[]): string => {
+  const phrases = names.slice(0, MAX_NAMED_ITEMS).map((name) => truncateMiddle(name, MAX_NAME_LENGTH));
+  return joinWithAnd(names.length > MAX_NAMED_ITEMS ? [...phrases, `${names.length - MAX_NAMED_ITEMS} more`] : phrases);
+};
