@@ -38,7 +38,7 @@ export class NodeService {
   readonly #openChannel: OpenChannel;
   #channels: NodeChannels | undefined;
   #running: RunningNode | undefined;
-  readonly #early: Batch[] = [];
+  #early: Batch[] = [];
   /** Called whenever a batch arrives. */
   #onArrival: () => void = () => {};
 

@@ -1,6 +1,6 @@
 // Checks the per-request quorum exercises at a student's pace, and that shortcuts do not meet their goals.
 import { expect, it } from 'vitest';
-import { ISOLATED_DATACENTERS, READ_QUORUMS } from '../content/exercises/request-quorums';
+import { ISOLATED_DATACENTERS, READ_QUORUMS } from '../content/exercises/reads';
 import { cut, get, heal, put } from '../exercises/commands';
 import { checkGoalWithSeed } from './attempt';
 import { workOf } from './testing/solutions';

@@ -6,7 +6,7 @@ import { RangeIterator } from '../iterators/engine-iterator';
 import { type EntrySource, memtableSource, tablesSource } from '../iterators/entry-source';
 import type { Snapshot } from '../iterators/snapshots';
 import { tablesIn } from '../persistence/levels';
-import type { Direction } from '../sstable/source-options';
+import type { Direction } from '../sstable/table-reader';
 import type { StorageEvent } from '../storage-event';
 import type { WritePath } from './write-path';
 

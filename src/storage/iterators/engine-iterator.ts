@@ -6,7 +6,7 @@ import { TYPE_VALUE } from '../format/constants';
 import { sameUserKey, sequenceOf, typeOf, userKeyOf } from '../format/internal-key';
 import { type KeyRange, seekRange } from '../format/key-range';
 import type { BlockEntry } from '../sstable/block-reader';
-import type { Direction } from '../sstable/source-options';
+import type { Direction } from '../sstable/table-reader';
 import type { StorageEvent } from '../storage-event';
 import { reportCorruptionInSteps } from './corruption-report';
 import type { EntrySource } from './entry-source';

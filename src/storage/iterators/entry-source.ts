@@ -9,7 +9,7 @@ import type { TableMeta } from '../format/version-edit';
 import type { MemtableEntry, MemtableView } from '../memtable/memtable';
 import type { TableStore } from '../persistence/table-store';
 import type { BlockEntry } from '../sstable/block-reader';
-import type { Direction, SourceOptions } from '../sstable/source-options';
+import type { Direction, SourceOptions } from '../sstable/table-reader';
 
 /** Each element, when run, yields the next batch, which may be empty. Entries may be kept but not modified. */
 export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;

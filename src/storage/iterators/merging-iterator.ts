@@ -2,7 +2,7 @@
 import type { Steps } from '../../base/maybe-promise';
 import { compareInternalKeys } from '../format/internal-key';
 import type { BlockEntry } from '../sstable/block-reader';
-import type { Direction } from '../sstable/source-options';
+import type { Direction } from '../sstable/table-reader';
 import type { EntrySource } from './entry-source';
 
 /** One source and its current batch. */

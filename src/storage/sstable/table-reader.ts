@@ -26,7 +26,17 @@ import type { BlockCache } from './block-cache';
 import { type BlockHandle, decodeBlock, readHandle } from './block-handle';
 import { type BlockEntry, BlockReader } from './block-reader';
 import { FilterBlockReader } from './filter-block';
-import type { Direction, SourceOptions } from './source-options';
+
+/** `up` is internal key order. `down` is its exact reverse, so a key's oldest version comes first. */
+export type Direction = 'up' | 'down';
+
+/** Options for reading a sorted range of entries. */
+export interface SourceOptions {
+  /** Use the maximum read-ahead from the first read. */
+  readonly ahead?: 'all' | undefined;
+  /** If set, corrupt blocks and tables are skipped and reported here instead of thrown. */
+  readonly onDamage?: ((error: CorruptionError) => void) | undefined;
+}
 
 /** Reads `length` bytes of a table at `offset`. A short read throws a LabError. */
 export type ReadTableBytes = (offset: number, length: number) => MaybePromise<Uint8Array>;

@@ -16,17 +16,18 @@ import type { Scene } from '../../wire/auto-speed';
 import type { Executor } from '../../wire/executor';
 import type { TimedReply } from '../../wire/grant';
 import type { Query, ResultOf } from '../../wire/inspection';
-import type { LabEvent } from '../../wire/lab-event';
+import type { EventBody, LabEvent } from '../../wire/lab-event';
+import { offsetAt } from '../../wire/node-clock';
 import type { Command, LoggedCommand } from '../commands/command';
 import { CommandLog } from '../commands/command-log';
 import { inspectCluster } from '../inspection/inspect-cluster';
-import type { HostSnapshot } from '../journal/cluster-snapshot';
+import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
 import { ClusterState, type RunOptions } from './cluster-state';
-import { emitSnapshot } from './emit-snapshot';
 import { restartNext, startNodes } from './lifecycle';
 import { describePendingWork, isIdle, isWorking } from './pending-work';
+import { emitNodeAdded } from './ring-changes';
 import { runWindow, windowEnd } from './window';
 
 /** Automatic speed considers at most this many in-flight messages. */
@@ -358,5 +359,27 @@ export class ClusterRun {
     if (time <= this.#now) return;
     this.#now = time;
     this.#insideInstant = false;
+  }
+}
+
+/**
+ * Traces the state of a resumed cluster before its nodes start: its membership and everything that differs from the
+ * settings.
+ */
+function emitSnapshot(state: ClusterState, { hosts, links, ring }: ClusterSnapshot, at: LabTime): void {
+  const emit = (event: EventBody): void => state.recorder.recordLabEvent(at, event);
+  for (const { joining } of hosts) if (joining !== undefined) emitNodeAdded(state, joining, at);
+  for (const { node: subject, state: hostState } of hosts)
+    if (hostState === 'left') emit({ kind: 'NodeLeft', subject });
+  if (ring !== undefined) emit({ kind: 'RingAdopted', ...ring });
+  for (const { from, to, state: link } of links) {
+    emit({ kind: 'LinkChanged', from, to, link: link.settings });
+    if (link.cut) emit({ kind: 'LinkCut', from, to });
+  }
+  for (const { node: subject, state: hostState, disk, clock } of hosts) {
+    if (hostState === 'left') continue;
+    if (disk !== undefined) emit({ kind: 'DiskChanged', subject, latency: disk });
+    if (clock === undefined) continue;
+    emit({ kind: 'NodeClockSet', subject, offsetMs: offsetAt(clock, at), driftPpm: clock.driftPpm });
   }
 }

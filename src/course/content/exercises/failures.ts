@@ -1,9 +1,14 @@
-// Exercises about failed and unreachable nodes.
+// Exercises about failed and unreachable nodes, and recovery after a crash.
 
 import { put, schedule } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { isFalselyMarkedDown, isHintDelivered, isKeyResurrected } from '../../exercises/goals/failures';
-import { hintFor, markedDown } from '../../exercises/targets';
+import {
+  isFalselyMarkedDown,
+  isHintDelivered,
+  isKeyResurrected,
+  recoversFromTableAndLog,
+} from '../../exercises/goals/failures';
+import { hintFor, markedDown, restartedNodeTarget } from '../../exercises/targets';
 
 export const BRING_IT_HOME: Exercise = {
   name: 'bring-it-home',
@@ -63,4 +68,25 @@ export const ZOMBIE: Exercise = {
     'Once a tombstone is purged, a replica cannot distinguish a deleted value from a write it missed, so repair restores the value. Every replica must be repaired within the grace period.',
   goalOf: isKeyResurrected,
   variation: { key: 'cart:alice' },
+};
+
+/** An exercise on crash recovery in the LSM storage engine. */
+export const CRASH_RECOVERY: Exercise = {
+  name: 'crash-recovery',
+  title: 'SSTables and the write-ahead log',
+  line: 'Restart a node that has outgrown its memtable',
+  goal: 'Crash and restart a node so that it replays its write-ahead log and comes back with at least one SSTable. The memtable holds 1 KiB.',
+  settings: { memtableBytes: 1024 },
+  actions: ['kill'],
+  show: { stage: 'storage' },
+  par: 4,
+  hints: [
+    'Select a replica of the key and watch its Storage view while you write.',
+    'A full memtable is frozen by the next write and then flushed to an SSTable.',
+    'Put a value over 1 KiB to cart:alice and then a short one, or repeat short puts until n4 has an SSTable. Then kill and start n4.',
+  ],
+  explains:
+    'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log.',
+  goalOf: recoversFromTableAndLog,
+  variation: { key: 'cart:alice', target: restartedNodeTarget('n4') },
 };

@@ -5,10 +5,8 @@ import type { Exercise } from '../../exercises/exercise';
 import { FIND_THE_LIAR } from './clock-skew';
 import { EXPLOSION, FALSE_ALARM, LOST_BY_THE_CLOCK } from './clocks';
 import { BACK_TO_ONE, KEEP_WRITING, SAVE_THE_CART, TWO_TRUTHS } from './conflicts';
-import { BRING_IT_HOME, LIVING_DEAD, ZOMBIE } from './failures';
-import { READ_THE_PAST, REFUSED, STRICT_AND_STALE } from './reads';
-import { ISOLATED_DATACENTERS, READ_QUORUMS } from './request-quorums';
-import { CRASH_RECOVERY } from './storage';
+import { BRING_IT_HOME, CRASH_RECOVERY, LIVING_DEAD, ZOMBIE } from './failures';
+import { ISOLATED_DATACENTERS, READ_QUORUMS, READ_THE_PAST, REFUSED, STRICT_AND_STALE } from './reads';
 import { ANY_ONE_MAY_DIE, CHEAP_RESCUE, EVEN_LOAD, READ_YOUR_OWN } from './tuning';
 
 export const EXERCISES: readonly Exercise[] = [

@@ -13,10 +13,10 @@ import { useScreen } from '../../state/use-screen';
 import { StageView } from '../../views/stage-view';
 
 const UntracedLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/load/untraced-load-notice')).UntracedLoadNotice,
+  async () => (await import('../../features/load/load-notices')).UntracedLoadNotice,
 );
 const SlowLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/load/slow-load-notice')).SlowLoadNotice,
+  async () => (await import('../../features/load/load-notices')).SlowLoadNotice,
 );
 const RingChangeCard = prefetchedComponent(
   async () => (await import('../../features/membership/ring-change-card')).RingChangeCard,

@@ -3,21 +3,27 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { codeResultText } from '../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../course/coding/coding-exercise';
-import type { CheckedCall } from '../../../course/coding/trial';
+import type { CheckedCall, Failure } from '../../../course/coding/trial';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { Heading } from '../../components/heading';
+import { SegmentedControl } from '../../components/segmented-control';
 import { LabProvider } from '../../context/lab-context';
 import { markExercise } from '../../state/course-progress';
 import { shownRun, useRuns } from '../../state/runs';
+import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../state/ui-store';
 import { isCodeUnsaved, readCode, type StoredCode, updateCode } from '../../state/work-store';
+import { StageView } from '../../views/stage-view';
 import { HandInForm } from '../exercises/hand-in-form';
+import { EventsTab } from '../inspector-panel/events-tab/events-tab';
 import { CodeEditor } from '../merging/code-editor';
+import { LabClock } from '../playback/lab-clock';
+import { PlaybackControls } from '../playback/playback-controls';
 import { CallDetails } from './call-details';
 import { CheckResult } from './check-result';
-import { CodingRun } from './coding-run';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
 
+const NAMES = { ...STAGE_NAMES, events: 'Events' };
 const STAGE_TEXT = {
   examples: 'Running the examples…',
   runs: 'Running the cluster with your function…',
@@ -210,4 +216,62 @@ function useSavedCode(exercise: CodingExercise) {
     );
   };
   return { code, update, isSaved };
+}
+
+type View = keyof typeof NAMES;
+const OPTIONS = ([...STAGES, 'events'] as const).map((value) => ({ value, label: NAMES[value] }));
+
+const STAGE_OF: Partial<Record<CodingExercise['functionName'], Stage>> = {
+  merkleDiff: 'merkle',
+  preferenceList: 'ring',
+};
+
+interface CodingRunProps {
+  readonly exercise: CodingExercise;
+  /** Undefined if the code is correct. */
+  readonly failure: Failure | undefined;
+  readonly onOpenInLab: () => void;
+}
+
+/** The run in which the nodes call the student's function, shown beside the editor. */
+function CodingRun({ exercise: { functionName }, failure, onOpenInLab }: CodingRunProps) {
+  const [view, setView] = useState<View>(STAGE_OF[functionName] ?? 'versions');
+  const goTo = useUiStore((ui) => ui.goTo);
+  return (
+    <section aria-label="Run with your function" className="flex min-h-[28rem] flex-1 flex-col bg-stage lg:min-h-80">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5 px-3.5 pt-2">
+        <div className="max-w-full overflow-x-auto">
+          <SegmentedControl label="View" value={view} options={OPTIONS} onChange={setView} small />
+        </div>
+        <div className="ml-auto flex items-center gap-2">
+          <LabClock compact />
+          <PlaybackControls compact />
+        </div>
+        <p className="flex basis-full flex-wrap gap-x-3">
+          {failure === undefined ? (
+            <span>Every node in this run uses your {functionName}. Events lists its calls.</span>
+          ) : (
+            <>
+              <Button look="link" onClick={() => goTo({ at: failure.at, index: failure.run.shown?.index ?? 0 })}>
+                Show the decision
+              </Button>
+              <Button look="link" onClick={() => goTo({ at: failure.consequence.at ?? failure.run.until })}>
+                Show the consequence
+              </Button>
+            </>
+          )}
+          <Button look="link" className="ml-auto" onClick={onOpenInLab}>
+            Open in the lab
+          </Button>
+        </p>
+      </div>
+      <section
+        aria-label={NAMES[view]}
+        data-stage={view}
+        className="flex min-h-0 flex-1 flex-col [container-type:size]"
+      >
+        {view === 'events' ? <EventsTab /> : <StageView stage={view} />}
+      </section>
+    </section>
+  );
 }

@@ -13,9 +13,8 @@ import { ConflictInputs } from './conflict-inputs';
 import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { MergeResults } from './merge-results';
-import { ModelEditor } from './model-editor';
+import { ModelEditor, useModel } from './model-editor';
 import { customMergeResult } from './preview-text';
-import { useModel } from './use-model';
 import { usePreview } from './use-preview';
 
 export function DebugConflictDialog({ onClose }: { readonly onClose: () => void }) {

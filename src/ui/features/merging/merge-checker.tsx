@@ -7,7 +7,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import { withSignature } from '../../../base/text/merge-signature';
 import { Button } from '../../components/button';
 import { MergeVerdict } from './merge-verdict';
-import type { ModelState } from './use-model';
+import type { ModelState } from './model-editor';
 
 interface MergeCheckerProps {
   readonly text: string;

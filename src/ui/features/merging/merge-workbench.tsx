@@ -14,9 +14,8 @@ import { useUiStore } from '../../state/ui-store';
 import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { type MergeResult, MergeResults } from './merge-results';
-import { ModelEditor } from './model-editor';
+import { ModelEditor, useModel } from './model-editor';
 import { customMergeResult } from './preview-text';
-import { useModel } from './use-model';
 import { usePreview } from './use-preview';
 
 interface MergeWorkbenchProps {

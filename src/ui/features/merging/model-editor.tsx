@@ -1,10 +1,14 @@
 // Shows the data model and lets the user correct it, per field or as JSON.
-import { allFields, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
+
+import { useMemo } from 'react';
+import { parseModel } from '../../../analysis/merging/checker/check-input';
+import { allFields, type Conflict, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
 import { type FieldSpec, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
-import { normalisePath } from '../../../analysis/merging/model/resolve-model';
+import { normalisePath, resolveModel } from '../../../analysis/merging/model/resolve-model';
+import { thrownMessage } from '../../../base/lab-error';
+import { parseJsonFile } from '../../../base/text/json-text';
 import { Button } from '../../components/button';
 import { Checkbox, Select, TextArea } from '../../components/fields';
-import type { ModelState } from './use-model';
 
 const JSON_PLACEHOLDER = `{
   "waive": ["associativity"],
@@ -135,4 +139,29 @@ function typesFor({ samples: [sample], samples }: Field): readonly FieldSpec[] {
     'version',
     'writer',
   );
+}
+
+export interface ModelState {
+  readonly conflict: Conflict;
+  /** The model as JSON; empty if everything is inferred. */
+  readonly text: string;
+  readonly setText: (text: string) => void;
+  readonly model: ModelSpec;
+  /** Fully inferred while there is an error. */
+  readonly root: Field;
+  readonly error: string | undefined;
+}
+
+/** Resolves the data model that the user is editing against a conflict. */
+export function useModel(conflict: Conflict, text: string, setText: (text: string) => void): ModelState {
+  const resolved = useMemo(() => {
+    let model: ModelSpec = {};
+    try {
+      if (text.trim() !== '') model = parseModel(parseJsonFile(text, 'bad-config', 'Cannot read the model').value);
+      return { model, root: resolveModel(conflict, model), error: undefined };
+    } catch (thrown) {
+      return { model, root: resolveModel(conflict, {}), error: thrownMessage(thrown) };
+    }
+  }, [conflict, text]);
+  return { conflict, text, setText, ...resolved };
 }

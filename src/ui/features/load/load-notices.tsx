@@ -1,15 +1,17 @@
-// Notice that a load on workers is falling behind the playback speed, with an offer to continue it as a Simulation.
+// Notices about a running load that appear with the stage.
 import { useEffect, useState } from 'react';
 import { isLoadRunning } from '../../../trace/projections/loads';
 import { singleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { showTab } from '../../state/ui-store';
 
 const SAMPLE_MS = 3000;
 /** A load is behind when it reaches less than this share of the playback speed. */
 const BEHIND_SHARE = 0.8;
 
+/** Notice that a load on workers is falling behind the playback speed, with an offer to continue it as a Simulation. */
 export function SlowLoadNotice() {
   const isLoading = useViewSelector(
     ({ view }, { executor, transport }) =>
@@ -45,5 +47,22 @@ function Notice() {
       </p>
       <Button onClick={singleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
     </aside>
+  );
+}
+
+/** Notice below the ring that keys written by metrics-only load are missing from the diagrams. */
+export function UntracedLoadNotice() {
+  const names = useViewSelector(({ view }) =>
+    [...view.loads.all.values()].flatMap(({ plan }) => (plan.trace === 'all' ? [] : plan.load)).join(', '),
+  );
+  if (names === '') return null;
+  return (
+    <p className="px-4 pb-1 text-center text-xs text-ink-2">
+      Keys and versions written by{' '}
+      <Button look="link" onClick={() => showTab('load')}>
+        {names}
+      </Button>{' '}
+      are not shown, because only metrics were recorded for those requests.
+    </p>
   );
 }
