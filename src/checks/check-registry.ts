@@ -3,8 +3,7 @@
 import { assert } from '../base/assert';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
-import { acknowledgedWritesKept } from './guarantees/acknowledged-writes-kept';
-import { acknowledgedWritesPresent } from './guarantees/acknowledged-writes-present';
+import { acknowledgedWritesKept, acknowledgedWritesPresent } from './guarantees/acknowledged-writes';
 import { causalMaxima } from './guarantees/causal-maxima';
 import { contextsShown } from './guarantees/contexts-shown';
 import { convergence } from './guarantees/convergence';

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
 import { answered, node, nodes, put, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn, written } from '../testing/run-check';
-import { acknowledgedWritesKept } from './acknowledged-writes-kept';
-import { acknowledgedWritesPresent } from './acknowledged-writes-present';
+import { acknowledgedWritesKept, acknowledgedWritesPresent } from './acknowledged-writes';
 
 /** Builds a trace with two concurrent blind writes, after which every replica holds only the siblings in `held`. */
 const twoBlind = (held: readonly ReturnType<typeof sibling>[]): TraceBuilder => {

@@ -5,12 +5,16 @@ import { realClock } from '../../cluster/wall-clock';
 import { connectWorker } from '../../lab/workers/worker-rpc';
 import type { CheckStage, CodeCheck } from '../coding/check';
 import type { StudentWork } from './attempt';
-import type { CheckWorker } from './code-check.worker';
 import type { Grade } from './grading';
 import type { GradingWorker } from './grading.worker';
 
 /** The sandbox's step limit does not cover the time spent inside a built-in, such as a string search. */
 const MAX_SECONDS_PER_RUN = 20;
+
+function startWorker(signal: AbortSignal) {
+  const worker = new Worker(new URL('./grading.worker.ts', import.meta.url), { type: 'module', name: 'grading' });
+  return connectWorker<GradingWorker>(worker, { label: 'grading', code: 'grading-failed', signal });
+}
 
 /** Resolves to undefined if `signal` aborts. Rejects with LabError `grading-failed`. */
 export function gradeInWorker(
@@ -18,12 +22,7 @@ export function gradeInWorker(
   signal: AbortSignal,
   onProgress: (now: Grade) => void,
 ): Promise<Grade | undefined> {
-  const worker = new Worker(new URL('./grading.worker.ts', import.meta.url), { type: 'module', name: 'grading' });
-  const { call, terminate } = connectWorker<GradingWorker>(worker, {
-    label: 'grading',
-    code: 'grading-failed',
-    signal,
-  });
+  const { call, terminate } = startWorker(signal);
   return call('grade', task.link, work, (now) => signal.aborted || onProgress(now))
     .catch((thrown: unknown) => (signal.aborted ? undefined : Promise.reject(thrown)))
     .finally(terminate);
@@ -39,12 +38,7 @@ export function checkCodeInWorker(
   signal: AbortSignal,
   onProgress: (stage: CheckStage) => void,
 ): Promise<CodeCheck | undefined> {
-  const worker = new Worker(new URL('./code-check.worker.ts', import.meta.url), { type: 'module', name: 'code check' });
-  const { call, terminate, isStopped } = connectWorker<CheckWorker>(worker, {
-    label: 'grading',
-    code: 'grading-failed',
-    signal,
-  });
+  const { call, terminate, isStopped } = startWorker(signal);
   let cancelTimeout = (): void => {};
   return new Promise<CodeCheck | undefined>((resolve, reject) => {
     const message = `Stopped after ${MAX_SECONDS_PER_RUN} seconds. Check for an infinite loop or a very slow operation.`;

@@ -1,5 +1,9 @@
-// Grading worker. Posts its progress after each seed.
+// Grades a student's commands or code off the main thread, and posts its progress.
+
+import { assert } from '../../base/assert';
 import { serveWorker } from '../../lab/workers/worker-rpc';
+import { type CheckStage, checkCode } from '../coding/check';
+import { findCodingExercise } from '../content/coding/index';
 import type { StudentWork } from './attempt';
 import { type Grade, grade, prepareGrading } from './grading';
 import { requireTask } from './task';
@@ -14,6 +18,12 @@ const api = {
       if (step.done) return step.value;
       await onProgress(step.value);
     }
+  },
+
+  check(name: string, source: string, onProgress: (stage: CheckStage) => void) {
+    const exercise = findCodingExercise(name);
+    assert(exercise !== undefined, 'the page checks only exercises that exist');
+    return checkCode(exercise, source, onProgress);
   },
 };
 

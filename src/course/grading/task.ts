@@ -1,6 +1,7 @@
 // A task is an exercise as assigned by a link, which may pin settings, change the allowed actions and hide help.
 import { LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
+import { tryParseJson } from '../../base/text/json-text';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { EXERCISES, getExercise } from '../content/exercises/index';
 import { ACTIONS, type Action, type Exercise } from '../exercises/exercise';
@@ -95,11 +96,8 @@ export const settingsOf = ({ settings, choices }: Exercise, choice: number): Set
 
 /** Parses a setting as JSON, falling back to the raw string. */
 function parseSetting(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
+  const value = tryParseJson(text);
+  return value === undefined ? text : value;
 }
 
 function parseList<Word extends string>(field: string, text: string, known: readonly Word[]): readonly Word[] {

@@ -126,7 +126,7 @@ function matchEvents(
 /** Returns an empty clock for invalid text. TLC, the TLA+ model checker, prints clocks with escaped quotes. */
 function parseClock(text: string): ReadonlyMap<string, number> {
   const clock = tryParseJson(/^\s*\{\s*\\"/.test(text) ? text.replaceAll('\\"', '"') : text);
-  const entries = Object.entries<number>(clock ?? {});
+  const entries = Object.entries((clock ?? {}) as Record<string, number>);
   return new Map(entries.every(([, count]) => Number.isInteger(count)) ? entries : []);
 }
 

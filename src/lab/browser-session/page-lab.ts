@@ -1,11 +1,12 @@
 // Manages the page's lab, one per cluster name and browser. Holds the tab lock, resumes the cluster after a reload,
 // relays events to watching tabs and sets `window.ringside`.
+
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { realClock } from '../../cluster/wall-clock';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { parseExecutor, parseSeed } from '../api/arguments';
-import type { CreateOptions, Lab, ObservableLab } from '../api/lab-api';
+import type { CreateOptions, ExecutorName, Lab, ObservableLab } from '../api/lab-api';
 import { prepareConductor } from '../conductor-client/preload-conductor';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
@@ -80,7 +81,8 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
   try {
     if (!isSecureContext) {
       onOpening?.();
-      return { state: 'open', lab: await openSimulation(name), notice: INSECURE_NOTICE };
+      // An in-process cluster has no disks, so it needs no lock.
+      return { state: 'open', lab: await playDefaultCluster(name, 'in-process'), notice: INSECURE_NOTICE };
     }
     if (!(await takeLock(name, false))) {
       let watched: ObservableLab | undefined;
@@ -139,8 +141,8 @@ async function replaceLab(config: SettingsInput, options: CreateOptions): Promis
     throw new LabError('bad-name', 'A cluster name must have 1–40 letters, digits, - or _.');
   const settings = settingsFrom(config, executor);
   if (settings.mergeFunction !== undefined) {
-    const { validateMergeFunction: checkMerge } = await import('../settings/validate-merge-function');
-    await checkMerge(settings.mergeFunction);
+    const { validateMergeFunction } = await import('../settings/validate-merge-function');
+    await validateMergeFunction(settings.mergeFunction);
   }
   const isAvailable = await takeLock(name, false).catch((thrown: unknown) => {
     // An in-process cluster has no persistent state, so it can run without a lock.
@@ -194,24 +196,19 @@ async function handleLockLost(name: string): Promise<void> {
   for (const listener of replacedListeners) listener(lab);
 }
 
-/** An in-process cluster has no disks, so it needs no lock. */
-async function openSimulation(name: string): Promise<ObservableLab> {
-  const settings = settingsFrom({}, 'in-process');
-  const lab = await openOwnedLab({ name, cluster: { settings, seed: 1, executor: 'in-process' } });
+async function playDefaultCluster(name: string, executor: ExecutorName, saved?: Pick<OpenOptions, 'resume'>) {
+  const lab = await openOwnedLab({
+    name,
+    cluster: { settings: settingsFrom({}, executor), seed: 1, executor },
+    ...saved,
+  });
   await lab.speed('auto');
   await lab.play();
   return lab;
 }
 
 async function reopen(name: string): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const settings = settingsFrom({}, 'workers');
-  const lab = await openOwnedLab({
-    name,
-    cluster: { settings, seed: 1, executor: 'workers' },
-    resume: loadResumeState(name),
-  });
-  await lab.speed('auto');
-  await lab.play();
+  const lab = await playDefaultCluster(name, 'workers', { resume: loadResumeState(name) });
   const { unreadable } = lab.opened;
   const notice =
     unreadable === undefined

@@ -33,3 +33,12 @@ export class AwaitedPromise<T> extends Promise<T> {
     return super.then(onFulfilled, onRejected);
   }
 }
+
+/** Turns a synchronous error into a rejection. An async function would do so too, but would await the result. */
+export function rejectOnThrow<T>(start: () => Promise<T>): Promise<T> {
+  try {
+    return start();
+  } catch (thrown) {
+    return Promise.reject(thrown);
+  }
+}

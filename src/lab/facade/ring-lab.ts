@@ -59,7 +59,7 @@ import {
   warnOnUnknownEvent,
   warnOnUnknownOptions,
 } from '../warnings/warnings';
-import { AwaitedPromise } from './awaited-promise';
+import { AwaitedPromise, rejectOnThrow } from './awaited-promise';
 import { CallQueue } from './call-queue';
 import { ClientPrograms } from './client-programs';
 import { LabNodes } from './lab-nodes';
@@ -210,16 +210,14 @@ export class RingLab implements ObservableLab {
   }
 
   load(options: LoadOptions = {}): Promise<LoadResult> {
-    try {
+    return rejectOnThrow(() => {
       const { load, result } = this.loads.begin(options);
       return AwaitedPromise.of(result, () => {
         if (!this.loads.isOpen(load)) return;
         if (this.current.transport === 'on-demand') this.queue.runUntilClosed(load);
         this.warnIfPaused(() => this.loads.isOpen(load));
       });
-    } catch (thrown) {
-      return Promise.reject(thrown);
-    }
+    });
   }
 
   async startLoad(options: LoadOptions = {}): Promise<string> {
@@ -230,9 +228,9 @@ export class RingLab implements ObservableLab {
 
   stopLoad = (name?: string): Promise<void> => this.loads.stop(name);
 
-  kill = (node: string): Promise<void> => this.command(() => ({ kind: 'Kill', node: this.requireNode(node) }));
-  start = (node: string): Promise<void> => this.command(() => ({ kind: 'Start', node: this.requireNode(node) }));
-  wipe = (node: string): Promise<void> => this.command(() => ({ kind: 'Wipe', node: this.requireNode(node) }));
+  kill = (node: string): Promise<void> => this.nodeCommand('Kill', node);
+  start = (node: string): Promise<void> => this.nodeCommand('Start', node);
+  wipe = (node: string): Promise<void> => this.nodeCommand('Wipe', node);
   flipBit = (node: string, file: DamagedFile): Promise<void> =>
     this.command(() => ({ kind: 'FlipBit', node: this.requireNode(node), store: parseFileStore(file) }));
   importDisk = (node: string, zip: Uint8Array): Promise<void> =>
@@ -243,12 +241,9 @@ export class RingLab implements ObservableLab {
     }));
   addNode = (options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, undefined);
   replaceNode = (node: string, options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, node);
-  removeNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'RemoveNode', node: this.requireNode(node) }));
-  pauseNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'PauseNode', node: this.requireNode(node) }));
-  resumeNode = (node: string): Promise<void> =>
-    this.command(() => ({ kind: 'ResumeNode', node: this.requireNode(node) }));
+  removeNode = (node: string): Promise<void> => this.nodeCommand('RemoveNode', node);
+  pauseNode = (node: string): Promise<void> => this.nodeCommand('PauseNode', node);
+  resumeNode = (node: string): Promise<void> => this.nodeCommand('ResumeNode', node);
   setDisk = (node: string, disk: DiskPatch): Promise<void> =>
     this.command(() => ({ kind: 'SetDisk', node: this.requireNode(node), latency: parseDiskPatch(disk) }));
 
@@ -279,7 +274,7 @@ export class RingLab implements ObservableLab {
   setLink(a: string, b: string, link: LinkPatch, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'setLink', options);
     const { oneWay = false } = options;
-    try {
+    return rejectOnThrow(() => {
       const changes = linksBetween(this.nodes.names, a, b, oneWay).map((one) => {
         const name = linkKey(one.from, one.to);
         const initial = defaultLink(this.config, this.nodes.datacenterOf(one.from), this.nodes.datacenterOf(one.to));
@@ -288,9 +283,7 @@ export class RingLab implements ObservableLab {
       });
       for (const { name, settings } of changes) this.links.set(name, settings);
       return Promise.all(changes.map(({ command }) => this.queue.submit(command))).then(() => undefined);
-    } catch (thrown) {
-      return Promise.reject(thrown);
-    }
+    });
   }
 
   message = (id: string, fate: MessageFate): Promise<void> =>
@@ -392,16 +385,15 @@ export class RingLab implements ObservableLab {
   private send(call: CallName, options: GetOptions | PutOptions, build: RequestBuilder): Promise<OperationResult> {
     warnOnUnknownOptions(this.warnings, call, options);
     const { via } = options;
+    return rejectOnThrow(() => this.request(via, build));
+  }
+
+  private request(via: string | undefined, build: RequestBuilder): Promise<OperationResult> {
     const { session } = this.opened;
     const request = requestId(`r${session === 1 ? '' : `${session}.`}${this.requests + 1}`);
-    let command: RequestCommand;
-    try {
-      const node = via === undefined ? undefined : this.requireNode(via);
-      command = { kind: 'Request', request: build(request), via: node };
-      checkQuorum(this.config, command.request.quorum);
-    } catch (thrown) {
-      return Promise.reject(thrown);
-    }
+    const node = via === undefined ? undefined : this.requireNode(via);
+    const command: RequestCommand = { kind: 'Request', request: build(request), via: node };
+    checkQuorum(this.config, command.request.quorum);
     this.requests += 1;
     const result = this.operations.expect(command.request);
     result.catch(() => undefined); // the result is never awaited if the command is rejected
@@ -419,16 +411,14 @@ export class RingLab implements ObservableLab {
 
   /** Implements `client.wait`: resolves after this much lab time. */
   private wait(labMs: number): Promise<void> {
-    try {
+    return rejectOnThrow(() => {
       this.openPort();
       const at = addTime(this.current.now, usFromMs(runLengthMs(labMs)));
       return AwaitedPromise.of(this.programs.sleepUntil(at), () => {
         this.runPrograms();
         this.warnIfPaused(() => this.current.now < at);
       });
-    } catch (thrown) {
-      return Promise.reject(thrown);
-    }
+    });
   }
 
   private runPrograms(): void {
@@ -461,11 +451,11 @@ export class RingLab implements ObservableLab {
   }
 
   private command(build: () => Command): Promise<void> {
-    try {
-      return this.queue.submit(build());
-    } catch (thrown) {
-      return Promise.reject(thrown);
-    }
+    return rejectOnThrow(() => this.queue.submit(build()));
+  }
+
+  private nodeCommand(kind: 'Kill' | 'Start' | 'Wipe' | 'RemoveNode' | 'PauseNode' | 'ResumeNode', node: string) {
+    return this.command(() => ({ kind, node: this.requireNode(node) }));
   }
 
   private openPort(): ConductorPort {

@@ -1,7 +1,7 @@
 // User actions behind buttons, shortcuts and menus. All go through the Lab API, and its errors become toasts. Actions
 // that change the cluster are disabled while the user views history.
-import type { MessageId, NodeId, RequestId } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
+import { labTime, type MessageId, type NodeId, type RequestId } from '../../base/ids';
+import { LabError, thrownMessage } from '../../base/lab-error';
 import type {
   ClientPutOptions,
   GetOptions,
@@ -13,9 +13,12 @@ import type {
   PlainValue,
 } from '../../lab/api/lab-api';
 import type { LoadOptions } from '../../lab/api/load-options';
+import type { branchOf } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
+import { clockText } from '../format/numbers';
+import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
 import { proposeMerge, safeMergeValue } from '../selectors/merge-proposal';
 import { shortfallOf } from '../selectors/quorum-shortfall';
@@ -24,10 +27,10 @@ import { changeForm } from '../state/clients';
 import { faultHistory, restoreLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { branchFromLesson, shownLesson } from '../state/lesson-player';
+import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { useUiStore } from '../state/ui-store';
+import { openDialog, useUiStore } from '../state/ui-store';
 import type { ActionRunner } from './action-runner';
-import { branchActions } from './branch-actions';
 import { nodeActions } from './node-actions';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
 import { generateFillerData, SAMPLES, type Sample } from './sample-data';
@@ -294,4 +297,51 @@ export function createSingleFlight(): <T>(key: string, start: () => Promise<T>) 
     pending.set(key, promise);
     return promise;
   };
+}
+
+/** A branch with different settings diverges at time zero. */
+const BEGINNING = labTime(0);
+
+type Changes = Parameters<typeof branchOf>[2];
+
+/** Actions that branch a new run from the displayed time. */
+function branchActions(lab: ObservableLab) {
+  const branch = async (changes: Changes, name?: string, options: OpenRunOptions = {}): Promise<boolean> => {
+    const { viewPosition } = useUiStore.getState();
+    const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
+    const { shown } = useRuns.getState();
+    try {
+      const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));
+      const run = await branchOf(lab, at, changes);
+      const settingsDiffer = describeSettingsDiff(lab.config, run.settings) !== '';
+      return await openRun(run, {
+        ...options,
+        name: name ?? `from ${clockText(at)}`,
+        fork: { run: shown, at: settingsDiffer ? BEGINNING : at },
+      });
+    } catch (thrown) {
+      showBranchError(thrown);
+      return false;
+    }
+  };
+  return {
+    branchHere: async () => void (await branch({})),
+    /** Replays the same commands from the start to the displayed time, with changed settings. */
+    branchWith: async (changes: Changes, name: string) => void (await branch(changes, name)),
+    /** Branches in process from the present, and keeps playing. The trace is the same as on workers. */
+    async continueAsSimulation() {
+      const { speed } = lab.status();
+      await lab.pause();
+      if (!(await branch({}, 'Simulation', { executor: 'in-process' }))) return;
+      const simulation = labOf(useRuns.getState().shown);
+      await simulation?.speed(speed);
+      await simulation?.play();
+    },
+  };
+}
+
+function showBranchError(thrown: unknown): void {
+  const isOver = thrown instanceof LabError && thrown.code === 'run-goes-on';
+  const newCluster = { label: 'New cluster…', onClick: () => openDialog('new-cluster') };
+  toast.error(thrownMessage(thrown), isOver ? { action: newCluster } : {});
 }

@@ -140,8 +140,6 @@ export class ClusterState {
         this.#trackMessage(event);
         return;
       case 'MessageDelivered':
-        this.inFlight.end(event.id);
-        return;
       case 'MessageLost':
         this.inFlight.end(event.id);
         return;

@@ -21,8 +21,7 @@ import { FileButton, Input } from '../../components/fields';
 import { syncProgressAcrossTabs } from '../../state/course-progress';
 import { assignmentRoute, findEnrolment } from '../../state/enrolments';
 import { lessonRoute } from '../lessons/lesson-routes';
-import { Field } from './field';
-import { HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { collectWork, enrol, restoreSubmission } from './student-work';
 import { openTextFile, saveTextFile } from './text-files';
 

@@ -26,8 +26,7 @@ import { LinkField } from '../sharing/link-field';
 import { localhostWarning } from '../sharing/run-names-and-links';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
-import { Field } from './field';
-import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { openTextFile, saveTextFile } from './text-files';
 import { useVerification } from './use-verification';
 

@@ -1,5 +1,5 @@
 // The frame of the assignment and grading pages.
-import type { DragEvent, ReactNode } from 'react';
+import { type DragEvent, type ReactNode, useId } from 'react';
 import { useRemoveShell } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
@@ -38,6 +38,24 @@ export function PageFrame({ title, onDrop, children }: PageFrameProps) {
         <h1 className="text-2xl font-semibold tracking-tight">{title}</h1>
         {children}
       </main>
+    </div>
+  );
+}
+
+interface FieldProps {
+  readonly label: string;
+  readonly children: (props: { readonly id: string; readonly className: string }) => ReactNode;
+}
+
+/** A labelled form control. */
+export function Field({ label, children }: FieldProps) {
+  const id = useId();
+  return (
+    <div className="min-w-48 flex-1">
+      <label htmlFor={id} className="mb-1 block">
+        {label}
+      </label>
+      {children({ id, className: 'min-h-8 py-1.5' })}
     </div>
   );
 }

@@ -104,11 +104,9 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
 /** Shows the values a get returned or the context a write carried, and a Resolve link if there are siblings. */
 function OutcomeLine({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
-  const choose = useUiStore((ui) => ui.choose);
-  const select = useUiStore((ui) => ui.select);
   // Resolve as the client that read the siblings, whose context covers them.
   const resolve = () => {
-    const { clients, client } = useUiStore.getState();
+    const { clients, client, select, choose } = useUiStore.getState();
     select({ selectedKey: request.key, selectedRequest: request.request });
     choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
   };

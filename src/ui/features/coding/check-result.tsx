@@ -1,12 +1,13 @@
 // The verdict of the last check, with the failing run or the explanation.
-import { errorText } from '../../../course/coding/call-text';
+
+import { Fragment } from 'react';
+import { errorText, valueText } from '../../../course/coding/call-text';
 import type { CodingExercise } from '../../../course/coding/coding-exercise';
 import { SEEDS } from '../../../course/coding/fault-runs';
-import type { Failure } from '../../../course/coding/trial';
+import type { CheckedCall, Failure } from '../../../course/coding/trial';
 import { commandText } from '../../../lab/runs/command-text';
 import { Button } from '../../components/button';
 import { clockText, countText } from '../../format/numbers';
-import { CallDetails } from './call-details';
 import type { CheckedCode } from './use-code-check';
 
 interface CheckResultProps {
@@ -68,5 +69,34 @@ function FailureDetails({ exercise, failure }: { readonly exercise: CodingExerci
         </ol>
       </details>
     </>
+  );
+}
+
+interface CallDetailsProps {
+  readonly parameters: readonly string[];
+  readonly call: Pick<CheckedCall, 'args' | 'expected'> & Partial<CheckedCall>;
+}
+
+/** The arguments of one call, the expected result and, once checked, what the student's function did. */
+export function CallDetails({
+  parameters,
+  call: { args, expected, output, error, isCorrect, logs = [] },
+}: CallDetailsProps) {
+  const detailRow = (label: string, text: string, className = '') => (
+    <Fragment key={label}>
+      <dt className="text-ink-2">{label}</dt>
+      <dd className={`whitespace-pre-wrap wrap-anywhere ${className}`}>{text}</dd>
+    </Fragment>
+  );
+  return (
+    <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-0.5 font-mono text-xs">
+      {parameters.map((name, i) => detailRow(name, valueText(args[i]).replaceAll('}, {', '},\n {')))}
+      {detailRow('Expected', valueText(expected), 'font-semibold')}
+      {isCorrect === false &&
+        output !== undefined &&
+        detailRow('Returned', valueText(output), 'font-semibold text-bad')}
+      {error !== undefined && detailRow('Error', errorText(error), 'text-bad')}
+      {logs.length > 0 && detailRow('Console', logs.join('\n'))}
+    </dl>
   );
 }

@@ -19,8 +19,7 @@ import { EventsTab } from '../inspector-panel/events-tab/events-tab';
 import { CodeEditor } from '../merging/code-editor';
 import { LabClock } from '../playback/lab-clock';
 import { PlaybackControls } from '../playback/playback-controls';
-import { CallDetails } from './call-details';
-import { CheckResult } from './check-result';
+import { CallDetails, CheckResult } from './check-result';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
 
 const NAMES = { ...STAGE_NAMES, events: 'Events' };

@@ -14,7 +14,7 @@ import { activateClient, addClient, focusClientForm } from '../../state/clients'
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
 import { INSPECTOR_TABS, openDialog, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
-import { clientRequests } from '../client-panel/client-requests';
+import { clientRequests } from '../client-panel/use-client';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 import { nodeItems } from './node-items';
 import { keysToOffer, type PaletteContext, type PaletteItem } from './palette-item';

@@ -180,15 +180,8 @@ function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
   );
 }
 
-interface ReadAllState {
-  /** Undefined while the read is pending or if the lab rejected it. */
-  readonly response: OperationResult | undefined;
-  readonly isPending: boolean;
-  readonly readAll: () => void;
-}
-
-/** Reads a key from all reachable replicas, on mount and on retry. */
-function useReadAll(client: string, key: string): ReadAllState {
+/** Reads a key from all reachable replicas, on mount and on retry. A pending or rejected read has no `response`. */
+function useReadAll(client: string, key: string) {
   const { get } = useActions();
   const [response, setResponse] = useState<OperationResult>();
   const [isPending, setPending] = useState(true);

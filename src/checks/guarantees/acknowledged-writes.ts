@@ -1,15 +1,49 @@
-// Checks that, once the cluster is healed and idle, all N home replicas hold every acknowledged put or delete, or a
-// version that supersedes it. In `cp` mode only the newest version counts.
+// The two durability checks: an acknowledged write stays on some disk, and eventually reaches all its home replicas.
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent, ResponseEvent } from '../../trace/events/event';
+import type { Dot, LabEvent, ResponseEvent, SiblingSummary } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
 import { coverageOf, describeReplica, type KeyHistory } from '../trace-model/key-history';
+import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
+/**
+ * Every acknowledged write, or a version that supersedes it, is on at least one disk as a replica or a hint. Must hold
+ * at all times, regardless of failures, partitions and hint age (rule 26).
+ */
+export function acknowledgedWritesKept(run: Run): readonly Violation[] {
+  const copies = new ReplicaTracker();
+  const nodes = new Set<NodeId>();
+  for (const event of run.events) {
+    copies.apply(event);
+    if (event.kind === 'NodeStarted') nodes.add(event.subject);
+  }
+  const siblingsAnywhere = (key: string): readonly SiblingSummary[] =>
+    [...nodes].flatMap((node) => [
+      ...(copies.replicaOn(node, key)?.siblings ?? []),
+      ...copies.hintsOf(node, key).flat(),
+    ]);
+  const has = new Map<string, (dot: Dot) => boolean>();
+  return run.events.flatMap((event) => {
+    if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') return [];
+    const { key, request, op, at } = event;
+    const history = run.histories.get(key);
+    const versions = history?.byRequest.get(request);
+    if (history === undefined || versions === undefined) return [];
+    const isKept = getOrInsert(has, key, () => coverageOf(run.settings, history, siblingsAnywhere(key)));
+    if (versions.some(({ dot }) => isKept(dot))) return [];
+    const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
+    return [{ at, key, sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more` }];
+  });
+}
+
+/**
+ * Checks that, once the cluster is healed and idle, all N home replicas hold every acknowledged put or delete, or a
+ * version that supersedes it. In `cp` mode only the newest version counts.
+ */
 export function acknowledgedWritesPresent(run: Run): readonly Violation[] {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
   return [...acknowledgedResponses(run.events).values()].flatMap((response) => {
