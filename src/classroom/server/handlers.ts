@@ -24,7 +24,7 @@ export type Handlers<Calls> = {
   readonly [Name in keyof Calls]: Calls[Name] extends (input: never) => infer Value ? Handler<Value> : never;
 };
 
-export const validatedHandler =
+const validatedHandler =
   <Input, Value>(schema: z.ZodType<Input>, handle: (input: Input) => Promise<Value>): Handler<Value> =>
   async (input) => {
     const parsed = schema.safeParse(input);
