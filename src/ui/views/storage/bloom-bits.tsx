@@ -27,7 +27,7 @@ export function BloomBits({
       {size === 'featured' && (
         <p className="mb-1 font-semibold">
           Bloom filter
-          <span className="block text-[0.75em] font-normal text-ink-2">dark: 1 · light: 0 · coloured: tested bit</span>
+          <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
         </p>
       )}
       <svg

@@ -90,7 +90,7 @@ function lessonLayoutOf(
   const top = [...(hidden.includes('log') ? [] : [log]), ...(hidden.includes('memtable') ? [] : [memtable])];
   const isWide = room.width >= 36;
   const columns = isWide ? Math.min(3, Math.max(1, ...levels.map(({ tables }) => tables.length))) : 1;
-  const listsTables = !hidden.includes('table-entries');
+  const listsTables = !hidden.includes('table-entries') && (isWide || levels.every(({ tables }) => tables.length < 3));
   const topRows = levels.length > 0 && listsTables && isWide ? Math.min(1, top.length) : top.length;
   let height =
     (topRows === 0 ? 0 : topRows * (CARD + LINE * linesOf(top) + (read ? NOTE : 0))) + (hasTrail ? 3 : 0) + 4;

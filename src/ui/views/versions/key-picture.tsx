@@ -80,7 +80,7 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const graph = width > 0 && hasGraph && (
     <VersionGraph {...{ model, textOf, width, unit, isSideways, compared, picked }} fills={isWide} onPick={toggle} />
   );
-  const lanes = width > 0 && <ReplicaLanes model={model} width={width} />;
+  const lanes = width > 0 && <ReplicaLanes model={model} width={width} isAlone={!hasGraph} />;
   const comparison = compared.length > 0 && <ClockComparison versions={compared} relation={relation} model={model} />;
   const causes = explanation && <CauseList name={model.name} explanation={explanation} />;
   // In one column, a comparison of siblings, or one that the user asked for, must be next to the graph.

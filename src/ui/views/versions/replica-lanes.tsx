@@ -15,12 +15,20 @@ import { CURRENT_LOOKS } from './version-status';
 const ROOMY = 480;
 const STATUS_WIDTH = 66;
 
-export function ReplicaLanes({ model, width }: { readonly model: KeyModel; readonly width: number }) {
+interface ReplicaLanesProps {
+  readonly model: KeyModel;
+  readonly width: number;
+  /** If the lanes are shown without the graph and are narrow, their few columns go to the steps that stored something. */
+  readonly isAlone: boolean;
+}
+
+export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
   const { select, goTo } = useUiStore.getState();
   const isRoomy = width >= ROOMY;
   const longest = Math.max(...model.home.map((node) => node.length));
   const nameWidth = Math.min(12, Math.max(3, longest)) * 7.25 + (isRoomy ? 58 : 6);
-  const layout = layoutLanes(model, width - nameWidth - STATUS_WIDTH);
+  const kept = model.steps.filter((step, i, all) => isRoomy || !isAlone || step.lanes !== all[i - 1]?.lanes);
+  const layout = layoutLanes({ ...model, steps: kept }, width - nameWidth - STATUS_WIDTH);
   const { steps, lanes, cuts, edges } = layout;
   const [left, right] = [`${(100 * nameWidth) / width}%`, `${(100 * STATUS_WIDTH) / width}%`];
   const margins = { marginLeft: left, marginRight: right };

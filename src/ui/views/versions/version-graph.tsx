@@ -34,14 +34,17 @@ const SHORT = { versions: 8, characters: 32 } as const;
 const GAP = { rank: 24, track: 8 } as const;
 /** Room for the outline of a selected box. */
 const PAD = 4;
-/** The height available to a graph that does not fill its container. */
-const DEFAULT_HEIGHT = 320;
+/** The rows available to a graph that does not fill its container. */
+const DEFAULT_ROWS = 4;
 const COMFORTABLE_WIDTH = 165;
 const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines the boxes have, and returns their preferred size. */
-function boxOf({ model: { key, settings }, textOf, width: room, fills }: VersionGraphProps, hidden: readonly string[]) {
+function boxOf(
+  { model: { key, settings, summary }, textOf, width: room, fills }: VersionGraphProps,
+  hidden: readonly string[],
+) {
   const values =
     key.versions.size > SHORT.versions ? [] : [...key.versions.values()].flatMap((one) => textOf(one) ?? []);
   const longest = Math.max(0, ...values.map(({ text }) => text.length));
@@ -53,8 +56,9 @@ function boxOf({ model: { key, settings }, textOf, width: room, fills }: Version
     value: isShort && isStructured && !hidden.includes('change'),
   };
   const width = Math.max(COMFORTABLE_WIDTH, isShort ? Math.ceil(longest * CHARACTER) + 18 : 0);
-  const isForked = [...key.holders.values()].some(({ holds }) => holds.length > 1) || key.versions.size > 2;
-  const wraps = fills && isShort && isForked && 2 * (longest * CHARACTER + 18) + GAP.track > room - 2 * PAD;
+  const merges = isShort ? [...key.versions.values()].map(({ parents }) => parents.length) : [];
+  const tracks = Math.max(summary.siblings.length, ...merges);
+  const wraps = fills && isShort && tracks > 1 && Math.min(3, tracks) * (longest * CHARACTER + 18 + GAP.track) > room;
   const lines = 2 + [...Object.values(has), wraps].filter(Boolean).length;
   const gap = hidden.includes('ancestry') ? GAP.track : GAP.rank;
   return { has, wraps, width, gap, height: BOX.frame + lines * BOX.line };
@@ -86,8 +90,9 @@ export function VersionGraph(props: VersionGraphProps) {
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
   const width = props.width - 2 * PAD;
-  const height = fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_HEIGHT;
   const box = boxOf(props, hides);
+  const height =
+    fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
   const shown = chooseVersions(props, isExpanded ? EVERYTHING : roomIn(box, width, height, isSideways), hides);
   const maxZoom = fills ? MAX_ZOOM[lessonHides === undefined ? 'lab' : 'lesson'] : 1;
   const zoom = Math.min(maxZoom, zoomOf(shown, box, width, height, isSideways));
