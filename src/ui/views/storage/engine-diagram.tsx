@@ -103,7 +103,7 @@ function lessonLayoutOf(
       (isSearched ? BLOOM_STEP + LARGE_BLOOM + 2 : read ? NOTE : 0);
     height += card * (isWide ? 1 : tables.length);
   }
-  const fitting = Math.min(isWide ? (room.width - 4) / (15 * Math.max(2, columns)) : 1, (room.height - 6) / height);
+  const fitting = Math.min(isWide ? (room.width - 4) / (16 * Math.max(2, columns)) : 1, (room.height - 6) / height);
   const rem = Math.max(0.75, Math.min(1.6, fitting));
   return {
     isWide,

@@ -36,6 +36,8 @@ const GAP = { rank: 24, track: 8 } as const;
 const PAD = 4;
 /** The rows available to a graph that does not fill its container. */
 const DEFAULT_ROWS = 4;
+/** About the width of a box over its height. */
+const TILE_ASPECT = 2.5;
 const COMFORTABLE_WIDTH = 165;
 const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
@@ -69,13 +71,17 @@ type Box = ReturnType<typeof boxOf>;
 function chooseVersions(
   { model: { key, summary }, compared }: VersionGraphProps,
   room: Room,
+  aspect: number,
   hidden: readonly string[],
 ) {
   const all = [...key.versions.values()];
   if (hidden.includes('ancestry')) {
     const held = heldBy(key.holders);
     const stored = all.filter(({ id }) => held.has(id));
-    return tileVersions(stored, Math.min(room.tracks, Math.max(2, Math.ceil(Math.sqrt(stored.length / 1.5)))));
+    return tileVersions(
+      stored,
+      Math.min(room.tracks, Math.ceil(Math.sqrt((stored.length * aspect) / TILE_ASPECT)) || 1),
+    );
   }
   const mergeBox = mergeOf(key, summary.siblings) === undefined ? 'next-put' : 'merge';
   return fitGraph(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
@@ -93,7 +99,12 @@ export function VersionGraph(props: VersionGraphProps) {
   const box = boxOf(props, hides);
   const height =
     fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
-  const shown = chooseVersions(props, isExpanded ? EVERYTHING : roomIn(box, width, height, isSideways), hides);
+  const shown = chooseVersions(
+    props,
+    isExpanded ? EVERYTHING : roomIn(box, width, height, isSideways),
+    width / Math.max(1, height),
+    hides,
+  );
   const maxZoom = fills ? MAX_ZOOM[lessonHides === undefined ? 'lab' : 'lesson'] : 1;
   const zoom = Math.min(maxZoom, zoomOf(shown, box, width, height, isSideways));
   const unit = props.unit * zoom;
