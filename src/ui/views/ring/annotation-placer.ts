@@ -106,10 +106,9 @@ export class AnnotationPlacer {
   atBand(angle: number, { width, height }: Size): Box | undefined {
     const { centre, inner, outer } = this.layout;
     const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * height) / 2;
+    const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])]; // a long label can shift and still touch its mark
     const box = [outer + 9 + half, outer + 17 + half, outer + 26 + half, inner - 5 - half]
-      .flatMap((radius) =>
-        [0, 0.06, -0.06].map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)),
-      )
+      .flatMap((radius) => turns.map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)))
       .find((each) => this.isFree(each));
     if (box !== undefined) this.obstacles.boxes.push(box);
     return box;

@@ -94,7 +94,7 @@ describe("the selected key's label", () => {
     expect(truncateMiddle('cart:alice', 26)).toBe('cart:alice');
     expect(truncateMiddle('abcdefghijklmnop', 8)).toBe('abcde…op');
     expect(truncateMiddle('👩‍👩‍👧🙂🙂🙂🙂🙂🙂🇫🇷', 4)).toBe('👩‍👩‍👧🙂…🇫🇷');
-    expect(shortToken(-1n)).toBe('0xffff…ff');
+    expect(shortToken(-1n)).toBe('−0x0000…01');
     expect(shortToken(1n)).toBe('0x0000…01');
   });
 });

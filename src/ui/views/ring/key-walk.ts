@@ -68,8 +68,8 @@ const overlaps = (
   gap: number,
 ): boolean => group.centre - before.centre < ((before.count + group.count) / 2) * gap;
 
-/** Abbreviates a token to its first and last hex digits. */
+/** Abbreviates a token to its sign and its first and last hex digits. Values then rise clockwise from the top. */
 export function shortToken(token: bigint): string {
-  const hex = BigInt.asUintN(64, token).toString(16).padStart(16, '0');
-  return `0x${hex.slice(0, 4)}…${hex.slice(-2)}`;
+  const hex = (token < 0n ? -token : token).toString(16).padStart(16, '0');
+  return `${token < 0n ? '−' : ''}0x${hex.slice(0, 4)}…${hex.slice(-2)}`;
 }
