@@ -99,7 +99,7 @@ export class ByteWriter {
   hex(digits: string): this {
     this.reserve(digits.length / 2);
     for (let i = 0; i < digits.length; i += 2)
-      this.bytes[this.used++] = 16 * digitOf(digits, i) + digitOf(digits, i + 1);
+      this.bytes[this.used++] = 16 * hexDigitAt(digits, i) + hexDigitAt(digits, i + 1);
     return this;
   }
 
@@ -125,7 +125,7 @@ export class ByteWriter {
 }
 
 // The low four bits of the character code are the value for 0–9, and the value minus 9 for a–f and A–F.
-const digitOf = (hex: string, index: number): number => {
+const hexDigitAt = (hex: string, index: number): number => {
   const code = hex.charCodeAt(index);
   return (code & 0xf) + (code > 0x39 ? 9 : 0);
 };

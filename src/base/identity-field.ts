@@ -12,10 +12,10 @@ type Fields = Readonly<Record<string, unknown>>;
  */
 export function findIdentityField(arrays: readonly Items[]): string | undefined {
   const items = arrays.flat();
-  if (!items.every(isFields)) return undefined;
+  if (!items.every(isPlainObject)) return undefined;
   return Object.keys(items[0] ?? {})
-    .filter((field) => rankOf(field) >= 0)
-    .sort((a, b) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1))
+    .filter((field) => identityFieldRank(field) >= 0)
+    .sort((a, b) => identityFieldRank(a) - identityFieldRank(b) || (a < b ? -1 : 1))
     .find(
       (field) => items.every((item) => hasIdentity(item, field)) && arrays.every((array) => areDistinct(array, field)),
     );
@@ -24,9 +24,10 @@ export function findIdentityField(arrays: readonly Items[]): string | undefined 
 /** REQUIRES: `field` was returned by `findIdentityField`. */
 export const itemIdentity = (item: unknown, field: string): string => String((item as Fields)[field]);
 
-const rankOf = (field: string): number => IDENTITY_FIELDS.indexOf(field.toLowerCase());
+const identityFieldRank = (field: string): number => IDENTITY_FIELDS.indexOf(field.toLowerCase());
 
-const isFields = (item: unknown): item is Fields => typeof item === 'object' && item !== null && !Array.isArray(item);
+const isPlainObject = (item: unknown): item is Fields =>
+  typeof item === 'object' && item !== null && !Array.isArray(item);
 
 const hasIdentity = (item: Fields, field: string): boolean =>
   Object.hasOwn(item, field) &&

@@ -22,10 +22,10 @@ function bucketMidpointUs(bucket: number): number {
 
 export const histogramOf = (counts: ReadonlyMap<number, number>): Histogram => [...counts].sort(([a], [b]) => a - b);
 
-export const addHistograms = (histograms: readonly Histogram[]): Histogram => histograms.reduce(sumOf, []);
+export const addHistograms = (histograms: readonly Histogram[]): Histogram => histograms.reduce(addTwoHistograms, []);
 
 /** Adds two histograms. Unchanged pairs are shared to save memory, because every state snapshot keeps its own sum. */
-function sumOf(one: Histogram, other: Histogram): Histogram {
+function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   const pairs = new Map(one.map((pair) => [pair[0], pair]));
   for (const pair of other) {
     const [bucket, count] = pair;

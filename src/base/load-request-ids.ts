@@ -5,7 +5,7 @@ const LOAD_PREFIX = 'load';
 const METRICS_ONLY_PREFIX = '~';
 
 /** Returns an ID such as `load1/n3/17`. Metrics-only requests get a `~` prefix and are left out of the trace. */
-export const loadRequest = (load: RequestId, node: string, number: number, traced: boolean): RequestId =>
+export const loadRequestId = (load: RequestId, node: string, number: number, traced: boolean): RequestId =>
   requestId(`${traced ? '' : METRICS_ONLY_PREFIX}${load}/${node}/${number}`);
 
 /** True for a load generator request that appears in the trace. */

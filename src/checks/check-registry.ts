@@ -3,23 +3,23 @@
 import { assert } from '../base/assert';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
-import { acknowledgedWritesKept, acknowledgedWritesPresent } from './guarantees/acknowledged-writes';
-import { causalMaxima } from './guarantees/causal-maxima';
-import { contextsShown } from './guarantees/contexts-shown';
-import { convergence } from './guarantees/convergence';
-import { countersUnique } from './guarantees/counters-unique';
-import { datacenterTopology } from './guarantees/datacenter-topology';
-import { durableBeforeAnswer } from './guarantees/durable-before-answer';
-import { gossipSanity } from './guarantees/gossip-sanity';
-import { handedOffEverywhere } from './guarantees/handed-off-everywhere';
-import { hintAccounting } from './guarantees/hint-accounting';
-import { linearizability } from './guarantees/linearizability';
-import { merkleAgreement } from './guarantees/merkle-agreement';
-import { phantomValues } from './guarantees/phantom-values';
-import { putReplacesCovered } from './guarantees/put-replaces-covered';
-import { quorumAccounting } from './guarantees/quorum-accounting';
-import { resurrection } from './guarantees/resurrection';
-import { monotonicReads, readYourWrites } from './guarantees/session-guarantees';
+import { checkAcknowledgedWritesKept, checkAcknowledgedWritesPresent } from './guarantees/acknowledged-writes';
+import { checkCausalMaxima } from './guarantees/causal-maxima';
+import { checkContextsShown } from './guarantees/contexts-shown';
+import { checkConvergence } from './guarantees/convergence';
+import { checkCountersUnique } from './guarantees/counters-unique';
+import { checkDatacenterTopology } from './guarantees/datacenter-topology';
+import { checkDurableBeforeResponse } from './guarantees/durable-before-answer';
+import { checkGossipSanity } from './guarantees/gossip-sanity';
+import { checkHandedOffEverywhere } from './guarantees/handed-off-everywhere';
+import { checkHintAccounting } from './guarantees/hint-accounting';
+import { checkLinearizability } from './guarantees/linearizability';
+import { checkMerkleAgreement } from './guarantees/merkle-agreement';
+import { checkPhantomValues } from './guarantees/phantom-values';
+import { checkPutReplacesCovered } from './guarantees/put-replaces-covered';
+import { checkQuorumAccounting } from './guarantees/quorum-accounting';
+import { checkNoResurrection } from './guarantees/resurrection';
+import { checkMonotonicReads, checkReadYourWrites } from './guarantees/session-guarantees';
 import { type Run, runOf } from './trace-model/run';
 import { type Check, MAX_VIOLATIONS, type Verdict } from './trace-model/verdict';
 import { withoutExcusedWrites } from './trace-model/write-durability';
@@ -54,26 +54,30 @@ const anyOf =
     return undefined;
   };
 
-const notRepaired: Exemption = ({ settings: { readRepair, antiEntropy } }) =>
+const exemptWithoutRepair: Exemption = ({ settings: { readRepair, antiEntropy } }) =>
   readRepair || antiEntropy
     ? undefined
     : 'nothing repairs a replica that missed a write: readRepair and antiEntropy are off';
 
 /** A `cp` read stops at a majority, so read repair alone can miss newer data on another replica. */
-const notCompared: Exemption = (run) => {
+const exemptWithoutAntiEntropy: Exemption = (run) => {
   const { consistency, antiEntropy } = run.settings;
-  if (consistency !== 'cp' || antiEntropy) return notRepaired(run);
+  if (consistency !== 'cp' || antiEntropy) return exemptWithoutRepair(run);
   return 'a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off';
 };
 
-const tooManyDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses }) =>
+const exemptAfterDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses }) =>
   losses < w ? undefined : `${losses} disks were lost or damaged, and W is ${w}`;
 
 /**
  * Linearizability survives fewer than min(R, W) disk losses, because a node rebuilds before serving reads. A lost disk
  * also loses the ring state, so if the ring changes, only a minority of N may be lost.
  */
-const notLinearizable: Exemption = ({ settings: { consistency, n, r, w }, diskLosses: losses, ringChanges }) => {
+const exemptIfNotLinearizable: Exemption = ({
+  settings: { consistency, n, r, w },
+  diskLosses: losses,
+  ringChanges,
+}) => {
   if (consistency !== 'cp') return `'${consistency}' does not guarantee it`;
   if (ringChanges && losses > (n - 1) / 2)
     return `${losses} disks were lost or damaged while the ring changed, and N is ${n}`;
@@ -81,15 +85,15 @@ const notLinearizable: Exemption = ({ settings: { consistency, n, r, w }, diskLo
   return losses < quorum ? undefined : `${losses} disks were lost or damaged, and the smaller of R and W is ${quorum}`;
 };
 
-const plainClocks: Exemption = ({ settings: { versioning, consistency } }) =>
+const exemptWithPlainClocks: Exemption = ({ settings: { versioning, consistency } }) =>
   versioning === 'plain' && consistency !== 'cp'
     ? 'plain clocks cannot tell which sibling a context covers'
     : undefined;
 
-const lastWriteWins: Exemption = ({ settings: { conflicts } }) =>
+const exemptWithLastWriteWins: Exemption = ({ settings: { conflicts } }) =>
   conflicts === 'last-write-wins' ? 'last-write-wins orders writes only by node timestamps' : undefined;
 
-const truncatedClocks: Exemption = ({ clockCuts: cuts }) =>
+const exemptIfClocksTruncated: Exemption = ({ clockCuts: cuts }) =>
   cuts === 0
     ? undefined
     : `vector clocks were truncated to clockLimit ${cuts} times, so superseded versions can return as false siblings`;
@@ -98,80 +102,93 @@ const truncatedClocks: Exemption = ({ clockCuts: cuts }) =>
  * A truncated clock no longer shows which versions a replica has seen. `cp` and last-write-wins do not need the clock
  * for that.
  */
-const truncatedSiblingClocks: Exemption = (run) =>
-  run.settings.consistency === 'cp' || run.settings.conflicts === 'last-write-wins' ? undefined : truncatedClocks(run);
+const exemptIfSiblingClocksTruncated: Exemption = (run) =>
+  run.settings.consistency === 'cp' || run.settings.conflicts === 'last-write-wins'
+    ? undefined
+    : exemptIfClocksTruncated(run);
 
-const newestVersionOnly: Exemption = ({ settings: { consistency } }) =>
+const exemptForRegisters: Exemption = ({ settings: { consistency } }) =>
   consistency === 'cp' ? 'a register shows its newest version only' : undefined;
 
 const CHECKS: readonly CheckDefinition[] = [
   {
     name: 'acknowledged-writes-kept',
     rules: [10, 34],
-    check: acknowledgedWritesKept,
+    check: checkAcknowledgedWritesKept,
     perWrite: true,
-    unless: anyOf(lastWriteWins, tooManyDiskLosses),
+    unless: anyOf(exemptWithLastWriteWins, exemptAfterDiskLosses),
   },
   {
     name: 'acknowledged-writes-present',
     rules: [10, 26, 30],
-    check: acknowledgedWritesPresent,
+    check: checkAcknowledgedWritesPresent,
     perWrite: true,
     onceHealed: true,
-    unless: anyOf(lastWriteWins, notRepaired, tooManyDiskLosses),
+    unless: anyOf(exemptWithLastWriteWins, exemptWithoutRepair, exemptAfterDiskLosses),
   },
   {
     name: 'causal-maxima',
     rules: [9, 13],
-    check: causalMaxima,
-    unless: anyOf(lastWriteWins, plainClocks, truncatedClocks),
+    check: checkCausalMaxima,
+    unless: anyOf(exemptWithLastWriteWins, exemptWithPlainClocks, exemptIfClocksTruncated),
   },
   {
     name: 'contexts-shown',
     rules: [8],
-    check: contextsShown,
-    unless: anyOf(lastWriteWins, newestVersionOnly, truncatedClocks),
+    check: checkContextsShown,
+    unless: anyOf(exemptWithLastWriteWins, exemptForRegisters, exemptIfClocksTruncated),
   },
-  { name: 'convergence', rules: [11, 27, 30], check: convergence, onceHealed: true, unless: notCompared },
-  { name: 'counters-unique', rules: [15], check: countersUnique },
-  { name: 'datacenter-topology', rules: [41, 42, 43, 44], check: datacenterTopology, needsDatacenters: true },
-  { name: 'durable-before-answer', rules: [10, 34], check: durableBeforeAnswer, unless: truncatedSiblingClocks },
-  { name: 'gossip-sanity', rules: [22, 23, 24], check: gossipSanity, withoutRequests: true },
+  {
+    name: 'convergence',
+    rules: [11, 27, 30],
+    check: checkConvergence,
+    onceHealed: true,
+    unless: exemptWithoutAntiEntropy,
+  },
+  { name: 'counters-unique', rules: [15], check: checkCountersUnique },
+  { name: 'datacenter-topology', rules: [41, 42, 43, 44], check: checkDatacenterTopology, needsDatacenters: true },
+  {
+    name: 'durable-before-answer',
+    rules: [10, 34],
+    check: checkDurableBeforeResponse,
+    unless: exemptIfSiblingClocksTruncated,
+  },
+  { name: 'gossip-sanity', rules: [22, 23, 24], check: checkGossipSanity, withoutRequests: true },
   {
     name: 'handed-off-everywhere',
     rules: [32],
-    check: handedOffEverywhere,
-    unless: truncatedSiblingClocks,
+    check: checkHandedOffEverywhere,
+    unless: exemptIfSiblingClocksTruncated,
   },
-  { name: 'hint-accounting', rules: [26], check: hintAccounting },
-  { name: 'linearizability', rules: [18], check: linearizability, unless: notLinearizable },
-  { name: 'merkle-agreement', rules: [29], check: merkleAgreement },
+  { name: 'hint-accounting', rules: [26], check: checkHintAccounting },
+  { name: 'linearizability', rules: [18], check: checkLinearizability, unless: exemptIfNotLinearizable },
+  { name: 'merkle-agreement', rules: [29], check: checkMerkleAgreement },
   {
     name: 'monotonic-reads',
     rules: [18],
-    check: monotonicReads,
-    unless: anyOf(notLinearizable, truncatedClocks),
+    check: checkMonotonicReads,
+    unless: anyOf(exemptIfNotLinearizable, exemptIfClocksTruncated),
   },
-  { name: 'phantom-values', rules: [37], check: phantomValues },
+  { name: 'phantom-values', rules: [37], check: checkPhantomValues },
   {
     name: 'put-replaces-covered',
     rules: [9],
-    check: putReplacesCovered,
-    unless: lastWriteWins,
+    check: checkPutReplacesCovered,
+    unless: exemptWithLastWriteWins,
   },
   {
     name: 'quorum-accounting',
     rules: [16, 17, 20, 38, 39, 40, 44, 45],
-    check: quorumAccounting,
-    unless: truncatedSiblingClocks,
+    check: checkQuorumAccounting,
+    unless: exemptIfSiblingClocksTruncated,
   },
-  { name: 'read-your-writes', rules: [18], check: readYourWrites, unless: notLinearizable },
+  { name: 'read-your-writes', rules: [18], check: checkReadYourWrites, unless: exemptIfNotLinearizable },
   {
     name: 'resurrection',
     rules: [28],
-    check: resurrection,
+    check: checkNoResurrection,
     onceHealed: true,
-    unless: anyOf(lastWriteWins, plainClocks, notRepaired, truncatedClocks),
+    unless: anyOf(exemptWithLastWriteWins, exemptWithPlainClocks, exemptWithoutRepair, exemptIfClocksTruncated),
   },
 ];
 

@@ -8,7 +8,7 @@ import type { Finding } from '../swarm/finding';
 import { generatePlan, type PlanOptions } from '../swarm/generate-plan';
 import { minimise } from '../swarm/minimise';
 import type { Plan } from '../swarm/plan';
-import { checkPlan, reportOf, runSeed, type SeedReport } from '../swarm/run-seed';
+import { checkPlan, runAndReport, runSeed, type SeedReport } from '../swarm/run-seed';
 import { writeText } from './files';
 import type { Invocation, SubcommandMain } from './subcommand';
 import { parseSwarmArguments, readPlanFile, type SwarmArguments, wholeNumber } from './swarm-arguments';
@@ -121,7 +121,7 @@ const planText = ({ steps, ...rest }: Plan): string =>
   `${JSON.stringify(rest).slice(0, -1)},"steps":[\n${steps.map((step) => JSON.stringify(step)).join(',\n')}\n]}\n`;
 
 async function replay(path: string, { as }: Invocation): Promise<void> {
-  const { findings, requests, events } = reportOf(await readPlanFile(path));
+  const { findings, requests, events } = runAndReport(await readPlanFile(path));
   console.log(`${requests} requests, ${events} events`);
   if (findings.length === 0) console.log('No violations found.');
   else {

@@ -18,7 +18,7 @@ export type { MergeCheckInput, MergeCheckOptions, MergeReport };
 export const checkMerge: (input: MergeCheckInput, options?: MergeCheckOptions) => Promise<MergeReport> = runMergeCheck;
 
 export interface ClusterTestOptions {
-  /** Default 1. */
+  /** The seed of the first run. Default 1. */
   readonly seed?: number;
   /** Number of consecutive seeds to run, starting at `seed` and stopping at the first failure. Default 1. */
   readonly seeds?: number;
@@ -67,9 +67,9 @@ async function withReproduction(thrown: unknown, lab: Lab, page: string): Promis
   if (!(thrown instanceof Error) || lab.status().phase !== 'open') return thrown;
   const { message, stack } = thrown;
   const extended = `${message}\n\n${await reproductionText(lab, page)}\n`;
-  write(thrown, 'message', extended);
+  setErrorField(thrown, 'message', extended);
   if (stack !== undefined)
-    write(
+    setErrorField(
       thrown,
       'stack',
       stack.replace(message, () => extended),
@@ -78,7 +78,7 @@ async function withReproduction(thrown: unknown, lab: Lab, page: string): Promis
 }
 
 /** Uses defineProperty because a DOMException's message is read-only. A frozen error is left unchanged. */
-const write = (thrown: Error, field: 'message' | 'stack', text: string): boolean =>
+const setErrorField = (thrown: Error, field: 'message' | 'stack', text: string): boolean =>
   Reflect.defineProperty(thrown, field, { value: text, writable: true, configurable: true });
 
 async function reproductionText(lab: Lab, page: string): Promise<string> {

@@ -66,7 +66,7 @@ export interface BootSpec extends RingBootSpec {
   /** True if the write-ahead log is truncated and durable writes were lost. */
   readonly logWasCut: boolean;
   readonly random: RandomStream;
-  /** Set only by tests. */
+  /** Overrides of the size limits, set only by tests. */
   readonly limits?: Partial<Limits> | undefined;
   /** The compiled `settings.mergeFunction`. */
   readonly ownMerge?: CustomMerge | undefined;
@@ -75,7 +75,10 @@ export interface BootSpec extends RingBootSpec {
 }
 
 export interface PreparedBoot {
-  /** Must be durable before the node starts. If the disk is full, the host passes the reason to `start` instead. */
+  /**
+   * Start-up writes that must be durable before the node starts. If the disk is full, the host passes the reason to
+   * `start` instead.
+   */
   readonly writes: readonly WriteEntry[];
   readonly node: ProtocolNode;
   readonly freshDisk: boolean;
@@ -92,15 +95,15 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   );
   const freshIdentity = incarnation === 1 ? spec.self : `${spec.self}~${incarnation}`;
   const identity =
-    storedIdentity === undefined ? freshIdentity : identityAfter(spec, incarnation, decodeText(storedIdentity));
+    storedIdentity === undefined ? freshIdentity : chooseIdentity(spec, incarnation, decodeText(storedIdentity));
   const merkleIndex = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
   const { hints, tombstones, purged, events } = indexRecoveredRecords(spec.recovered, merkleIndex);
-  const numberIn = (name: string): number => {
+  const storedNumber = (name: string): number => {
     const stored = records.get(name);
     return stored === undefined ? 0 : decodeNumber(stored);
   };
-  const counterFloor = numberIn(FLOOR_KEY);
-  const fallbackActors = numberIn(FALLBACK_ACTORS_KEY);
+  const counterFloor = storedNumber(FLOOR_KEY);
+  const fallbackActors = storedNumber(FALLBACK_ACTORS_KEY);
   const freshDisk = storedIdentity === undefined;
   const dataLoss = detectDataLoss(spec, records.get(REBUILDING_KEY), freshDisk);
   const ringState = recoverRingState(spec.settings, records.get(RING_KEY), freshDisk && spec.hasStored, {
@@ -148,7 +151,7 @@ interface RecoveredState {
 // loses only writes that no other node has seen. A disk without an ID (new, wiped or imported) gets one from the
 // incarnation, which never repeats. So does a disk with a truncated log, which may have lost published counters or a
 // newer ID. Losing a single key changes the ID at run time (unreadable-records.ts, ownership-handoff.ts).
-function identityAfter({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
+function chooseIdentity({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
   if (!logWasCut) return stored;
   probe('identity-after-cut-log');
   return `${self}~${incarnation}`;

@@ -49,7 +49,7 @@ export interface Core {
   readonly unownedKeys: UnownedKeyState;
   readonly random: RandomStream;
   readonly versioning: Versioning;
-  /** Set only with `settings.customFunction`. */
+  /** The user's replacement for a protocol decision; set only with `settings.customFunction`. */
   readonly overrides?: Overrides;
   /** Lab time of the input being handled. */
   now: LabTime;

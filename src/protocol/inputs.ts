@@ -29,7 +29,7 @@ export type ClientRequest<Context = Clock | undefined> = {
   readonly key: string;
   /** The client's name, if it has one. */
   readonly client?: string | undefined;
-  /** Absent if the request uses the cluster's R or W. */
+  /** The request's own quorum; absent if it uses the cluster's R or W. */
   readonly quorum?: QuorumOptions | undefined;
 } & (
   | {
@@ -62,7 +62,7 @@ export type StorageResult =
   | { readonly kind: 'Read'; readonly values: readonly (Uint8Array | undefined)[] }
   | {
       readonly kind: 'Scanned';
-      /** In the order of the keys. */
+      /** The scanned records, in key order. */
       readonly records: readonly StoredRecord[];
       /** The key after which the scan continues; undefined at the end. */
       readonly next: string | undefined;

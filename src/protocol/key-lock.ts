@@ -20,27 +20,27 @@ export interface LockedKey {
 }
 
 /**
- * Runs `work` once it has the key's lock. If the queue is full because the disk cannot keep up, calls `full`
+ * Runs `work` once it has the key's lock. If the queue is full because the disk cannot keep up, calls `onQueueFull`
  * immediately instead.
  */
-export function withKeyLock(core: Core, key: string, work: (lock: LockedKey) => void, full: () => void): void {
+export function withKeyLock(core: Core, key: string, work: (lock: LockedKey) => void, onQueueFull: () => void): void {
   const lock = core.locks.get(key);
   if (lock !== undefined) {
     if (lock.waiting.length < MAX_WAITING) {
-      lock.waiting.push(() => begin(core, key, lock, work));
+      lock.waiting.push(() => runWithLock(core, key, lock, work));
       return;
     }
     if (lock.refused === 0) trace(core, { kind: 'KeyOverloaded', key, limit: MAX_WAITING });
     lock.refused += 1;
-    full();
+    onQueueFull();
     return;
   }
   const taken: KeyLock = { waiting: [], refused: 0 };
   core.locks.set(key, taken);
-  begin(core, key, taken, work);
+  runWithLock(core, key, taken, work);
 }
 
-const begin = (core: Core, key: string, lock: KeyLock, work: (lock: LockedKey) => void): void =>
+const runWithLock = (core: Core, key: string, lock: KeyLock, work: (lock: LockedKey) => void): void =>
   new LockHolder(core, key, lock).begin(work);
 
 class LockHolder implements LockedKey {
@@ -64,7 +64,7 @@ class LockHolder implements LockedKey {
   }
 
   read(records: readonly string[], then: (result: StorageResult) => void): void {
-    this.#expectStep();
+    this.#beginStep();
     read(this.core, records, (result) => {
       then(result);
       this.#endStep();
@@ -72,7 +72,7 @@ class LockHolder implements LockedKey {
   }
 
   write(batch: readonly WriteEntry[], release: () => void, then?: () => void): void {
-    this.#expectStep();
+    this.#beginStep();
     write(this.core, batch, release, () => {
       then?.();
       this.#endStep();
@@ -80,17 +80,17 @@ class LockHolder implements LockedKey {
   }
 
   whenFree(then: () => void): void {
-    this.#expectHeld();
+    this.#assertHeld();
     this.#afterwards ??= [];
     this.#afterwards.push(then);
   }
 
-  #expectStep(): void {
-    this.#expectHeld();
+  #beginStep(): void {
+    this.#assertHeld();
     this.#steps += 1;
   }
 
-  #expectHeld(): void {
+  #assertHeld(): void {
     assert(this.#steps > 0, 'the key must still be locked');
   }
 

@@ -39,7 +39,7 @@ import { startAntiEntropy } from './repair/anti-entropy-cycle';
 import { onCompareMerkle, onExchangeCopies, onListBucket } from './repair/anti-entropy-peer';
 import { onSendCopies, onStreamCopies, tickRebuild } from './repair/rebuilding';
 import type { DataLossCause } from './repair/rebuilding-state';
-import { requestTailUs } from './repair/tombstone';
+import { maxRequestLifetimeUs } from './repair/tombstone';
 import {
   onAcknowledgeReap,
   onAnswerTombstone,
@@ -103,7 +103,7 @@ export function createProtocolNode(
       core.hearingSince = now;
       startRing(core);
       startGossip(core);
-      core.tombstones.holdUntil(now + requestTailUs(core.settings));
+      core.tombstones.holdUntil(now + maxRequestLifetimeUs(core.settings));
       startAntiEntropy(core, hasLostData);
       if (dataLoss !== undefined) beginRebuilding(core, dataLoss);
       return core.outputs;

@@ -1,8 +1,10 @@
 // Sloppy and strict quorums. Kept out of settings.ts so that nodes do not have to load the validation schema.
 import type { Settings } from './settings';
 
-/** Fallbacks count towards a quorum (rule 17). */
+/** True if fallbacks count towards a quorum (rule 17). */
 export const isSloppy = (settings: Settings): boolean => settings.consistency === 'ap' && settings.hintedHandoff;
 
-/** Only home replicas count towards a quorum, and they reject coordinators with an older ring (rules 18, 19). */
+/**
+ * True if only home replicas count towards a quorum. They then reject coordinators with an older ring (rules 18, 19).
+ */
 export const isStrict = (settings: Settings): boolean => settings.consistency !== 'ap';

@@ -61,9 +61,9 @@ export interface RequestQuorum {
 export const countsOnlyHomeReplicas = (option: QuorumOption): boolean => option === 'pr' || option === 'pw';
 
 const majorityOf = (replicas: number): number => Math.floor(replicas / 2) + 1;
-const totalOf = (counts: readonly ReplicaCount[]): number => counts.reduce((sum, { needed }) => sum + needed, 0);
+const totalNeeded = (counts: readonly ReplicaCount[]): number => counts.reduce((sum, { needed }) => sum + needed, 0);
 
-function countsOf({ n, replicasPerDc = {} }: Settings, level: QuorumLevel, localDc?: string): ReplicaCount[] {
+function replicaCountsFor({ n, replicasPerDc = {} }: Settings, level: QuorumLevel, localDc?: string): ReplicaCount[] {
   if (typeof level === 'number') return [{ needed: level }];
   if (level !== 'local_quorum' && level !== 'each_quorum')
     return [{ needed: { one: 1, quorum: majorityOf(n), all: n }[level] }];
@@ -80,15 +80,15 @@ export function resolveQuorum(
   localDc: string | undefined,
 ): RequestQuorum {
   const conditionsOf = (option: QuorumOption, level: QuorumLevel): QuorumCondition[] =>
-    countsOf(settings, level, localDc).map((count) => ({ ...count, option, level }));
+    replicaCountsFor(settings, level, localDc).map((count) => ({ ...count, option, level }));
   const [anyOption, homeOption] = OPTIONS[op];
   const any = conditionsOf(anyOption, given[anyOption] ?? settings[anyOption]);
   const home = conditionsOf(homeOption, given[homeOption] ?? 0);
-  return { needed: Math.max(totalOf(any), totalOf(home)), conditions: [...any, ...home] };
+  return { needed: Math.max(totalNeeded(any), totalNeeded(home)), conditions: [...any, ...home] };
 }
 
 /** Returns the request's own R or W if it has one, else the cluster's. */
-export const neededFor = (settings: Settings, op: RequestKind, quorum: RequestQuorum | undefined): number =>
+export const quorumSizeFor = (settings: Settings, op: RequestKind, quorum: RequestQuorum | undefined): number =>
   quorum?.needed ?? (op === 'get' ? settings.r : settings.w);
 
 /** Throws LabError `bad-quorum` if a level is malformed or not allowed in this cluster. */
@@ -123,7 +123,7 @@ function weakeningError(settings: Settings, option: QuorumOption, level: QuorumL
   if (!isStrict(settings) || countsOnlyHomeReplicas(option)) return undefined;
   const { consistency, n, r, w, replicasPerDc } = settings;
   const entryDcs = replicasPerDc === undefined ? [undefined] : Object.keys(replicasPerDc);
-  const fewest = Math.min(...entryDcs.map((dc) => totalOf(countsOf(settings, level, dc))));
+  const fewest = Math.min(...entryDcs.map((dc) => totalNeeded(replicaCountsFor(settings, level, dc))));
   const required = Math.min(r, w);
   if (fewest >= required) return undefined;
   const guarantee = consistency === 'cp' ? `at least ${required} to stay linearizable` : 'all of them';

@@ -91,7 +91,7 @@ export function decodeActor(bytes: Uint8Array): FallbackActor {
   return { epoch: reader.number(), counter: reader.number() };
 }
 
-export const encodeHint = ({ storedAtMs, set }: Hint): Uint8Array => encodeDated(storedAtMs, set);
+export const encodeHint = ({ storedAtMs, set }: Hint): Uint8Array => encodeTimestampedSet(storedAtMs, set);
 
 export function decodeHint(bytes: Uint8Array): Hint {
   const reader = new RecordReader(bytes);
@@ -103,14 +103,14 @@ interface PurgedTombstone {
   readonly tombstone: VersionSet;
 }
 
-export const encodePurged = ({ atMs, tombstone }: PurgedTombstone): Uint8Array => encodeDated(atMs, tombstone);
+export const encodePurged = ({ atMs, tombstone }: PurgedTombstone): Uint8Array => encodeTimestampedSet(atMs, tombstone);
 
 export function decodePurged(bytes: Uint8Array): PurgedTombstone {
   const reader = new RecordReader(bytes);
   return { atMs: reader.number(), tombstone: readSet(reader) };
 }
 
-function encodeDated(atMs: number, set: VersionSet): Uint8Array {
+function encodeTimestampedSet(atMs: number, set: VersionSet): Uint8Array {
   writeSet(scratch.restart().varint(atMs), set);
   return scratch.take();
 }

@@ -16,28 +16,28 @@ export const MAX_WORKER_NODES = 64;
 const MERKLE_BUCKETS: readonly number[] = [4, 8, 16, 32, 64, 128, 256, 512, 1024];
 const NODE_NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,31}$/;
 
-const byteCount = (name: string, min: number) =>
+const byteCountSchema = (name: string, min: number) =>
   z
     .number()
     .int(`${name} must be a whole number`)
     .min(min, `${name} must be at least ${min}`)
     .max(64 * 1024 * 1024, `${name} must be at most 64 MiB`);
 
-const milliseconds = (what: string) =>
+const millisecondsSchema = (what: string) =>
   z.number(`${what} must be a number of milliseconds`).positive(`${what} must be more than 0 ms`);
 
 export const latencySchema = exactObject('setting', {
-  minMs: milliseconds('the minimum latency').min(0.001, 'the minimum latency must be at least 0.001 ms'),
-  maxMs: milliseconds('the maximum latency'),
+  minMs: millisecondsSchema('the minimum latency').min(0.001, 'the minimum latency must be at least 0.001 ms'),
+  maxMs: millisecondsSchema('the maximum latency'),
 }).refine((range) => range.minMs <= range.maxMs, 'the minimum latency must not exceed the maximum');
 
-const probability = (what: string) =>
+const probabilitySchema = (what: string) =>
   z.number().min(0, `${what} is a probability, 0 to 1`).max(1, `${what} is a probability, 0 to 1`);
 
 export const linkSchema = exactObject('setting', {
   latency: latencySchema.default({ minMs: 5, maxMs: 15 }),
-  loss: probability('loss').default(0),
-  duplicate: probability('duplicate').default(0),
+  loss: probabilitySchema('loss').default(0),
+  duplicate: probabilitySchema('duplicate').default(0),
 });
 
 const INTER_DC_LATENCY = { minMs: 35, maxMs: 45 };
@@ -118,19 +118,19 @@ const settingsSchema = exactObject('setting', {
   antiEntropy: z.boolean().default(true),
   hintedHandoff: z.boolean().default(true),
   tombstoneReap: z.enum(['confirmed', 'grace-only']).default('confirmed'),
-  gossipIntervalMs: milliseconds('gossipIntervalMs').default(1000),
+  gossipIntervalMs: millisecondsSchema('gossipIntervalMs').default(1000),
   fanout: z.number().int().min(1).max(64).default(3),
-  suspectAfterMs: milliseconds('suspectAfterMs').default(5000),
+  suspectAfterMs: millisecondsSchema('suspectAfterMs').default(5000),
   confirmations: z.number().int().min(1).max(64).default(2),
-  hintWindowMs: milliseconds('hintWindowMs').default(3 * 3_600_000),
+  hintWindowMs: millisecondsSchema('hintWindowMs').default(3 * 3_600_000),
   hintLimit: z
     .number()
     .int('hintLimit must be a whole number of hints')
     .min(1, 'hintLimit must be at least 1')
     .max(1_000_000, 'hintLimit must be at most 1000000')
     .default(10_000),
-  tombstoneGraceMs: milliseconds('tombstoneGraceMs').default(10 * 86_400_000),
-  antiEntropyIntervalMs: milliseconds('antiEntropyIntervalMs').default(10_000),
+  tombstoneGraceMs: millisecondsSchema('tombstoneGraceMs').default(10 * 86_400_000),
+  antiEntropyIntervalMs: millisecondsSchema('antiEntropyIntervalMs').default(10_000),
   merkleBuckets: z
     .number()
     .refine(
@@ -138,15 +138,15 @@ const settingsSchema = exactObject('setting', {
       `merkleBuckets must be a power of two, ${MERKLE_BUCKETS.join(', ')}`,
     )
     .default(64),
-  replicaTimeoutMs: milliseconds('replicaTimeoutMs').default(100),
-  requestTimeoutMs: milliseconds('requestTimeoutMs').default(1000),
+  replicaTimeoutMs: millisecondsSchema('replicaTimeoutMs').default(100),
+  requestTimeoutMs: millisecondsSchema('requestTimeoutMs').default(1000),
   link: linkSchema.default({ latency: { minMs: 5, maxMs: 15 }, loss: 0, duplicate: 0 }),
   disk: latencySchema.default({ minMs: 1, maxMs: 1 }),
   durability: z.enum(['strict', 'relaxed']).default('strict'),
   compaction: z.enum(['levelled', 'size-tiered']).default('levelled'),
   compression: z.enum(['none', 'snappy']).default('none'),
-  memtableBytes: byteCount('memtableBytes', 256).default(256 * 1024),
-  cacheBytes: byteCount('cacheBytes', 0).default(1024 * 1024),
+  memtableBytes: byteCountSchema('memtableBytes', 256).default(256 * 1024),
+  cacheBytes: byteCountSchema('cacheBytes', 0).default(1024 * 1024),
   replicasPerDc: replicasPerDcSchema.optional(),
   interDcLink: interDcLinkSchema.optional(),
 });
@@ -204,11 +204,13 @@ export function settingsFrom(
 ): Settings {
   const parsed = settingsSchema.safeParse(given ?? {});
   if (!parsed.success) {
-    const reasons = lastIssuePerPath(parsed.error.issues.flatMap(issuesOf)).map((issue) => issueMessage(issue, where));
+    const reasons = lastIssuePerPath(parsed.error.issues.flatMap(flattenUnionIssues)).map((issue) =>
+      issueMessage(issue, where),
+    );
     throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   }
   const settings = withMinQuorums({ ...withDatacenterDefaults(parsed.data, given), nodes: nodesOf(parsed.data.nodes) });
-  const reasons = settingConflicts(settings, executor);
+  const reasons = settingErrors(settings, executor);
   if (reasons.length > 0) throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   return settings;
 }
@@ -217,11 +219,11 @@ type Issue = z.core.$ZodIssue;
 
 // For a union such as `nodes` (a number or a list), reports only the issues of the branch that matches the input's
 // type.
-function issuesOf(issue: Issue): readonly Issue[] {
+function flattenUnionIssues(issue: Issue): readonly Issue[] {
   if (issue.code !== 'invalid_union') return [issue];
-  const isOfType = (inner: readonly Issue[]): boolean =>
+  const matchesType = (inner: readonly Issue[]): boolean =>
     !inner.some(({ code, path }) => code === 'invalid_type' && path.length === 0);
-  const meant = issue.errors.find(isOfType) ?? [issue];
+  const meant = issue.errors.find(matchesType) ?? [issue];
   return meant.map((inner) => (inner === issue ? issue : { ...inner, path: [...issue.path, ...inner.path] }));
 }
 
@@ -250,7 +252,7 @@ const nodesOf = (given: z.output<typeof nodesSchema>): readonly NodeSettings[] =
     ? Array.from({ length: given }, (_, i) => ({ id: nodeId(`n${i + 1}`), capacity: 1, rack: undefined }))
     : given.map(nodeSettingsOf);
 
-function settingConflicts(s: Settings, executor: 'workers' | 'in-process'): string[] {
+function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
   const count = s.nodes.length;
   const roundTripMs = 2 * Math.max(s.link.latency.maxMs, s.interDcLink?.latency.maxMs ?? 0) + 3 * s.disk.maxMs;
   const names = s.nodes.map((node) => node.id);
@@ -265,10 +267,10 @@ function settingConflicts(s: Settings, executor: 'workers' | 'in-process'): stri
     ...(executor === 'workers' && count > MAX_WORKER_NODES
       ? [`${count} nodes are too many for Web Workers (at most ${MAX_WORKER_NODES}): use the in-process executor`]
       : []),
-    ...placementContradictions(s),
-    ...conflictContradictions(s),
-    ...datacenterContradictions(s),
-    ...customFunctionContradictions(s),
+    ...placementErrors(s),
+    ...conflictSettingErrors(s),
+    ...datacenterErrors(s),
+    ...customFunctionErrors(s),
     ...(s.replicaTimeoutMs <= roundTripMs
       ? [
           `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip can take ${roundTripMs} ms (two links, three disk accesses)`,
@@ -279,14 +281,14 @@ function settingConflicts(s: Settings, executor: 'workers' | 'in-process'): stri
   ];
 }
 
-function customFunctionContradictions({ customFunction, consistency, conflicts, mergeFunction }: Settings): string[] {
+function customFunctionErrors({ customFunction, consistency, conflicts, mergeFunction }: Settings): string[] {
   const needed = customFunction?.name === 'mergeCarts' ? 'merge' : 'siblings';
   return customFunction === undefined || (consistency === 'ap' && conflicts === needed && mergeFunction === undefined)
     ? []
     : [`customFunction ${customFunction.name} requires consistency: 'ap', conflicts: '${needed}' and no mergeFunction`];
 }
 
-function conflictContradictions({ conflicts, mergeFunction, consistency, versioning }: Settings): string[] {
+function conflictSettingErrors({ conflicts, mergeFunction, consistency, versioning }: Settings): string[] {
   const unused =
     mergeFunction !== undefined && conflicts !== 'merge'
       ? [`mergeFunction requires conflicts: 'merge'; got '${conflicts}'`]
@@ -303,7 +305,7 @@ function conflictContradictions({ conflicts, mergeFunction, consistency, version
   ];
 }
 
-function placementContradictions({ placement, partitions, nodes }: Settings): string[] {
+function placementErrors({ placement, partitions, nodes }: Settings): string[] {
   const capacity = nodes.reduce((sum, node) => sum + node.capacity, 0);
   return [
     ...(placement === 'consistent-hash' && capacity > nodes.length
@@ -315,7 +317,7 @@ function placementContradictions({ placement, partitions, nodes }: Settings): st
   ];
 }
 
-function datacenterContradictions({ nodes, n, replicasPerDc, interDcLink }: Settings): string[] {
+function datacenterErrors({ nodes, n, replicasPerDc, interDcLink }: Settings): string[] {
   const misplaced = dcAssignmentError(replicasPerDc, nodes) ?? dcShortageError(replicasPerDc, nodes);
   if (misplaced !== undefined) return [describeReason(misplaced)];
   if (replicasPerDc === undefined)

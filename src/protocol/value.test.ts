@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ByteWriter } from '../base/byte-writer';
-import { checkKey, decodeValue, encodedParts, plainOf, summarise, valueFrom, writeParts } from './value';
+import { checkKey, decodeValue, encodeParts, plainOf, summarise, valueFrom, writeParts } from './value';
 
 describe('rule 1: keys and values', () => {
   it.each(['', 5, null, undefined, 'x'.repeat(1025), 'é'.repeat(513), '\ud800'])('rejects the key %j', (key) => {
@@ -22,7 +22,7 @@ describe('rule 1: keys and values', () => {
   ] as const)('round-trips %j as %s', (given, type) => {
     const value = valueFrom(given);
     expect(value.type).toBe(type);
-    expect(plainOf(decodeValue(writeParts(new ByteWriter(), encodedParts(value)).take()))).toEqual(given);
+    expect(plainOf(decodeValue(writeParts(new ByteWriter(), encodeParts(value)).take()))).toEqual(given);
   });
 
   it.each([undefined, Number.NaN, 10n, () => 1, new (class Thing {})(), new Map(), { a: { b: undefined } }, '\udc00'])(

@@ -33,7 +33,7 @@ export interface EncodedParts {
   readonly payloadBytes: number;
 }
 
-export function encodedParts(value: Value): EncodedParts {
+export function encodeParts(value: Value): EncodedParts {
   const payload = value.type === 'bytes' ? value.bytes : textForm(value);
   const payloadBytes = typeof payload === 'string' ? utf8Length(payload) : payload.length;
   return { tag: TYPE_TAGS[value.type], payload, payloadBytes };
@@ -68,7 +68,7 @@ let known = 0;
 export function summarise(value: Value, digest?: string): ValueSummary {
   let summary = knownSummaries.get(value);
   if (summary === undefined) {
-    summary = summaryOf(value, digest ?? hashOf(value));
+    summary = buildSummary(value, digest ?? hashOf(value));
     if (known++ % MAX_KNOWN_SUMMARIES === 0) knownSummaries = new WeakMap();
     knownSummaries.set(value, summary);
   }
@@ -80,14 +80,14 @@ export const digestOf = (value: Value): string => knownSummaries.get(value)?.dig
 
 const hashed = new ByteWriter();
 const hashOf = (value: Value): string =>
-  hexOf(sha256Of(writeParts(hashed.restart(), encodedParts(value)).view()).subarray(0, 8));
+  hexOf(sha256Of(writeParts(hashed.restart(), encodeParts(value)).view()).subarray(0, 8));
 
-function summaryOf(value: Value, digest: string): ValueSummary {
+function buildSummary(value: Value, digest: string): ValueSummary {
   const text = value.type === 'bytes' ? hexOf(value.bytes.subarray(0, PREVIEW_CHARACTERS / 2)) : textForm(value);
   return {
     type: value.type,
     preview: text.length > PREVIEW_CHARACTERS ? `${text.slice(0, PREVIEW_CHARACTERS - 1)}…` : text,
-    sizeBytes: encodedParts(value).payloadBytes,
+    sizeBytes: encodeParts(value).payloadBytes,
     digest,
   };
 }
@@ -115,8 +115,8 @@ export function checkKey(key: unknown): asserts key is string {
  * MiB (rule 1).
  */
 export function valueFrom(given: unknown): Value {
-  const value = classify(given);
-  const size = encodedParts(value).payloadBytes;
+  const value = toTypedValue(given);
+  const size = encodeParts(value).payloadBytes;
   if (size > MAX_VALUE_BYTES) {
     throw new LabError(
       'bad-value',
@@ -138,7 +138,7 @@ export function plainOf(value: Value): Json | Uint8Array {
   }
 }
 
-function classify(given: unknown): Value {
+function toTypedValue(given: unknown): Value {
   if (given instanceof Uint8Array) return { type: 'bytes', bytes: new Uint8Array(given) }; // Buffer.slice would not copy
   if (typeof given === 'string') {
     if (!isWellFormed(given)) {
@@ -188,17 +188,17 @@ function checkJson(given: unknown, path: string, depth: number): void {
   }
   throw new LabError(
     'bad-value',
-    `${where} is ${kindOf(given)}${path === '' ? SUPPORTED_TYPES_HINT : adviceOn(given)}.`,
+    `${where} is ${describeType(given)}${path === '' ? SUPPORTED_TYPES_HINT : unsupportedTypeAdvice(given)}.`,
   );
 }
 
 const SUPPORTED_TYPES_HINT = '; store a string, a JSON value or a Uint8Array';
 
-const adviceOn = (inside: unknown): string =>
+const unsupportedTypeAdvice = (inside: unknown): string =>
   `, which JSON cannot hold: ${inside === undefined ? 'leave it out, or store null' : 'store a text, a list or a plain object instead'}`;
 
 /** Describes a value's type for an error message: `of type Date`. */
-function kindOf(given: unknown): string {
+function describeType(given: unknown): string {
   if (given === undefined) return 'undefined';
   const { constructor: made } = Object(given) as { readonly constructor?: { readonly name: string } };
   return `of type ${typeof given === 'object' ? (made?.name ?? 'object') : typeof given}`;

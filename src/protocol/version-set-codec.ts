@@ -6,7 +6,7 @@ import { hexOf, textOf } from '../base/bytes';
 import { requestId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import type { RecordReader } from './record-reader';
-import { decodeValue, encodedParts, writeParts } from './value';
+import { decodeValue, encodeParts, writeParts } from './value';
 import type { Clock, ClockPair } from './versions/clock';
 import type { Lineage, Sibling, VersionSet } from './versions/version-set';
 
@@ -28,7 +28,7 @@ export function writeSet(out: ByteWriter, { clock, siblings, superseded }: Versi
     out
       .varint(clock.findIndex((pair) => pair.actor === sibling.dot.actor))
       .varint(sibling.dot.counter)
-      .varint(zigzag(sibling.writtenUs));
+      .varint(zigzagEncode(sibling.writtenUs));
     writeContent(out, sibling);
   }
   if (superseded === undefined) return;
@@ -36,7 +36,7 @@ export function writeSet(out: ByteWriter, { clock, siblings, superseded }: Versi
   out.varint(superseded.length);
   for (const version of superseded) {
     const { dot, writtenUs, lineage } = version;
-    out.text(dot.actor).varint(dot.counter).varint(zigzag(writtenUs));
+    out.text(dot.actor).varint(dot.counter).varint(zigzagEncode(writtenUs));
     writeContent(out, version);
     writeLineage(out, lineage);
   }
@@ -48,19 +48,19 @@ export function readSet(reader: RecordReader): VersionSet {
   const unitUs = TIME_UNIT_US[format];
   if (unitUs === undefined) throw new LabError('corrupt-record', `a version set has the unknown format ${format}`);
   const clock = readClock(reader);
-  const siblings = times(reader.number(), (): Sibling => {
+  const siblings = readRepeated(reader.number(), (): Sibling => {
     const pair = clock[reader.number()];
     if (pair === undefined)
       throw new LabError('corrupt-record', 'a sibling names an actor that its clock does not have');
     const dot = { actor: pair.actor, counter: reader.number() };
-    const writtenUs = unitUs === 0 ? 0 : unitUs * unzigzag(reader.number());
+    const writtenUs = unitUs === 0 ? 0 : unitUs * zigzagDecode(reader.number());
     return { dot, writtenUs, ...readContent(reader) };
   });
   if (reader.isAtEnd) return { clock, siblings };
   const withLineage = siblings.map((sibling) => ({ ...sibling, ...readLineage(reader) }));
-  const superseded = times(reader.number(), (): Sibling => {
+  const superseded = readRepeated(reader.number(), (): Sibling => {
     const dot = { actor: reader.name(), counter: reader.number() };
-    const writtenUs = unitUs * unzigzag(reader.number());
+    const writtenUs = unitUs * zigzagDecode(reader.number());
     return { dot, writtenUs, ...readContent(reader), ...readLineage(reader) };
   });
   return { clock, siblings: withLineage, superseded };
@@ -72,7 +72,7 @@ function writeClock(out: ByteWriter, clock: Clock): void {
 }
 
 const readClock = (reader: RecordReader): Clock =>
-  times(
+  readRepeated(
     reader.number(),
     (): ClockPair => ({
       actor: reader.name(),
@@ -87,7 +87,7 @@ function writeContent(out: ByteWriter, { value, digest }: Content): void {
     out.varint(0);
     return;
   }
-  const parts = encodedParts(value);
+  const parts = encodeParts(value);
   writeParts(out.varint(parts.payloadBytes + 2).hex(digest), parts);
 }
 
@@ -122,10 +122,10 @@ function readLineage(reader: RecordReader): { readonly lineage?: Lineage } {
 }
 
 // Zigzag encoding maps 0, −1, 1, −2, … to 0, 1, 2, 3, …
-const zigzag = (value: number): number => (value < 0 ? -2 * value - 1 : 2 * value);
-const unzigzag = (value: number): number => (value % 2 === 0 ? value / 2 : -(value + 1) / 2);
+const zigzagEncode = (value: number): number => (value < 0 ? -2 * value - 1 : 2 * value);
+const zigzagDecode = (value: number): number => (value % 2 === 0 ? value / 2 : -(value + 1) / 2);
 
-function times<T>(count: number, read: () => T): T[] {
+function readRepeated<T>(count: number, read: () => T): T[] {
   const all: T[] = [];
   for (let left = count; left > 0; left--) all.push(read());
   return all;

@@ -15,24 +15,24 @@ interface Inputs {
 
 export interface Resolution {
   readonly value: OptionalJson;
-  /** The function returned no merged value, so the siblings stay. */
+  /** True if the function returned no merged value, so the siblings stay. */
   readonly isDeclined?: boolean;
-  /** The result's wrapper lists conflicts or reports a failure. */
+  /** True if the object that the function returned lists conflicts or reports a failure. */
   readonly reportsConflict?: boolean;
 }
 
 export interface PreparedCall {
-  /** JSON, except that any part may be undefined. */
+  /** The function's arguments: JSON values in which any part may be undefined. */
   readonly args: readonly unknown[];
   /** The property of the result that holds the merged value. */
   readonly wrapper?: string;
   read(result: OptionalJson): Resolution;
 }
 
-const isFields = (value: unknown): value is Fields =>
+const isPlainObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const fieldsOf = (value: OptionalJson): Fields => (isFields(value) ? value : {});
-const isSame = (a: OptionalJson, b: OptionalJson): boolean => JSON.stringify(a) === JSON.stringify(b);
+const fieldsOf = (value: OptionalJson): Fields => (isPlainObject(value) ? value : {});
+const isSameJson = (a: OptionalJson, b: OptionalJson): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 let last: { readonly text: string; readonly signature: Signature | undefined } | undefined;
 
@@ -52,8 +52,8 @@ export function prepareCall(
   const { framework, wrapper } = signature;
   const args = signature.args.map((argument) => argumentValue(argument, inputs));
   if (framework !== undefined && base !== undefined) {
-    if (isSame(remote, base)) return { value: local };
-    if (isSame(local, base) && framework !== 'watermelondb') return { value: remote };
+    if (isSameJson(remote, base)) return { value: local };
+    if (isSameJson(local, base) && framework !== 'watermelondb') return { value: remote };
   }
   const call =
     framework === undefined
@@ -87,12 +87,12 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
 }
 
 /** Null and false mean "no result", unless the inputs show that they could be the merged value itself. */
-export const isAbsence = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
+export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
 
 function plainResult(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
-  if (!isAbsence(value, [base, local, remote])) return { value };
+  if (!meansNoValue(value, [base, local, remote])) return { value };
   return { value: undefined, isDeclined: local !== undefined && remote !== undefined };
 }
 
@@ -105,7 +105,7 @@ function signalsConflict(name: string, value: Json): boolean {
 
 /** Removes the framework's fields from a result, except those that the user's own data has. */
 function withoutFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
-  if (!isFields(result)) return { value: result || undefined, isDeclined: !result };
+  if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };
   if (result._deleted === true && !('_deleted' in own)) return { value: undefined };
   return { value: Object.fromEntries(Object.entries(result).filter(([name]) => name in own || !names.includes(name))) };
@@ -136,7 +136,7 @@ const FRAMEWORKS = {
   watermelondb(inputs: Inputs, [table = 'records']: readonly unknown[]): PreparedCall | Resolution {
     if (inputs.local === undefined || inputs.remote === undefined) return { value: undefined };
     const [base, own, theirs] = [fieldsOf(inputs.base), fieldsOf(inputs.local), fieldsOf(inputs.remote)];
-    const changed = Object.keys(own).filter((name) => name !== 'id' && !isSame(own[name], base[name]));
+    const changed = Object.keys(own).filter((name) => name !== 'id' && !isSameJson(own[name], base[name]));
     const status = { _status: changed.length > 0 ? 'updated' : 'synced', _changed: changed.join() };
     const [local, remote] = [
       { id: 'record', ...own, ...status },

@@ -24,7 +24,7 @@ import {
 } from './guest-scripts';
 import { type Program, type Sandbox, type SandboxResult, sandbox } from './sandbox';
 
-/** Results are cached, because a cluster merges the same siblings repeatedly. */
+/** Limits the cache of results, which exists because a cluster merges the same siblings repeatedly. */
 const MAX_CACHED_RESULTS = 1000;
 
 const compiled = new Map<string, CustomMerge>();
@@ -37,14 +37,15 @@ const MAX_CACHED_FUNCTIONS = 20;
 export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   const run = sandbox();
   if (isPromise(run)) return run.then(() => compileCustomMerge(text));
-  const remember = (code: string): CustomMerge => {
+  const compileAndCache = (code: string): CustomMerge => {
     const merge = memoise((base, siblings) => callMergeFunction(run, code, base, siblings));
     if (compiled.size >= MAX_CACHED_FUNCTIONS) compiled.clear();
     compiled.set(text, merge);
     return merge;
   };
   return (
-    compiled.get(text) ?? (typeSyntaxLine(run, text) === undefined ? remember(text) : toJavaScript(text).then(remember))
+    compiled.get(text) ??
+    (typeSyntaxLine(run, text) === undefined ? compileAndCache(text) : toJavaScript(text).then(compileAndCache))
   );
 }
 
@@ -90,7 +91,7 @@ const wrapInArray = (part: OptionalJson): readonly OptionalJson[] => (part === u
 
 const signatureOf = (text: string): string => declaredSignature(text) ?? SIGNATURES[0];
 
-const encodeList = (args: readonly unknown[]): string =>
+const encodeArgumentList = (args: readonly unknown[]): string =>
   JSON.stringify(args, (_, part) => (part === undefined ? UNDEFINED_MARK : part));
 
 /** Calls a merge function's JavaScript source once. REQUIRES: the signature is valid. */
@@ -105,7 +106,7 @@ export function callMergeFunction(
     return callUserFunction(run, text, base, siblings, SIGNATURE_ADAPTERS[signature]);
   const call = prepareCall(signature, base, siblings);
   if (!('args' in call)) return { ok: true, ...call };
-  const called = callUserFunction(run, text, encodeList(call.args), [call.wrapper], SPREAD_ADAPTER);
+  const called = callUserFunction(run, text, encodeArgumentList(call.args), [call.wrapper], SPREAD_ADAPTER);
   if (!called.ok) return called;
   const { json } = called.value as { readonly json?: string };
   const resolution = call.read(json === undefined ? undefined : JSON.parse(json));
@@ -149,7 +150,7 @@ export async function consoleOutput(
   const result =
     call === undefined
       ? callUserFunction(run, code, base, siblings, consoleAdapter(SIGNATURE_ADAPTERS[signature]))
-      : callUserFunction(run, code, encodeList(call.args), [], consoleAdapter(SPREAD_ADAPTER));
+      : callUserFunction(run, code, encodeArgumentList(call.args), [], consoleAdapter(SPREAD_ADAPTER));
   return result.ok && Array.isArray(result.value) ? result.value.map(String) : [];
 }
 
@@ -204,8 +205,8 @@ function moduleAsScript(text: string): string | undefined {
   const handler = HANDLER.test(text)
     ? /^export\s+const\s+([\w$]+)\s*=\s*\{[\s\S]*\bresolve\b/m.exec(text)?.[1]
     : undefined;
-  // Keep the expression for the last function unchanged: one step more or less would change the line reported for an
-  // infinite loop.
+  // Do not change the expression that selects the last function: a different step count would change the line reported
+  // for an infinite loop.
   const exported = [soleExport(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
   const main = [EXPORTED, handler, exported, 'merge'].find(
     (one) => one !== undefined && (one === handler || names.includes(one) || script.includes(`const ${one} =`)),

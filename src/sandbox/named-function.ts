@@ -18,7 +18,7 @@ export interface CallError {
 }
 
 export interface CallResult {
-  /** Undefined if the function failed or returned undefined. */
+  /** The returned value; undefined if the function failed or returned undefined. */
   readonly output?: Json;
   readonly error?: CallError;
   /** The first lines printed with console.log. Lost if the function throws. */

@@ -34,7 +34,7 @@ export type SandboxResult =
   | { readonly ok: false; readonly thrown: SandboxError };
 
 export interface Program {
-  /** Runs before the user's code. */
+  /** A prelude script that runs before the user's code. */
   readonly before: string;
   /** The user's code, to which error line numbers refer. Its value is passed to `after`. */
   readonly own: string;
@@ -55,9 +55,9 @@ export interface BatchingSandbox extends Sandbox {
   batch<T>(task: (run: Sandbox) => T): T | undefined;
 }
 
-export const sandbox = lazyLoad(load);
+export const sandbox = lazyLoad(loadSandbox);
 
-async function load(): Promise<BatchingSandbox> {
+async function loadSandbox(): Promise<BatchingSandbox> {
   const [{ newQuickJSWASMModuleFromVariant, newVariant }, { default: variant }] = await Promise.all([
     import('quickjs-emscripten-core'),
     import('@jitl/quickjs-singlefile-mjs-release-sync'),
@@ -67,9 +67,9 @@ async function load(): Promise<BatchingSandbox> {
     maximum: MAX_MEMORY_BYTES / PAGE_BYTES,
   });
   const engine = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
-  const isolate = isolationOf(engine);
+  const isolate = createIsolate(engine);
   const runIsolated: Sandbox = (program) =>
-    withPortableOverflow((stackBytes) => isolate(() => run(engine, program, stackBytes)));
+    withPortableOverflow((stackBytes) => isolate(() => runProgram(engine, program, stackBytes)));
   return Object.assign(runIsolated, { batch: <T>(task: (run: Sandbox) => T) => isolate(() => runBatch(engine, task)) });
 }
 
@@ -129,7 +129,7 @@ function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | u
 }
 
 /** Returns undefined if the host's stack overflowed. */
-function run(engine: QuickJSWASMModule, program: Program, stackBytes: number): SandboxResult | undefined {
+function runProgram(engine: QuickJSWASMModule, program: Program, stackBytes: number): SandboxResult | undefined {
   const runtime = engine.newRuntime({ memoryLimitBytes: MAX_ALLOCATION_BYTES, maxStackSizeBytes: stackBytes });
   let left = MAX_STEPS / STEPS_PER_INTERRUPT;
   runtime.setInterruptHandler(() => left-- <= 0);
@@ -156,19 +156,19 @@ type Call = (given: string) => string;
 
 function compile(context: QuickJSContext, { before, own, after }: Program): Call {
   const unwrapHandle = (result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle => {
-    if (result.error !== undefined) throw new GuestException(thrownOf(context.dump(result.error)));
+    if (result.error !== undefined) throw new GuestException(toSandboxError(context.dump(result.error)));
     return result.value;
   };
   const caller = unwrapHandle(context.evalCode(after, 'after'));
   unwrapHandle(context.evalCode(before, 'before'));
   const value = unwrapHandle(context.evalCode(own, USER_FILE_NAME));
   // Without timers or I/O, a promise that is pending after all jobs have run never settles.
-  const settle = (promise: QuickJSHandle): string => {
+  const resolvePromise = (promise: QuickJSHandle): string => {
     const jobs = context.runtime.executePendingJobs();
     const state =
       jobs.error === undefined ? context.getPromiseState(promise) : ({ type: 'rejected', error: jobs.error } as const);
     if (state.type === 'fulfilled') return state.value.consume((text) => context.getString(text));
-    if (state.type === 'rejected') throw new GuestException(thrownOf(context.dump(state.error)));
+    if (state.type === 'rejected') throw new GuestException(toSandboxError(context.dump(state.error)));
     throw new GuestException({
       name: 'TypeError',
       message: 'the promise that it returns never settles',
@@ -179,7 +179,7 @@ function compile(context: QuickJSContext, { before, own, after }: Program): Call
     context
       .newString(given)
       .consume((argument) => unwrapHandle(context.callFunction(caller, context.undefined, value, argument)))
-      .consume((result) => (context.typeof(result) === 'string' ? context.getString(result) : settle(result)));
+      .consume((result) => (context.typeof(result) === 'string' ? context.getString(result) : resolvePromise(result)));
 }
 
 class GuestException extends Error {
@@ -190,7 +190,7 @@ class GuestException extends Error {
   }
 }
 
-function thrownOf(dumped: unknown): SandboxError {
+function toSandboxError(dumped: unknown): SandboxError {
   if (typeof dumped === 'bigint') return { name: undefined, message: `${dumped}n`, line: undefined };
   if (typeof dumped !== 'object' || dumped === null || !('message' in dumped))
     return { name: undefined, message: JSON.stringify(dumped) ?? String(dumped), line: undefined };
@@ -215,7 +215,7 @@ type Isolate = <T>(task: () => T) => T;
  * stack pointer corrupt. Merges are synchronous and cannot wait for a new instance, so every task ends by restoring
  * both. REQUIRES: `engine` has not been used.
  */
-function isolationOf(engine: QuickJSWASMModule): Isolate {
+function createIsolate(engine: QuickJSWASMModule): Isolate {
   // biome-ignore lint/complexity/useLiteralKeys: the Emscripten module is a protected field
   const emscripten = engine['module'];
   // The heap is last in memory and still empty: all state lies below the first allocation and the allocator's header after it.

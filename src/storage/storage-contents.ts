@@ -4,7 +4,7 @@ import type { TableSummary } from './storage-event';
 export interface ListedEntry<Value> {
   readonly key: string;
   readonly sequence: number;
-  /** Undefined for the engine's own tombstone. */
+  /** A summary of the value; undefined for the engine's own tombstone. */
   readonly value: Value | undefined;
   /**
    * Whether the engine holds a newer entry for this key. Undefined if a newer table that may hold the key is
@@ -68,6 +68,6 @@ export interface EngineContents<Value> {
   readonly immutable: MemtableContents<Value> | undefined;
   /** The logs on disk, newest first. */
   readonly logs: readonly LogContents<Value>[] | Unlisted;
-  /** In read order. */
+  /** The tables, in the order that reads check them. */
   readonly tables: readonly TableContents<Value>[];
 }

@@ -123,7 +123,7 @@ export type StorageEvent =
       logBytes: number;
       memtableBytes: number;
       memtableLimitBytes: number;
-      /** In read order. */
+      /** The live tables, in the order that reads check them. */
       tables: TableSummary[];
       orphans: number;
     }

@@ -5,7 +5,7 @@ import { runGuaranteedChecks } from '../checks/check-registry';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
 import type { Violation } from '../checks/trace-model/verdict';
 import type { LabEvent } from '../cluster/wire/lab-event';
-import { type Finding, finding } from './finding';
+import { type Finding, newFinding } from './finding';
 import { exceedsLossBudget, type Plan } from './plan';
 import type { PlanOutcome } from './run-plan';
 import { countStaleReads } from './stale-reads';
@@ -59,7 +59,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
 const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
   events.flatMap((event) =>
     event.kind === 'NodeCrashed' && !DISK_ERROR_CODES.has(event.code)
-      ? [finding('no-crash', event.at, `${event.subject} crashed (${event.code}): ${event.reason}`)]
+      ? [newFinding('no-crash', event.at, `${event.subject} crashed (${event.code}): ${event.reason}`)]
       : [],
   );
 
@@ -74,7 +74,7 @@ function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   return events.flatMap((event) => {
     if (event.kind !== 'NodeCrashed' || event.code !== 'disk-quota') return [];
     const isLoop = allow(event.subject, -1).get(event.subject) === -1;
-    return isLoop ? finding('no-crash-loop', event.at, `${event.subject} keeps crashing on its full disk`) : [];
+    return isLoop ? newFinding('no-crash-loop', event.at, `${event.subject} keeps crashing on its full disk`) : [];
   });
 }
 
@@ -89,7 +89,7 @@ function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
   const missed = findResurrections(events).find(({ key }) => !reported.has(key));
   return missed === undefined
     ? []
-    : [finding('resurrection-reported', missed.at, `${missed.key} was resurrected without a KeyResurrected event`)];
+    : [newFinding('resurrection-reported', missed.at, `${missed.key} was resurrected without a KeyResurrected event`)];
 }
 
 // Reports requests whose client never received a final response.
@@ -99,7 +99,7 @@ function openRequests({ steps, healAt }: Plan, { replies, rejected }: PlanOutcom
     const { request } = step.command.request;
     return rejected.has(request) || replies.get(request)?.closed === true ? [] : [request];
   });
-  return open.map((request) => finding('every-request-ends', healAt, `${request} never finished`));
+  return open.map((request) => newFinding('every-request-ends', healAt, `${request} never finished`));
 }
 
 // Runs the guaranteed checks, with exemptions for damaged disks: recovery treats a damaged log tail as a torn write and
@@ -117,7 +117,7 @@ function guaranteeFindings(plan: Plan, events: readonly LabEvent[]): { findings:
   for (const { check, violations } of runGuaranteedChecks(events)) {
     for (const violation of violations) {
       if (violation.undecided === true) undecided++;
-      else if (!isExempt(check, violation)) findings.push(finding(check, violation.at, violation.sentence));
+      else if (!isExempt(check, violation)) findings.push(newFinding(check, violation.at, violation.sentence));
     }
   }
   return { findings, undecided };

@@ -6,7 +6,7 @@ type Stored = Extract<LabEvent, { readonly kind: 'VersionStored' }>;
 
 export class ConvergenceMonitor {
   readonly #homeReplicas = new Map<string, readonly NodeId[]>();
-  /** By node, then key. */
+  /** The stored versions, by node and then key. */
   readonly #replicas = new Map<NodeId, Map<string, Stored>>();
 
   apply(event: LabEvent): void {

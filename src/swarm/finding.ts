@@ -10,7 +10,7 @@ export interface Finding {
   readonly message: string;
 }
 
-export const finding = (check: string, atUs: number, message: string): Finding => ({
+export const newFinding = (check: string, atUs: number, message: string): Finding => ({
   check,
   rules: rulesText(check),
   atUs,

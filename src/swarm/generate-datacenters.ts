@@ -48,17 +48,18 @@ export function generateDatacenterFaults(context: GeneratorContext): PlanStep[] 
     const outside = settings.nodes.flatMap(({ id, dc }) => (dc === name ? [] : id));
     const start = randomFaultTime(context);
     const end = start + logUniform(random, 100 * settings.suspectAfterMs, 4000 * settings.suspectAfterMs);
-    const episode = (fault: Command, repair: Command): PlanStep[] => [
+    const faultAndRepair = (fault: Command, repair: Command): PlanStep[] => [
       { at: start, command: fault },
       { at: end, command: repair },
     ];
-    if (random.chance(0.5)) return inside.flatMap((node) => episode({ kind: 'Kill', node }, { kind: 'Start', node }));
+    if (random.chance(0.5))
+      return inside.flatMap((node) => faultAndRepair({ kind: 'Kill', node }, { kind: 'Start', node }));
     const links = inside.flatMap((a) =>
       outside.flatMap((b) => [
         { from: a, to: b },
         { from: b, to: a },
       ]),
     );
-    return episode({ kind: 'Cut', links }, { kind: 'Heal', links });
+    return faultAndRepair({ kind: 'Cut', links }, { kind: 'Heal', links });
   });
 }

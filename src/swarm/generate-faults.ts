@@ -54,13 +54,13 @@ export function generateConnectionFaults(scene: GeneratorContext): PlanStep[] {
   const { random, settings } = scene;
   if (!random.chance(0.2)) return [];
   return Array.from({ length: random.integer(1, 4) }).flatMap(() => {
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     const from = randomFaultTime(scene);
     const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
-    const start = at(to, { kind: 'Start', node });
+    const start = stepAt(to, { kind: 'Start', node });
     if (random.chance(0.5)) return [{ at: from, node, disk: { kind: 'Disconnect' } }, start];
-    const refused = at(random.integer(from, to), { kind: 'Start', node });
-    return [at(from, { kind: 'Kill', node }), { at: from, node, disk: { kind: 'RefuseOpen' } }, refused, start];
+    const refused = stepAt(random.integer(from, to), { kind: 'Start', node });
+    return [stepAt(from, { kind: 'Kill', node }), { at: from, node, disk: { kind: 'RefuseOpen' } }, refused, start];
   });
 }
 
@@ -70,13 +70,13 @@ export function randomFaultTime({ random, settings, endUs, busyAt }: GeneratorCo
   return pick(random, busyAt) + random.integer(0, 4000 * settings.replicaTimeoutMs);
 }
 
-const at = (time: number, command: Command): PlanStep => ({ at: time, command });
-const anyNode = ({ random, settings }: GeneratorContext): NodeId => pick(random, settings.nodes).id;
+const stepAt = (time: number, command: Command): PlanStep => ({ at: time, command });
+const randomNode = ({ random, settings }: GeneratorContext): NodeId => pick(random, settings.nodes).id;
 
 const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
-  kill: ({ scene, from, to }) => killAndStart(anyNode(scene), from, to),
+  kill: ({ scene, from, to }) => killAndStart(randomNode(scene), from, to),
   'crash-loop': ({ scene, from, to }) => {
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     const times = Array.from({ length: scene.random.integer(2, 8) }, () => scene.random.integer(from, to)).sort(
       (a, b) => a - b,
     );
@@ -85,20 +85,22 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
   'kill-all': ({ scene, from, to }) =>
     scene.settings.nodes.flatMap(({ id }) => killAndStart(id, from, scene.random.integer(from, to))),
   pause: ({ scene, from, to }) => {
-    const node = anyNode(scene);
-    return [at(from, { kind: 'PauseNode', node }), at(to, { kind: 'ResumeNode', node })];
+    const node = randomNode(scene);
+    return [stepAt(from, { kind: 'PauseNode', node }), stepAt(to, { kind: 'ResumeNode', node })];
   },
   wipe: ({ scene, from, to }) => {
     const { random, mayLose } = scene;
     if (mayLose.length === 0) return [];
     const node = pick(random, mayLose);
-    const wipe = at(from, { kind: 'Wipe', node });
-    return random.chance(0.5) ? [wipe] : [at(from, { kind: 'Kill', node }), wipe, at(to, { kind: 'Start', node })];
+    const wipe = stepAt(from, { kind: 'Wipe', node });
+    return random.chance(0.5)
+      ? [wipe]
+      : [stepAt(from, { kind: 'Kill', node }), wipe, stepAt(to, { kind: 'Start', node })];
   },
-  cut: ({ scene, from, to }) => cutBetween(twoGroups(scene), from, to, true),
-  'one-way': ({ scene, from, to }) => cutBetween(twoGroups(scene), from, to, false),
+  cut: ({ scene, from, to }) => cutBetween(splitIntoTwoGroups(scene), from, to, true),
+  'one-way': ({ scene, from, to }) => cutBetween(splitIntoTwoGroups(scene), from, to, false),
   isolate: ({ scene, from, to }) => {
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     const others = scene.settings.nodes.map(({ id }) => id).filter((id) => id !== node);
     return cutBetween([[node], others], from, to, scene.random.chance(0.7));
   },
@@ -110,7 +112,7 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
     return bridge === undefined ? [] : cutBetween([ids.slice(0, half), ids.slice(half)], from, to, true);
   },
   flap: ({ scene, from, to }) => {
-    const groups = twoGroups(scene);
+    const groups = splitIntoTwoGroups(scene);
     const steps: PlanStep[] = [];
     const period = Math.max(1000, Math.floor((to - from) / scene.random.integer(2, 8)));
     for (let time = from; time < to; time += period) {
@@ -127,18 +129,20 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
   clog: (episode) => changeLinks(episode, { minMs: (episode.to - episode.from) / 1000 }),
   clock: ({ scene, from, to }) => {
     const { random } = scene;
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     const offsetMs = random.chance(0.8) ? random.integer(-20_000, 20_000) : undefined;
     const driftPpm = random.chance(0.5) ? random.integer(-200_000, 200_000) : undefined;
-    const changes = [at(from, { kind: 'SetClock', node, offsetMs, driftPpm })];
-    return random.chance(0.5) ? changes : [...changes, at(to, { kind: 'SetClock', node, offsetMs: 0, driftPpm: 0 })];
+    const changes = [stepAt(from, { kind: 'SetClock', node, offsetMs, driftPpm })];
+    return random.chance(0.5)
+      ? changes
+      : [...changes, stepAt(to, { kind: 'SetClock', node, offsetMs: 0, driftPpm: 0 })];
   },
   'slow-disk': ({ scene, from, to }) => {
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     const maxMs = scene.settings.replicaTimeoutMs * scene.random.integer(1, 3);
     return [
-      at(from, { kind: 'SetDisk', node, latency: { minMs: scene.settings.disk.minMs, maxMs } }),
-      at(to, { kind: 'SetDisk', node, latency: scene.settings.disk }),
+      stepAt(from, { kind: 'SetDisk', node, latency: { minMs: scene.settings.disk.minMs, maxMs } }),
+      stepAt(to, { kind: 'SetDisk', node, latency: scene.settings.disk }),
     ];
   },
   'fail-commit': (episode) => failDisk(episode, { kind: 'FailCommit' }),
@@ -146,33 +150,33 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
     failDisk(episode, { kind: 'TearCommit', share: episode.scene.random.integer(0, 100) / 100 }),
   'fail-read': (episode) => failDisk(episode, { kind: 'FailRead' }),
   'full-disk': ({ scene, from, to }) => {
-    const node = anyNode(scene);
+    const node = randomNode(scene);
     return [
       { at: from, node, disk: { kind: 'Full' } },
       { at: to, node, disk: { kind: 'Mend' } },
-      at(to, { kind: 'Start', node }),
+      stepAt(to, { kind: 'Start', node }),
     ];
   },
   'read-only': (episode) => fillDisks(episode),
-  'die-twice': ({ scene, from }) => dieTwice(scene, from),
-  rot: (episode) => rotWhileHinting(episode),
-  'rot-and-wipe': (episode) => rotAndWipe(episode),
+  'die-twice': ({ scene, from }) => crashTwice(scene, from),
+  rot: (episode) => corruptWhileHinting(episode),
+  'rot-and-wipe': (episode) => corruptAndWipe(episode),
   'forget-promise': ({ scene, from }) => forgetPromise(scene, from),
-  'damage-table': (episode) => damage(episode, 'sst'),
+  'damage-table': (episode) => damageStore(episode, 'sst'),
   'damage-log': (episode) =>
     episode.scene.random.chance(0.15)
       ? damageLogEnd(episode)
-      : damage(episode, episode.scene.random.chance(0.7) ? 'wal' : 'manifest'),
+      : damageStore(episode, episode.scene.random.chance(0.7) ? 'wal' : 'manifest'),
 };
 
 const killAndStart = (node: NodeId, from: number, to: number): PlanStep[] => [
-  at(from, { kind: 'Kill', node }),
-  at(to, { kind: 'Start', node }),
+  stepAt(from, { kind: 'Kill', node }),
+  stepAt(to, { kind: 'Start', node }),
 ];
 
 // A node crashes, restarts and crashes again during a partition, so that the two sides mark different incarnations
 // down.
-function dieTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
+function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   const { random, settings, endUs } = scene;
   const [victim, ...others] = random.sample(settings.nodes, settings.nodes.length).map(({ id }) => id);
   if (victim === undefined) return [];
@@ -180,17 +184,17 @@ function dieTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   const [farSide, nearSide] = [others.slice(0, size), [...others.slice(size), victim]];
   // Each pause is long enough to detect a failure or spread a heartbeat. The episode starts early enough to end before
   // healing.
-  const pause = (): number => 1000 * settings.suspectAfterMs * random.integer(2, 3);
+  const randomPauseUs = (): number => 1000 * settings.suspectAfterMs * random.integer(2, 3);
   const from = Math.max(0, Math.min(wanted, endUs - 12_000 * settings.suspectAfterMs));
-  const back = from + pause();
-  const again = back + pause();
-  const healed = again + pause();
+  const back = from + randomPauseUs();
+  const again = back + randomPauseUs();
+  const healed = again + randomPauseUs();
   return [
     ...cutBetween([farSide, nearSide], from, healed, true),
-    at(from, { kind: 'Kill', node: victim }),
-    at(back, { kind: 'Start', node: victim }),
-    at(again, { kind: 'Kill', node: victim }),
-    at(healed + pause(), { kind: 'Start', node: victim }),
+    stepAt(from, { kind: 'Kill', node: victim }),
+    stepAt(back, { kind: 'Start', node: victim }),
+    stepAt(again, { kind: 'Kill', node: victim }),
+    stepAt(healed + randomPauseUs(), { kind: 'Start', node: victim }),
   ];
 }
 
@@ -207,9 +211,9 @@ function forgetPromise({ random, settings, endUs, mayLose }: GeneratorContext, w
   return [
     ...cutBetween([[candidate], [first]], from, from + 12 * round, true),
     ...cutBetween([[candidate], others], from, from + 14 * round, true),
-    at(from, { kind: 'Wipe', node: candidate }),
+    stepAt(from, { kind: 'Wipe', node: candidate }),
     ...restarts,
-    at(from + 8 * round, { kind: 'Wipe', node: voter }),
+    stepAt(from + 8 * round, { kind: 'Wipe', node: voter }),
     ...cutBetween([[candidate], [voter]], from + 8 * round, from + 14 * round, true), // keeps the candidate from learning the new ring and starting over
   ];
 }
@@ -232,7 +236,7 @@ function fillDisks({ scene, from, to }: Episode): PlanStep[] {
     return [
       ...(isAlone ? cutBetween([[node], others], since, healed, true) : []),
       { at: since, node, disk: { kind: 'Full' } },
-      ...(isWiped ? [at(since, { kind: 'Kill', node }), at(since, { kind: 'Wipe', node })] : []),
+      ...(isWiped ? [stepAt(since, { kind: 'Kill', node }), stepAt(since, { kind: 'Wipe', node })] : []),
       ...(isWiped || random.chance(0.7) ? killAndStart(node, since, since) : []),
       ...(random.chance(0.3) ? killAndStart(node, again, again + random.integer(0, 20_000)) : []),
       { at: isAlone ? Math.max(until, healed + 2000 * settings.suspectAfterMs) : until, node, disk: { kind: 'Mend' } },
@@ -241,7 +245,7 @@ function fillDisks({ scene, from, to }: Episode): PlanStep[] {
 }
 
 // Corrupts many SSTable blocks on a node that has a cold cache and holds hints for a dead peer.
-function rotWhileHinting({ scene, from, to }: Episode): PlanStep[] {
+function corruptWhileHinting({ scene, from, to }: Episode): PlanStep[] {
   const { random, settings, mayLose } = scene;
   if (mayLose.length === 0) return [];
   const node = pick(random, mayLose);
@@ -250,25 +254,25 @@ function rotWhileHinting({ scene, from, to }: Episode): PlanStep[] {
     settings.nodes.filter(({ id }) => id !== node),
   ).id;
   const cold = random.integer(from, to);
-  const places = Array.from({ length: random.integer(4, 20) }, () => damageTo(random, node, 'sst', to));
+  const places = Array.from({ length: random.integer(4, 20) }, () => damageStep(random, node, 'sst', to));
   return [
-    at(from, { kind: 'Kill', node: owner }),
+    stepAt(from, { kind: 'Kill', node: owner }),
     ...killAndStart(node, cold, cold),
     ...places,
-    at(to, { kind: 'Start', node: owner }),
+    stepAt(to, { kind: 'Start', node: owner }),
   ];
 }
 
 // Corrupts many SSTable blocks on a running node, then wipes another node that must rebuild from it.
-function rotAndWipe({ scene, from, to }: Episode): PlanStep[] {
+function corruptAndWipe({ scene, from, to }: Episode): PlanStep[] {
   const { random, mayLose } = scene;
   const [corrupted, lost] = random.sample(mayLose, Math.min(2, mayLose.length));
   if (corrupted === undefined) return [];
-  const places = Array.from({ length: random.integer(10, 40) }, () => damageTo(random, corrupted, 'sst', from));
-  return [...places, ...(lost === undefined ? [] : [at(random.integer(from, to), { kind: 'Wipe', node: lost })])];
+  const places = Array.from({ length: random.integer(10, 40) }, () => damageStep(random, corrupted, 'sst', from));
+  return [...places, ...(lost === undefined ? [] : [stepAt(random.integer(from, to), { kind: 'Wipe', node: lost })])];
 }
 
-function twoGroups({ random, settings }: GeneratorContext): [NodeId[], NodeId[]] {
+function splitIntoTwoGroups({ random, settings }: GeneratorContext): [NodeId[], NodeId[]] {
   const ids = random.sample(settings.nodes, settings.nodes.length).map(({ id }) => id);
   const size = random.integer(1, ids.length - 1);
   return [ids.slice(0, size), ids.slice(size)];
@@ -290,7 +294,7 @@ function cutBetween(
         : [{ from: a, to: b }],
     ),
   );
-  return [at(from, { kind: 'Cut', links }), at(to, { kind: 'Heal', links })];
+  return [stepAt(from, { kind: 'Cut', links }), stepAt(to, { kind: 'Heal', links })];
 }
 
 interface LinkDegradation {
@@ -306,7 +310,7 @@ function changeLinks({ scene, from, to }: Episode, degradation: LinkDegradation)
   const all = settings.nodes.flatMap((a) =>
     settings.nodes.flatMap((b): Link[] => (a.id === b.id ? [] : [{ from: a.id, to: b.id }])),
   );
-  const node = anyNode(scene);
+  const node = randomNode(scene);
   const links = pick(random, [
     [pick(random, all)],
     all.filter((link) => link.from === node),
@@ -321,22 +325,22 @@ function changeLinks({ scene, from, to }: Episode, degradation: LinkDegradation)
     duplicate: degradation.duplicate ?? settings.link.duplicate,
   };
   return [
-    at(from, { kind: 'SetLink', links, settings: changed }),
-    ...restoreLinks(settings, links).map((command) => at(to, command)),
+    stepAt(from, { kind: 'SetLink', links, settings: changed }),
+    ...restoreLinks(settings, links).map((command) => stepAt(to, command)),
   ];
 }
 
 // The disk fault crashes the node, so it is restarted afterwards.
 function failDisk({ scene, from, to }: Episode, disk: DiskFault): PlanStep[] {
-  const node = anyNode(scene);
-  return [{ at: from, node, disk }, at(to, { kind: 'Start', node })];
+  const node = randomNode(scene);
+  return [{ at: from, node, disk }, stepAt(to, { kind: 'Start', node })];
 }
 
-function damage({ scene, from, to }: Episode, store: 'sst' | 'wal' | 'manifest'): PlanStep[] {
+function damageStore({ scene, from, to }: Episode, store: 'sst' | 'wal' | 'manifest'): PlanStep[] {
   const { random, mayLose } = scene;
   if (mayLose.length === 0) return [];
   const node = pick(random, mayLose);
-  const damaged = damageTo(random, node, store, from);
+  const damaged = damageStep(random, node, store, from);
   // Half of the time a restart exposes the damage; otherwise a later read does.
   return [damaged, ...(random.chance(0.5) ? killAndStart(node, from, to) : [])];
 }
@@ -349,8 +353,8 @@ function damageLogEnd({ scene, from, to }: Episode): PlanStep[] {
   return [{ at: from, node, disk: { kind: 'DamageMeta', name: LOG_END, offset } }, ...killAndStart(node, from, to)];
 }
 
-function damageTo(random: RandomStream, node: NodeId, store: 'sst' | 'wal' | 'manifest', time: number): PlanStep {
+function damageStep(random: RandomStream, node: NodeId, store: 'sst' | 'wal' | 'manifest', time: number): PlanStep {
   const how = pick(random, ['flipped', 'truncated', 'missing', 'swapped'] as const);
-  const share = (): number => random.integer(0, 9999) / 10_000;
-  return { at: time, node, disk: { kind: 'Damage', store, how, chunk: share(), offset: share() } };
+  const randomFraction = (): number => random.integer(0, 9999) / 10_000;
+  return { at: time, node, disk: { kind: 'Damage', store, how, chunk: randomFraction(), offset: randomFraction() } };
 }

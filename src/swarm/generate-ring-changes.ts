@@ -55,7 +55,7 @@ export function generateRingChanges(context: RingChangeContext, features: Featur
   return { steps, gone: planned.gone };
 }
 
-const at = (time: number, command: Command): PlanStep => ({ at: time, command });
+const stepAt = (time: number, command: Command): PlanStep => ({ at: time, command });
 
 function generateChange(
   planned: PlannedMembership,
@@ -70,7 +70,7 @@ function generateChange(
   planned.members = members.filter((one) => one !== leavingNode);
   const staying = planned.members;
   const steps = [...(leavingNode === undefined ? [] : generateCrashBeforeRemoval(planned, leavingNode, time, isFirst))];
-  if (kind === 'leave') steps.push(at(time, { kind: 'RemoveNode', node: leavingNode as NodeId }));
+  if (kind === 'leave') steps.push(stepAt(time, { kind: 'RemoveNode', node: leavingNode as NodeId }));
   else steps.push(...generateJoin(planned, leavingNode, staying, time));
   for (const side of [leavingNode, planned.members.at(-1)]) {
     if (side !== undefined && !planned.gone.includes(side) && random.chance(0.4))
@@ -91,13 +91,13 @@ function generateCrashBeforeRemoval(
 ): PlanStep[] {
   if (!random.chance(0.3)) return [];
   const died = Math.max(0, time - random.integer(0, 3000 * settings.suspectAfterMs));
-  const kill = at(died, { kind: 'Kill', node: leavingNode });
+  const kill = stepAt(died, { kind: 'Kill', node: leavingNode });
   if (mayLose.includes(leavingNode) && random.chance(0.5) && isFirst) {
     gone.push(leavingNode);
     return [kill];
   }
   const back = time + random.integer(0, 5000 * settings.suspectAfterMs);
-  return [kill, at(back, { kind: 'Start', node: leavingNode })];
+  return [kill, stepAt(back, { kind: 'Start', node: leavingNode })];
 }
 
 function generateJoin(
@@ -120,11 +120,11 @@ function generateJoin(
   planned.members = [...staying, id];
   // Tries two seeds in case the first is down. If the first succeeds, the second is rejected as a duplicate name.
   const seeds = random.sample(staying, Math.min(2, staying.length));
-  return seeds.map((seed) => at(time, { kind: 'AddNode', member, seed, replaces }));
+  return seeds.map((seed) => stepAt(time, { kind: 'AddNode', member, seed, replaces }));
 }
 
 function killLater({ random, settings }: PlannedMembership, node: NodeId, time: number): PlanStep[] {
   const from = time + logUniform(random, 1000, 1000 * settings.suspectAfterMs);
   const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
-  return [at(from, { kind: 'Kill', node }), at(to, { kind: 'Start', node })];
+  return [stepAt(from, { kind: 'Kill', node }), stepAt(to, { kind: 'Start', node })];
 }

@@ -37,7 +37,7 @@ class Search {
   removeSteps(): boolean {
     const before = this.best.steps.length;
     shrinkFailingList(this.best.steps, (steps) =>
-      this.#keepIfFailing({ ...this.best, steps, healAt: this.#healAt(steps) }),
+      this.#keepIfFailing({ ...this.best, steps, healAt: this.#earliestHealTime(steps) }),
     );
     return this.best.steps.length < before;
   }
@@ -63,7 +63,7 @@ class Search {
   }
 
   // Moves healing to just after the last step, if the plan still fails then.
-  #healAt(steps: readonly PlanStep[]): number {
+  #earliestHealTime(steps: readonly PlanStep[]): number {
     const last = steps.at(-1)?.at ?? 0;
     const soon = last + 1000;
     return soon < this.best.healAt && this.#fails({ ...this.best, steps, healAt: soon }) ? soon : this.best.healAt;

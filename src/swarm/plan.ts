@@ -35,7 +35,7 @@ export interface Plan {
   readonly gone: readonly NodeId[];
   /** Nodes that are killed and never restarted. When the faults are healed, any that is not leaving yet is replaced. */
   readonly staysDown?: readonly NodeId[] | undefined;
-  /** Lower limits for every node. */
+  /** Reduced size limits for every node. */
   readonly limits?: Partial<Limits> | undefined;
   /** Sorted by time. */
   readonly steps: readonly PlanStep[];

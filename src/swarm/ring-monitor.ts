@@ -75,12 +75,12 @@ export class RingMonitor {
   }
 
   /** True if the node has been removed or its removal is pending. */
-  isOut(node: NodeId): boolean {
+  isLeavingOrRemoved(node: NodeId): boolean {
     return this.#known.some((one) => leavingNodeOf(one) === node);
   }
 
   /** True if the node's join is complete, in progress or queued. */
-  isIn(node: NodeId): boolean {
+  isJoiningOrAdded(node: NodeId): boolean {
     return this.#known.some((one) => joiningNodeOf(one)?.id === node);
   }
 
@@ -90,7 +90,7 @@ export class RingMonitor {
   }
 
   /** Describes the accepted changes that are not complete. */
-  unfinished(): string[] {
+  unfinishedChanges(): string[] {
     const done = this.#newest?.changes ?? [];
     return this.#accepted
       .filter((one) => !done.some((other) => sameChange(one, other)))

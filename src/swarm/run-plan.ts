@@ -18,7 +18,7 @@ import { type FaultyDisk, faultyDisk } from '../storage/disk/faulty-disk';
 import { memoryDisk } from '../storage/disk/memory-disk';
 import { Backups } from './backups';
 import { ConvergenceMonitor } from './convergence-monitor';
-import { type Finding, finding } from './finding';
+import { type Finding, newFinding } from './finding';
 import { MembershipMonitor } from './membership-monitor';
 import { exceedsLossBudget, isMembershipError, isQuorumError, type Plan, type PlanStep } from './plan';
 import { restoreLinks } from './restore-links';
@@ -43,11 +43,13 @@ export interface RunPorts {
 export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): PlanOutcome {
   const run = new PlanRun(plan, boot);
   try {
-    run.chaos();
+    run.injectFaults();
     run.heal();
     if (run.findings.length === 0) run.verify(); // a stuck cluster would only time out again
   } catch (thrown) {
-    run.findings.push(finding('no-exception', run.now, thrown instanceof Error ? (thrown.stack ?? '') : `${thrown}`));
+    run.findings.push(
+      newFinding('no-exception', run.now, thrown instanceof Error ? (thrown.stack ?? '') : `${thrown}`),
+    );
   }
   return run;
 }
@@ -96,7 +98,7 @@ class PlanRun implements PlanOutcome {
     return this.#run.now;
   }
 
-  chaos(): void {
+  injectFaults(): void {
     expectSync(this.#run.open());
     for (const step of this.#plan.steps) {
       if (step.at >= this.#plan.healAt) break;
@@ -124,7 +126,7 @@ class PlanRun implements PlanOutcome {
     this.#awaitOrphanedJoins();
     this.#replaceDeadNodes();
     this.#abandonDeadNodes();
-    this.#settle('all nodes see each other up and nothing is in progress', true);
+    this.#waitUntilSettled('all nodes see each other up and nothing is in progress', true);
   }
 
   // A join must reach the ring without its contact, and before another change reveals the ring to the joining node.
@@ -134,11 +136,11 @@ class PlanRun implements PlanOutcome {
     const isBlocked = (): boolean => this.#lacksMajority(true);
     for (const event of this.events.filter((one) => one.kind === 'NodeAdded')) {
       const { seed, subject } = event;
-      if (!staysDown.includes(seed) || staysDown.includes(subject) || this.#ring.isOut(seed)) continue;
-      while (!this.#ring.isIn(subject) && this.now < limit && !isBlocked())
+      if (!staysDown.includes(seed) || staysDown.includes(subject) || this.#ring.isLeavingOrRemoved(seed)) continue;
+      while (!this.#ring.isJoiningOrAdded(subject) && this.now < limit && !isBlocked())
         this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
-      if (!this.#ring.isIn(subject) && !isBlocked())
-        this.findings.push(finding('liveness', this.now, `${subject} still waits for ${seed}`));
+      if (!this.#ring.isJoiningOrAdded(subject) && !isBlocked())
+        this.findings.push(newFinding('liveness', this.now, `${subject} still waits for ${seed}`));
     }
   }
 
@@ -148,8 +150,8 @@ class PlanRun implements PlanOutcome {
     return usFromMs(30 * suspectAfterMs + 100 * gossipIntervalMs + 20 * requestTimeoutMs);
   }
 
-  // Acts as the operator. Beyond the loss budget, `cp` also needs a second removal, which accepts the loss of the
-  // node's data.
+  // Replaces the nodes that stay down, as an operator would. Beyond the loss budget, `cp` also needs a second removal,
+  // which accepts the loss of the node's data.
   #replaceDeadNodes(): void {
     const hosts = this.#ring.hosts;
     for (const node of this.#plan.staysDown ?? []) {
@@ -170,13 +172,13 @@ class PlanRun implements PlanOutcome {
     return this.#ring.lacksMajority((node) => this.#isGone(node), includeNext);
   }
 
-  // Acts as the operator if the ring changes are left without a live majority.
+  // Abandons dead nodes, as an operator would, if ring changes have no live majority.
   #abandonDeadNodes(): void {
     const { staysDown = [] } = this.#plan;
     // Unless there was an election, the claimant must suspend a change that would lose the majority.
     const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
-    const limit = this.now + (1 + this.#ring.unfinished().length) * this.#boundUs;
-    while (staysDown.length > 0 && this.#ring.unfinished().length > 0 && this.now < limit && !isBlocked())
+    const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
+    while (staysDown.length > 0 && this.#ring.unfinishedChanges().length > 0 && this.now < limit && !isBlocked())
       this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
     if (!isBlocked()) return;
     for (const node of staysDown) {
@@ -197,16 +199,16 @@ class PlanRun implements PlanOutcome {
         }
       }
     }
-    this.#settle('repairs end', true);
-    if (this.settings.antiEntropy) this.#converge();
+    this.#waitUntilSettled('repairs end', true);
+    if (this.settings.antiEntropy) this.#waitForConvergence();
   }
 
   /** Reads the keys and returns those to retry. On the last try, failures become findings instead. */
   #readAll(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
-    const reads = keys.map((key, i) => this.#probe(key, turn + i));
+    const reads = keys.map((key, i) => this.#probeRead(key, turn + i));
     this.#apply(reads);
-    this.#settle('every read ends', false);
-    if (isLastTry) for (const read of reads) this.#mustBeOk(read);
+    this.#waitUntilSettled('every read ends', false);
+    if (isLastTry) for (const read of reads) this.#requireOk(read);
     return isLastTry ? [] : keys.filter((_, i) => !this.#isOk(reads[i]));
   }
 
@@ -215,20 +217,20 @@ class PlanRun implements PlanOutcome {
   }
 
   // Waits for anti-entropy, which needs one round per range and pair of nodes.
-  #converge(): void {
+  #waitForConvergence(): void {
     const { antiEntropyIntervalMs } = this.settings;
     for (let turn = 0; turn < MAX_CONVERGENCE_WAITS && this.#convergence.differingKeys().length > 0; turn++) {
       this.#runTo(this.now + usFromMs(10 * antiEntropyIntervalMs));
     }
-    this.#settle('anti-entropy ends', true);
+    this.#waitUntilSettled('anti-entropy ends', true);
   }
 
-  #probe(key: string, turn: number): Command {
+  #probeRead(key: string, turn: number): Command {
     const via = this.#ring.members[turn % this.#ring.members.length];
     return { kind: 'Request', request: { request: requestId(`end${++this.#extra}`), key, op: 'get' }, via };
   }
 
-  #mustBeOk(command: Command): void {
+  #requireOk(command: Command): void {
     if (command.kind !== 'Request') return;
     const { request, key } = command.request;
     const reply = this.replies.get(request);
@@ -237,7 +239,7 @@ class PlanRun implements PlanOutcome {
       reply === undefined
         ? 'got no response'
         : `returned ${reply.outcome}: ${reply.reason && describeReason(reply.reason)}`;
-    this.findings.push(finding('available-when-healed', this.now, `the read ${request} of ${key} ${what}`));
+    this.findings.push(newFinding('available-when-healed', this.now, `the read ${request} of ${key} ${what}`));
   }
 
   #executeStep(step: PlanStep): void {
@@ -290,28 +292,30 @@ class PlanRun implements PlanOutcome {
    * normally.
    */
   #isGone(node: NodeId): boolean {
-    return this.#plan.staysDown?.includes(node) || (this.#plan.gone.includes(node) && this.#ring.isOut(node));
+    return (
+      this.#plan.staysDown?.includes(node) || (this.#plan.gone.includes(node) && this.#ring.isLeavingOrRemoved(node))
+    );
   }
 
   #apply(commands: readonly Command[]): void {
     expectSync(this.#run.check(commands));
     expectSync(this.#run.apply(commands));
     for (const command of commands) this.#ring.accept(command);
-    this.#collect();
+    this.#collectEvents();
   }
 
   /** Advances to `time`. Returns true if the cluster was idle, apart from gossip, at some point. */
   #runTo(time: number): boolean {
     let wasIdle = !this.#run.working;
     while (expectSync(this.#run.advance(labTime(time)))) {
-      this.#collect();
+      this.#collectEvents();
       wasIdle ||= !this.#run.working;
     }
-    this.#collect();
+    this.#collectEvents();
     return wasIdle;
   }
 
-  #collect(): void {
+  #collectEvents(): void {
     for (const event of this.#run.takeEvents()) {
       this.events.push(event);
       this.#membership.apply(event);
@@ -326,28 +330,28 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  #settle(what: string, views: boolean): void {
+  #waitUntilSettled(what: string, views: boolean): void {
     const sliceUs = usFromMs(this.settings.gossipIntervalMs);
-    const limit = this.now + (1 + this.#ring.unfinished().length) * this.#boundUs;
+    const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
     for (let quiet = 0; quiet < 2; ) {
       if (this.now >= limit) {
-        const why = [...(this.#run.working ? ['work is still in progress'] : []), ...this.#unsettled()];
+        const why = [...(this.#run.working ? ['work is still in progress'] : []), ...this.#unsettledReasons()];
         const span = `${(limit / 1000).toFixed(0)} ms`;
         this.findings.push(
-          finding('liveness', this.now, `timed out at ${span} waiting until ${what}: ${why.join('; ')}`),
+          newFinding('liveness', this.now, `timed out at ${span} waiting until ${what}: ${why.join('; ')}`),
         );
         return;
       }
       // Anti-entropy keeps restarting, so any idle moment within the interval counts.
       const wasIdle = this.#runTo(this.now + sliceUs);
-      quiet = wasIdle && (!views || this.#unsettled().length === 0) ? quiet + 1 : 0;
+      quiet = wasIdle && (!views || this.#unsettledReasons().length === 0) ? quiet + 1 : 0;
     }
   }
 
-  #unsettled(): string[] {
+  #unsettledReasons(): string[] {
     const hosts = this.#ring.hosts.filter((node) => !this.#isGone(node));
     const down = hosts.filter((node) => !this.#membership.isLive(node)).map((node) => `${node} is not up`);
-    return [...down, ...this.#membership.disagreements(new Set(this.#ring.members)), ...this.#ring.unfinished()];
+    return [...down, ...this.#membership.disagreements(new Set(this.#ring.members)), ...this.#ring.unfinishedChanges()];
   }
 }
 

@@ -20,9 +20,9 @@ export interface SeedReport {
 
 export type SeedOptions = PlanOptions;
 
-export const runSeed = (seed: number, options: SeedOptions): SeedReport => reportOf(generatePlan(seed, options));
+export const runSeed = (seed: number, options: SeedOptions): SeedReport => runAndReport(generatePlan(seed, options));
 
-export function reportOf(plan: Plan): SeedReport {
+export function runAndReport(plan: Plan): SeedReport {
   const probes: ProbeCounts = new Map();
   const outcome = countProbes(probes, () => runPlan(plan));
   const { findings, undecided, staleReads } = checkOutcome(plan, outcome);

@@ -33,7 +33,7 @@ interface Scenario {
 const stepAt = (time: number, command: Command): PlanStep => ({ at: Math.round(time), command });
 
 /** Lists every seed, because some may be down. Once one succeeds, the others are skipped as duplicates. */
-const join = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
+const joinSteps = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
   seeds.map((seed) =>
     stepAt(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
   );
@@ -49,7 +49,7 @@ const linksOf = (node: NodeId, nodes: readonly NodeId[]) =>
   );
 
 /** A request from a dedicated client, so that a delete uses the context of the preceding get. */
-function request(
+function requestStep(
   time: number,
   id: string,
   key: string,
@@ -65,7 +65,7 @@ function request(
 }
 
 /** At least five nodes, and quorums that usually tolerate the loss of one or two. */
-function tolerantCluster(random: RandomStream, { nodes }: Settings): SettingsInput {
+function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): SettingsInput {
   const count = Math.min(8, Math.max(nodes.length, random.integer(5, 6)));
   const [n, w] = pick(random, [
     [3, 2],
@@ -81,7 +81,7 @@ function tolerantCluster(random: RandomStream, { nodes }: Settings): SettingsInp
 
 /** A minority fails permanently, before or during other changes, and is removed or replaced. */
 const deadNodes: Scenario = {
-  configure: tolerantCluster,
+  configure: tolerantClusterSettings,
   script({ random, settings, nodes, start, suspectUs }) {
     // If the deaths come first, the removal of a live node may leave no majority, and the claimant must suspend it.
     const isTight = nodes.length % 2 === 1 && random.chance(0.15);
@@ -94,12 +94,12 @@ const deadNodes: Scenario = {
     const timeSoonAfterStart = (): number => start + logUniform(random, 1, 2 * suspectUs);
     const steps = [
       ...(hasRemoval ? [stepAt(start + 1, { kind: 'RemoveNode', node: leaving })] : []),
-      ...(joinerDies || (!isTight && random.chance(0.4)) ? join(start, 'j1', others) : []),
+      ...(joinerDies || (!isTight && random.chance(0.4)) ? joinSteps(start, 'j1', others) : []),
       ...staysDown.flatMap((node, i) => {
         const died = isTight || random.chance(0.3) ? start : timeSoonAfterStart();
         const time = died + logUniform(random, 2, 4 * suspectUs);
         const mayShrink = nodes.length - deadCount > settings.n && random.chance(0.4);
-        const fix = mayShrink ? [stepAt(time, { kind: 'RemoveNode', node })] : join(time, `s${i}`, others, node);
+        const fix = mayShrink ? [stepAt(time, { kind: 'RemoveNode', node })] : joinSteps(time, `s${i}`, others, node);
         return [stepAt(died, { kind: 'Kill', node }), ...fix];
       }),
     ];
@@ -112,7 +112,7 @@ const deadNodes: Scenario = {
  */
 const lostMajority: Scenario = {
   configure: (random, settings) =>
-    random.chance(0.3) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantCluster(random, settings),
+    random.chance(0.3) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantClusterSettings(random, settings),
   script({ random, settings, nodes, start, suspectUs }) {
     const [survivor, leaving] = nodes as [NodeId, NodeId];
     const hasRemoval = nodes.length > settings.n && random.chance(0.7);
@@ -125,7 +125,7 @@ const lostMajority: Scenario = {
     const steps = [
       ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
       ...(hasRemoval ? [stepAt(start, { kind: 'RemoveNode', node: leaving })] : []),
-      ...(random.chance(0.3) ? join(start, 'j1', [random.chance(0.5) ? survivor : pick(random, staysDown)]) : []),
+      ...(random.chance(0.3) ? joinSteps(start, 'j1', [random.chance(0.5) ? survivor : pick(random, staysDown)]) : []),
       ...staysDown.map((node) => stepAt(start + logUniform(random, 1, 4 * suspectUs), { kind: 'Kill', node })),
     ];
     return { steps, staysDown, isQuiet: random.chance(0.5) };
@@ -137,7 +137,7 @@ const deadContact: Scenario = {
   configure(random, settings) {
     // Without spare partitions, a join is valid only after a removal.
     const full = { nodes: 8, placement: 'equal-partitions', partitions: 8 } as const;
-    return { ...tolerantCluster(random, settings), ...(random.chance(0.25) ? full : {}) };
+    return { ...tolerantClusterSettings(random, settings), ...(random.chance(0.25) ? full : {}) };
   },
   script({ random, settings, nodes, start }) {
     const isFull = settings.placement === 'equal-partitions' && settings.partitions === nodes.length;
@@ -149,8 +149,8 @@ const deadContact: Scenario = {
       ...(random.chance(0.6) ? [stepAt(start, { kind: 'Cut', links: linksOf(contact, nodes) })] : []),
       ...(isRemoval
         ? [stepAt(start, { kind: 'RemoveNode', node: other })]
-        : join(start, 'j1', [contact], random.chance(0.3) ? other : undefined)),
-      ...(isFull ? join(start, 'j2', rest) : []),
+        : joinSteps(start, 'j1', [contact], random.chance(0.3) ? other : undefined)),
+      ...(isFull ? joinSteps(start, 'j2', rest) : []),
       stepAt(died, { kind: 'Kill', node: contact }),
     ];
     return { steps, staysDown: [contact], isQuiet: random.chance(0.5) };
@@ -184,8 +184,8 @@ const slowLinks: Scenario = {
       stepAt(killed + random.integer(suspectUs, 4 * suspectUs), { kind: 'Start', node: claimant }),
     ];
     const steps = [
-      ...join(start, 'j1', others, leaving),
-      ...(random.chance(0.5) ? join(timeDuringChange(), 'j2', others) : []),
+      ...joinSteps(start, 'j1', others, leaving),
+      ...(random.chance(0.5) ? joinSteps(timeDuringChange(), 'j2', others) : []),
       ...(random.chance(0.6) ? failover : []),
       ...mayLose.map((node) => stepAt(wiped, { kind: 'Wipe', node })),
     ];
@@ -211,9 +211,9 @@ const longAbsence: Scenario = {
     const mayExpire = lossBudget(settings, true) > 0;
     const absence = [
       ...keys.flatMap((key, i) => [
-        request(start, `put${i}`, key, { put: key }),
-        request(deleted, `get${i}`, key, 'get'),
-        request(deleted + requestUs, `delete${i}`, key, 'delete'),
+        requestStep(start, `put${i}`, key, { put: key }),
+        requestStep(deleted, `get${i}`, key, 'get'),
+        requestStep(deleted + requestUs, `delete${i}`, key, 'delete'),
       ]),
       stepAt(removed, { kind: 'Kill', node: absent }),
     ];
@@ -228,7 +228,7 @@ const longAbsence: Scenario = {
     const steps = [
       ...absence,
       stepAt(removed, { kind: 'RemoveNode', node: absent }),
-      ...(mayExpire ? [] : others.flatMap((node) => join(purged, `${node}b`, others, node))),
+      ...(mayExpire ? [] : others.flatMap((node) => joinSteps(purged, `${node}b`, others, node))),
       stepAt(purged + (mayExpire ? 0 : 2 * suspectUs), { kind: 'Start', node: absent }),
     ];
     const small = { unownedKeys: random.integer(1, 4), scanRecords: random.integer(1, 4) };
@@ -244,7 +244,7 @@ const nearlyFullDisk: Scenario = {
     const node = nodes[0] as NodeId;
     const bytes = random.integer(1000, 6000);
     const puts = Array.from({ length: 6 }, (_, i) =>
-      request(start + i * suspectUs, `large${i}`, `large ${i}`, { put: `${i} ${'x'.repeat(2 * bytes)}` }),
+      requestStep(start + i * suspectUs, `large${i}`, `large ${i}`, { put: `${i} ${'x'.repeat(2 * bytes)}` }),
     );
     return { steps: [{ at: start, node, disk: { kind: 'NearlyFull', bytes } }, ...puts], isQuiet: random.chance(0.5) };
   },
@@ -265,13 +265,13 @@ const forgottenRing: Scenario = {
     const resumed = paused + 3 * suspectUs;
     const steps = [
       ...[0, 1, 2].flatMap((i) => [
-        request(start, `put${i}`, `moved ${i}`, { put: `moved ${i}` }, coordinator),
+        requestStep(start, `put${i}`, `moved ${i}`, { put: `moved ${i}` }, coordinator),
         ...[1, 2].map((turn) =>
-          request(resumed + turn * roundTripUs, `get${i}-${turn}`, `moved ${i}`, 'get', others[0]),
+          requestStep(resumed + turn * roundTripUs, `get${i}-${turn}`, `moved ${i}`, 'get', others[0]),
         ),
       ]),
       stepAt(paused, { kind: 'PauseNode', node: coordinator }),
-      ...join(paused, 'j1', others, coordinator),
+      ...joinSteps(paused, 'j1', others, coordinator),
       stepAt(resumed, { kind: 'Wipe', node: wiped }),
       stepAt(resumed, { kind: 'ResumeNode', node: coordinator }),
     ];

@@ -32,12 +32,12 @@ const correctTypo = (word: string, known: string[]): string | undefined =>
  */
 function expandAbbreviation(word: string, byFolded: ReadonlyMap<string, string>): string | undefined {
   if (word.length < 2) return undefined;
-  const isShortOf = (long: string): boolean => {
+  const isAbbreviationOf = (long: string): boolean => {
     let at = 0;
     for (const letter of long) if (letter === word[at]) at++;
     return long[0] === word[0] && at === word.length;
   };
-  const found = [...byFolded].filter(([long]) => isShortOf(long));
+  const found = [...byFolded].filter(([long]) => isAbbreviationOf(long));
   // One missing letter beats an abbreviation: `kil` means `kill`, not `killDatacenter`.
   const closest = found.length > 1 ? found.filter(([long]) => long.length === word.length + 1) : found;
   return closest.length === 1 ? closest[0]?.[1] : undefined;

@@ -2,7 +2,7 @@
 import { utf8 } from '../bytes';
 
 interface InvalidUtf8 {
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
   /** The word around the invalid bytes, decoded in the most likely encoding. */
   readonly word: string;
@@ -26,11 +26,11 @@ export function locateInvalidUtf8(bytes: Uint8Array, read: (bytes: Uint8Array) =
   return {
     line: read(bytes.subarray(0, at)).split(/\r\n|\r|\n/).length,
     word: `${LAST_WORD.exec(before)?.[0] ?? ''}${FIRST_WORD.exec(after)?.[0] ?? ''}`,
-    isMixed: count(lossy, /[^\0-\x7f\ufffd]/g) > count(lossy, /\ufffd/g),
+    isMixed: countMatches(lossy, /[^\0-\x7f\ufffd]/g) > countMatches(lossy, /\ufffd/g),
   };
 }
 
-const count = (text: string, what: RegExp): number => text.match(what)?.length ?? 0;
+const countMatches = (text: string, what: RegExp): number => text.match(what)?.length ?? 0;
 
 /** Returns the byte offset of the first U+FFFD inserted by the decoder, skipping any that the file really contains. */
 function firstInvalidOffset(bytes: Uint8Array, lossy: string): number {

@@ -8,13 +8,15 @@ export function parsesLosslessly(written: string): boolean {
   const value = Math.abs(Number(written));
   if (!Number.isFinite(value)) return false;
   const { digits, exponent, precision } = parseDecimal(written);
-  const isSame = (text: string): boolean => {
+  const isSameNumber = (text: string): boolean => {
     const other = parseDecimal(text);
     return other.digits === digits && (digits === '' || other.exponent === exponent);
   };
   // Accept both the shortest form of a double (0.1) and the longer forms that other programs print
   // (0.10000000000000001).
-  return isSame(String(value)) || isSame(value.toPrecision(Math.min(MAX_PRECISION, Math.max(1, precision))));
+  return (
+    isSameNumber(String(value)) || isSameNumber(value.toPrecision(Math.min(MAX_PRECISION, Math.max(1, precision))))
+  );
 }
 
 interface Decimal {

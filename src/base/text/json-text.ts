@@ -10,7 +10,7 @@ import type { PathLocator } from './locator';
 interface ChangedNumber {
   readonly written: string;
   readonly becomes: string;
-  /** `line 3, column 14` */
+  /** The position, such as `line 3, column 14`. */
   readonly at: string;
 }
 
@@ -41,7 +41,7 @@ export function parseJson(text: string): JsonText {
   /** The field names seen so far in each enclosing object. */
   const names: Set<string>[] = [];
   let depth = 0;
-  const open = (line: number, column: number): void => {
+  const enterNesting = (line: number, column: number): void => {
     if (++depth > MAX_DEPTH)
       throw jsonError(positionText(line, column), `brackets are nested more than ${MAX_DEPTH} deep`);
   };
@@ -52,10 +52,10 @@ export function parseJson(text: string): JsonText {
         throw jsonError(positionText(line, column), describeJsonError(text, code, offset));
       },
       onObjectBegin(_offset, _length, line, column) {
-        open(line, column);
+        enterNesting(line, column);
         names.push(new Set());
       },
-      onArrayBegin: (_offset, _length, line, column) => open(line, column),
+      onArrayBegin: (_offset, _length, line, column) => enterNesting(line, column),
       onArrayEnd: () => void depth--,
       onObjectEnd() {
         depth--;
@@ -234,13 +234,13 @@ function describeInvalidSymbol(text: string, offset: number): string {
   if (symbol.startsWith('```')) return 'this line is a Markdown code fence: remove it and the closing fence';
   if (/[“”„‟«»″＂]/.test(first)) return `${first} is a typographic quote: write "`;
   if (/['‘’‚`´]/.test(first)) return 'names and strings need double quotes: write "';
-  if (/[\p{Z}\p{C}]/u.test(first)) return `invisible character ${codeOf(first)}: remove it`;
+  if (/[\p{Z}\p{C}]/u.test(first)) return `invisible character ${codePointLabel(first)}: remove it`;
   if (/^[+-]?\.?\d/.test(symbol)) return `${symbol} is not a JSON number: use a form such as 1000, -0.5 or 1e6`;
   if (/^[\p{L}_$]/u.test(first)) return `${symbol} has no quotes: write "${symbol}"`;
-  return `${first} (${codeOf(first)}) is not valid here`;
+  return `${first} (${codePointLabel(first)}) is not valid here`;
 }
 
-const codeOf = (character: string): string =>
+const codePointLabel = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** Like `JSON.parse`, but returns undefined for invalid JSON. */

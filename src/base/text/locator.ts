@@ -3,5 +3,5 @@
 /** Formats a path as a line and column, or as a dotted path if there is no source text. */
 export type PathLocator = (path: readonly PropertyKey[]) => string;
 
-/** `steps.5.put` */
+/** Formats a path with dots, such as `steps.5.put`. */
 export const pathText: PathLocator = (path) => path.map(String).join('.');

@@ -23,8 +23,8 @@ export function parametersAt(text: string): readonly string[] {
 }
 
 /**
- * The name of the file's only exported function, unless it is itself a helper of the function that would be called
- * otherwise: `merge`, or else the last one.
+ * Returns the name of the file's only exported function. Returns undefined if that is only a helper of the default
+ * choice, which is `merge` or else the last function.
  */
 export function soleExport(source: string): string | undefined {
   const code = withoutComments(source);

@@ -50,7 +50,7 @@ export const roleOf = (name: string): Role | undefined =>
   ROLE_WORDS.find(([, words]) => words.test(wordsOf(name)))?.[0];
 
 /** True if the name says which side it is, as `local` and `server` do and `a` does not. */
-export const namesSide = (name: string): boolean =>
+export const isSideName = (name: string): boolean =>
   /\b(ours?|theirs?|local|remote|mine|client|server|device|cloud|master|upstream|incoming|existing)\b/.test(
     wordsOf(name),
   );
@@ -124,24 +124,24 @@ export const withoutSignature = (source: string): string => source.replace(DIREC
 export const withSignature = (source: string, signature: string): string =>
   `${withoutSignature(source)}\n// @signature ${signature}\n`;
 
-const nameOf = (parameter: string): string => /^[\w$.]*/.exec(parameter)?.[0] ?? '';
+const parameterName = (parameter: string): string => /^[\w$.]*/.exec(parameter)?.[0] ?? '';
 
 /** The signature that a function's parameters and source suggest. */
 export function likelySignature(parameters: readonly string[], source: string): string {
-  const names = parameters.map(nameOf);
+  const names = parameters.map(parameterName);
   const [first = '', second = ''] = parameters;
   if (/realMasterState|newDocumentState/.test(source)) return 'rxdb';
   if (names.length >= 3 && /^_?(table|collection)/i.test(first)) return 'watermelondb';
-  // One object of arguments, destructured in the parameter list or in the body.
+  // The function may take a single object, destructured in the parameter list or in the body.
   const unpacked = [...source.matchAll(/(\{[^{}]*\})\s*=\s*([\w$]+)/g)].find(([, , name]) => name === names[0]);
   const pattern = unpacked?.[1] ?? first;
   if (pattern.startsWith('{')) {
-    const keys = (/^\{([^}]*)/.exec(pattern)?.[1] ?? '').split(',').map((key) => nameOf(key.trim()));
+    const keys = (/^\{([^}]*)/.exec(pattern)?.[1] ?? '').split(',').map((key) => parameterName(key.trim()));
     const named = `({ ${keys.filter(roleOf).join(', ')} })`;
     if (parseSignature(named) !== undefined) return named;
   }
   if (parameters.length < 2) return roleOf(first) === 'base' || first === '' ? SIGNATURES[0] : '(siblings)';
-  if (second.startsWith('[') || roleOf(nameOf(second)) === 'siblings') return SIGNATURES[0];
+  if (second.startsWith('[') || roleOf(parameterName(second)) === 'siblings') return SIGNATURES[0];
   const roles: (Role | '_' | undefined)[] = names
     .map(roleOf)
     .map((role, i, all) => (all.indexOf(role) === i && role !== 'siblings' ? role : undefined));
@@ -157,7 +157,7 @@ export function likelySignature(parameters: readonly string[], source: string): 
     .map((role) => role ?? '_')
     .join(', ')})`;
   if (text === '(base, local, remote)') return '(base, ours, theirs)';
-  return text === '(local, remote)' && !names.some(namesSide) ? '(a, b)' : text;
+  return text === '(local, remote)' && !names.some(isSideName) ? '(a, b)' : text;
 }
 
 /** Returns a warning if the source declares no signature and its parameters suggest one other than the default. */
@@ -166,7 +166,7 @@ export function signatureWarning(source: string): string | undefined {
   const invalid = DIRECTIVE.exec(source)?.[1];
   if (invalid !== undefined)
     return `The signature ${invalid} is not valid, so the merge function is called as (base, siblings). Write one such as (local, remote, base).`;
-  const [first = '', second, third] = mainParameters(source).map(nameOf);
+  const [first = '', second, third] = mainParameters(source).map(parameterName);
   const likely = likelySignature(mainParameters(source), source);
   const isBaseFirst = /^(_.*|\.\.\..*|b)$/.test(first) || roleOf(first) === 'base';
   const isPair = second === undefined || roleOf(second) !== undefined || /.[2B]$/.test(second);

@@ -10,7 +10,7 @@ import type { PathLocator } from './locator';
 export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
 
 /** Error messages begin with `invalid`, such as "Invalid script", and give the location. */
-export const rejectingAt =
+export const createRejecter =
   (code: ErrorCode, invalid: string, where: PathLocator): RejectAt =>
   (path, message) => {
     const place = where(path);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
 import { answered, node, nodes, put, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn, written } from '../testing/run-check';
-import { acknowledgedWritesKept, acknowledgedWritesPresent } from './acknowledged-writes';
+import { checkAcknowledgedWritesKept, checkAcknowledgedWritesPresent } from './acknowledged-writes';
 
 /** Builds a trace with two concurrent blind writes, after which every replica holds only the siblings in `held`. */
 const twoBlind = (held: readonly ReturnType<typeof sibling>[]): TraceBuilder => {
@@ -13,9 +13,9 @@ const twoBlind = (held: readonly ReturnType<typeof sibling>[]): TraceBuilder => 
   return trace;
 };
 
-describe('acknowledgedWritesPresent', () => {
+describe('checkAcknowledgedWritesPresent', () => {
   it('passes when all home replicas hold the write or a descendant', () => {
-    expect(violationsIn(written('n2 n3'), acknowledgedWritesPresent)).toEqual([]);
+    expect(violationsIn(written('n2 n3'), checkAcknowledgedWritesPresent)).toEqual([]);
     const superseded = put(written('n2 n3'), {
       request: 2,
       at: 'n1',
@@ -26,9 +26,9 @@ describe('acknowledgedWritesPresent', () => {
       clock: 'n1:2',
     });
     for (const holder of nodes('n2 n3')) superseded.by(holder, stored('k', 'n1:2', [sibling('n1:2', 'b')]));
-    expect(violationMessages(superseded, acknowledgedWritesPresent)).toEqual([]);
+    expect(violationMessages(superseded, checkAcknowledgedWritesPresent)).toEqual([]);
     expect(
-      violationMessages(twoBlind([sibling('n1:1', 'a'), sibling('n2:1', 'b')]), acknowledgedWritesPresent),
+      violationMessages(twoBlind([sibling('n1:1', 'a'), sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent),
     ).toEqual([]);
   });
 
@@ -36,13 +36,13 @@ describe('acknowledgedWritesPresent', () => {
     const cp = { consistency: 'cp' } as const;
     const overruled = written('n2 n3', cp);
     for (const holder of nodes('n1 n2 n3')) overruled.by(holder, stored('k', 'n1:1 n2:1', [sibling('n2:1', 'b')]));
-    expect(violationMessages(overruled, acknowledgedWritesPresent)).toEqual([]);
+    expect(violationMessages(overruled, checkAcknowledgedWritesPresent)).toEqual([]);
     const older = written('n2 n3', cp).by('n3', stored('k', 'n0:1', [sibling('n0:1', 'old')]));
-    expect(violationMessages(older, acknowledgedWritesPresent)).toHaveLength(1);
+    expect(violationMessages(older, checkAcknowledgedWritesPresent)).toHaveLength(1);
   });
 
   it('catches a home replica that never received the write', () => {
-    const verdict = violationsIn(written('n2'), acknowledgedWritesPresent);
+    const verdict = violationsIn(written('n2'), checkAcknowledgedWritesPresent);
     expect(verdict).toMatchObject([{ at: 2000, node: 'n3', key: 'k' }]);
     expect(verdict.map(({ sentence }) => sentence)).toEqual([
       'put r1 of k (n1:1) was acknowledged, but n3 neither holds it nor a version that supersedes it: it holds nothing',
@@ -51,26 +51,26 @@ describe('acknowledgedWritesPresent', () => {
 
   it('catches a write lost to a wipe', () => {
     const wiped = written('n2 n3').by('lab', { kind: 'DiskWiped', subject: node('n2') });
-    expect(violationsIn(wiped, acknowledgedWritesPresent).map((violation) => violation.node)).toEqual(['n2']);
+    expect(violationsIn(wiped, checkAcknowledgedWritesPresent).map((violation) => violation.node)).toEqual(['n2']);
   });
 
   it('catches the lost update of last-write-wins: the clock covers a sibling that nothing superseded', () => {
-    const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), acknowledgedWritesPresent);
+    const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent);
     expect(verdict.map((violation) => violation.node)).toEqual(['n1', 'n2', 'n3']);
     expect(verdict.map(({ sentence }) => sentence)[0]).toContain('put r1 of k (n1:1) was acknowledged');
   });
 
   it('catches an ok without a stored version, and ignores unacknowledged writes', () => {
-    expect(violationMessages(opened().by('n1', answered(1, 'k')), acknowledgedWritesPresent)[0]).toContain(
+    expect(violationMessages(opened().by('n1', answered(1, 'k')), checkAcknowledgedWritesPresent)[0]).toContain(
       'no version was ever created',
     );
     expect(
-      violationMessages(opened().by('n1', answered(1, 'k', { outcome: 'unknown' })), acknowledgedWritesPresent),
+      violationMessages(opened().by('n1', answered(1, 'k', { outcome: 'unknown' })), checkAcknowledgedWritesPresent),
     ).toEqual([]);
   });
 });
 
-describe('acknowledgedWritesKept', () => {
+describe('checkAcknowledgedWritesKept', () => {
   const kept: EventBody = {
     kind: 'HintStored',
     key: 'k',
@@ -92,12 +92,12 @@ describe('acknowledgedWritesKept', () => {
   };
 
   it('passes a write held by a single home replica or hint', () => {
-    expect(violationMessages(only('n1', 'n2'), acknowledgedWritesKept)).toEqual([]);
-    expect(violationMessages(wiped(only('n1', 'n5').by('n5', kept)), acknowledgedWritesKept)).toEqual([]);
+    expect(violationMessages(only('n1', 'n2'), checkAcknowledgedWritesKept)).toEqual([]);
+    expect(violationMessages(wiped(only('n1', 'n5').by('n5', kept)), checkAcknowledgedWritesKept)).toEqual([]);
   });
 
   it('catches a write lost with the last disk that held it', () => {
-    expect(violationsIn(wiped(only('n1', 'n2')), acknowledgedWritesKept)).toEqual([
+    expect(violationsIn(wiped(only('n1', 'n2')), checkAcknowledgedWritesKept)).toEqual([
       { at: 2000, key: 'k', sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more' },
     ]);
   });

@@ -14,7 +14,7 @@ import type { Violation } from '../trace-model/verdict';
  * Every acknowledged write, or a version that supersedes it, is on at least one disk as a replica or a hint. Must hold
  * at all times, regardless of failures, partitions and hint age (rule 26).
  */
-export function acknowledgedWritesKept(run: Run): readonly Violation[] {
+export function checkAcknowledgedWritesKept(run: Run): readonly Violation[] {
   const copies = new ReplicaTracker();
   const nodes = new Set<NodeId>();
   for (const event of run.events) {
@@ -44,7 +44,7 @@ export function acknowledgedWritesKept(run: Run): readonly Violation[] {
  * Checks that, once the cluster is healed and idle, all N home replicas hold every acknowledged put or delete, or a
  * version that supersedes it. In `cp` mode only the newest version counts.
  */
-export function acknowledgedWritesPresent(run: Run): readonly Violation[] {
+export function checkAcknowledgedWritesPresent(run: Run): readonly Violation[] {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
   return [...acknowledgedResponses(run.events).values()].flatMap((response) => {
     const history = run.histories.get(response.key);

@@ -16,7 +16,7 @@ interface ObservedSiblings {
   readonly siblings: readonly SiblingSummary[];
 }
 
-export function causalMaxima({ events, histories, settings }: Run): readonly Violation[] {
+export function checkCausalMaxima({ events, histories, settings }: Run): readonly Violation[] {
   /** By key: the tombstones purged so far without confirmation from the other replicas. */
   const reaped = new Map<string, Dot[]>();
   const mayComeBack = settings.tombstoneReap === 'grace-only';
@@ -72,7 +72,7 @@ function checkSiblings(
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
   // With `grace-only`, a deleted value may reappear beside a version whose counter covers the purged tombstone.
   // Replicas cannot detect this.
-  const onlyForgottenSaw = (seenDot: Dot): boolean => {
+  const isSeenOnlyByForgotten = (seenDot: Dot): boolean => {
     const isForgotten = forgottenByNow();
     return clock.every(({ actor, counter }) =>
       ancestry
@@ -84,7 +84,7 @@ function checkSiblings(
   for (const { dot } of siblings) {
     const id = versionId(dot);
     if (!covers(clock, dot)) wrong.push({ dot, what: `shows ${id}, which its clock does not cover` });
-    else if ((seen.get(dot.actor) ?? 0) >= dot.counter && !onlyForgottenSaw(dot)) {
+    else if ((seen.get(dot.actor) ?? 0) >= dot.counter && !isSeenOnlyByForgotten(dot)) {
       wrong.push({
         dot,
         what: `shows ${id} beside ${otherSiblingsText(siblings, dot)}, though a known version supersedes it`,

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { answered, clock, put, sibling } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { contextsShown } from './contexts-shown';
+import { checkContextsShown } from './contexts-shown';
 
-describe('contextsShown', () => {
+describe('checkContextsShown', () => {
   const blind = () => {
     const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     const both = [sibling('n1:1', 'a'), sibling('n1:2', 'b')];
@@ -20,15 +20,15 @@ describe('contextsShown', () => {
     read
       .by('n2', answered(3, 'k', { context: clock('n1:2 n2:1') }))
       .by('n3', answered(10, 'k', { op: 'get', context: clock('n1:2 n2:1'), siblings: [sibling('n2:1', 'c')] }));
-    expect(violationMessages(read, contextsShown)).toEqual([]);
-    expect(violationMessages(blind().by('n1', answered(2, 'k')), contextsShown)).toEqual([]);
+    expect(violationMessages(read, checkContextsShown)).toEqual([]);
+    expect(violationMessages(blind().by('n1', answered(2, 'k')), checkContextsShown)).toEqual([]);
   });
 
   it('assumes nothing about the ancestors of an untraced version left by a torn commit (swarm seed 9397)', () => {
     const getting = (shown: string) =>
       blind().by('n1', answered(9, 'k', { op: 'get', context: clock(shown), siblings: [sibling(shown, 'c')] }));
-    expect(violationMessages(getting('n1:3'), contextsShown)).toEqual([]);
-    expect(violationMessages(getting('n1:2'), contextsShown)).toHaveLength(1);
+    expect(violationMessages(getting('n1:3'), checkContextsShown)).toEqual([]);
+    expect(violationMessages(getting('n1:2'), checkContextsShown)).toHaveLength(1);
   });
 
   it('catches a blind put whose returned context covers an unseen sibling', () => {
@@ -36,7 +36,7 @@ describe('contextsShown', () => {
       blind()
         .at(8)
         .by('n1', answered(2, 'k', { context: clock('n1:2') })),
-      contextsShown,
+      checkContextsShown,
     );
     expect(verdict).toEqual([
       {
@@ -53,6 +53,6 @@ describe('contextsShown', () => {
       'n1',
       answered(9, 'k', { op: 'get', context: clock('n1:2'), siblings: [sibling('n1:2', 'b')] }),
     );
-    expect(violationMessages(hiding, contextsShown)).toHaveLength(1);
+    expect(violationMessages(hiding, checkContextsShown)).toHaveLength(1);
   });
 });

@@ -8,7 +8,7 @@ import { deletedByPurged } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
-export function contextsShown({ events, histories, settings }: Run): readonly Violation[] {
+export function checkContextsShown({ events, histories, settings }: Run): readonly Violation[] {
   const given = new Map<RequestId, Clock>();
   const violations: Violation[] = [];
   for (const event of events) {
@@ -17,7 +17,7 @@ export function contextsShown({ events, histories, settings }: Run): readonly Vi
     const history = histories.get(event.key);
     if (history === undefined) continue;
     const isForgotten = deletedByPurged(settings, history);
-    const unseen = coveredUnseen(event, history.ancestry, given.get(event.request) ?? []);
+    const unseen = coveredButUnseenVersions(event, history.ancestry, given.get(event.request) ?? []);
     const violating = unseen.filter(({ dot }) => !isForgotten(dot));
     if (violating.length > 0) violations.push(violationOf(event, violating));
   }
@@ -26,7 +26,7 @@ export function contextsShown({ events, histories, settings }: Run): readonly Vi
 
 // Returns covered versions that were not returned, written by this request, already known to the client, or superseded
 // by a covered version.
-function coveredUnseen(
+function coveredButUnseenVersions(
   { request, context, siblings }: ResponseEvent,
   ancestry: Ancestry,
   given: Clock,

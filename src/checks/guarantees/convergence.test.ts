@@ -4,17 +4,19 @@ import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import type { EventBody } from '../../trace/events/event';
 import { put, sibling, stored } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn, written } from '../testing/run-check';
-import { convergence } from './convergence';
+import { checkConvergence } from './convergence';
 
-describe('convergence', () => {
+describe('checkConvergence', () => {
   it('passes when all home replicas agree, whatever other nodes hold', () => {
-    expect(violationMessages(written('n2 n3 n4'), convergence)).toEqual([]);
+    expect(violationMessages(written('n2 n3 n4'), checkConvergence)).toEqual([]);
   });
 
   it('rule 18: compares only the newest version of a register', () => {
     const knowsMore = stored('k', 'n1:1 n2:1', [sibling('n1:1', 'a')]);
-    expect(violationMessages(written('n2 n3', { consistency: 'cp' }).by('n3', knowsMore), convergence)).toEqual([]);
-    expect(violationMessages(written('n2 n3').by('n3', knowsMore), convergence)).toHaveLength(1);
+    expect(violationMessages(written('n2 n3', { consistency: 'cp' }).by('n3', knowsMore), checkConvergence)).toEqual(
+      [],
+    );
+    expect(violationMessages(written('n2 n3').by('n3', knowsMore), checkConvergence)).toHaveLength(1);
   });
 
   it('rule 37: treats an unreadable replica as absent until a peer repairs it', () => {
@@ -24,13 +26,13 @@ describe('convergence', () => {
       what: 'copy',
       reason: 'block 3 fails its checksum',
     };
-    expect(violationMessages(written('').by('n1', unreadable), convergence)).toEqual([]);
-    expect(violationMessages(written('n2 n3').by('n3', unreadable), convergence)).toHaveLength(1);
+    expect(violationMessages(written('').by('n1', unreadable), checkConvergence)).toEqual([]);
+    expect(violationMessages(written('n2 n3').by('n3', unreadable), checkConvergence)).toHaveLength(1);
     for (const what of ['hint', 'copy-behind'] as const) {
-      expect(violationMessages(written('n2 n3').by('n3', { ...unreadable, what }), convergence)).toEqual([]);
+      expect(violationMessages(written('n2 n3').by('n3', { ...unreadable, what }), checkConvergence)).toEqual([]);
     }
     const repaired = stored('k', 'n1:1', [sibling('n1:1', 'a')], 'read-repair');
-    expect(violationMessages(written('n2 n3').by('n3', unreadable).by('n3', repaired), convergence)).toEqual([]);
+    expect(violationMessages(written('n2 n3').by('n3', unreadable).by('n3', repaired), checkConvergence)).toEqual([]);
   });
 
   it('does not report missing keys on a node that recovered more keys than it traced', () => {
@@ -38,21 +40,21 @@ describe('convergence', () => {
       const trace = put(opened({}, 2), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       for (const holder of ['n1', 'n2']) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));
       for (let i = 0; i < otherKeys; i++) trace.by('n3', stored(`other ${i}`, 'n1:1', [], 'recovered'));
-      return violationMessages(trace, convergence).length;
+      return violationMessages(trace, checkConvergence).length;
     };
     expect([lacking(MAX_TRACED_KEYS_AT_START - 1), lacking(MAX_TRACED_KEYS_AT_START)]).toEqual([1, 0]);
   });
 
   it('catches a home replica that is stale, has an older clock, or has another value for the same dot', () => {
-    const lagging = violationsIn(written('n2'), convergence);
+    const lagging = violationsIn(written('n2'), checkConvergence);
     expect(lagging.map(({ sentence }) => sentence)).toEqual([
       'the home replicas of k differ: n1 holds n1:1, clock [n1:1]; n2 holds n1:1, clock [n1:1]; n3 holds nothing',
     ]);
     const knowsLess = written('n2 n3').by('n3', stored('k', 'n1:1 n2:1', [sibling('n1:1', 'a')]));
-    expect(violationMessages(knowsLess, convergence)).toHaveLength(1);
+    expect(violationMessages(knowsLess, checkConvergence)).toHaveLength(1);
     const otherValue = written('n2 n3')
       .at(7)
       .by('n3', stored('k', 'n1:1', [sibling('n1:1', 'z')]));
-    expect(violationsIn(otherValue, convergence)).toMatchObject([{ at: 7000, key: 'k' }]);
+    expect(violationsIn(otherValue, checkConvergence)).toMatchObject([{ at: 7000, key: 'k' }]);
   });
 });

@@ -8,7 +8,7 @@ import type { TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
-export function convergence(run: Run): readonly Violation[] {
+export function checkConvergence(run: Run): readonly Violation[] {
   const partiallyTraced = partiallyTracedNodes(run);
   return [...run.histories.values()].flatMap((history) =>
     violationsOf(

@@ -5,7 +5,7 @@ import { versionId } from '../../trace/events/causality';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
-export function countersUnique({ events }: Run): readonly Violation[] {
+export function checkCountersUnique({ events }: Run): readonly Violation[] {
   const requestByDot = new Map<string, RequestId>();
   return events.flatMap((event) => {
     if (event.kind !== 'VersionMinted') return [];

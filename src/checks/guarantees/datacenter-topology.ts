@@ -5,7 +5,7 @@ import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
-export function datacenterTopology(run: Run): readonly Violation[] {
+export function checkDatacenterTopology(run: Run): readonly Violation[] {
   const changedLinks = new Set<string>();
   const localWrites = new Set<RequestId>();
   const problemOf = (event: LabEvent): string | undefined => {

@@ -26,14 +26,14 @@ interface CheckState {
   readonly minted: Map<RequestId, readonly Dot[]>;
 }
 
-export function durableBeforeAnswer(run: Run): readonly Violation[] {
+export function checkDurableBeforeResponse(run: Run): readonly Violation[] {
   const accounted = new VersionCoverage(run);
   const state: CheckState = { run, copies: new ReplicaTracker(), everHeld: new Map(), accounted, minted: new Map() };
   const violations: Violation[] = [];
   for (const event of run.events) {
     violations.push(...checkEvent(state, event));
     state.copies.apply(event);
-    if (event.kind === 'VersionStored') remember(state, event);
+    if (event.kind === 'VersionStored') recordEverHeld(state, event);
     accounted.apply(event);
     if (event.kind === 'VersionMinted') {
       state.minted.set(event.request, [...(state.minted.get(event.request) ?? []), event.dot]);
@@ -42,10 +42,13 @@ export function durableBeforeAnswer(run: Run): readonly Violation[] {
   return violations;
 }
 
-const placeOf = (node: string, key: string): string => `${node} ${key}`;
+const replicaKey = (node: string, key: string): string => `${node} ${key}`;
 
-function remember({ everHeld }: CheckState, event: EventOf<'VersionStored'>): void {
-  const held = getOrInsert(everHeld, placeOf(event.node, event.key), () => ({ covered: new Map(), shown: new Map() }));
+function recordEverHeld({ everHeld }: CheckState, event: EventOf<'VersionStored'>): void {
+  const held = getOrInsert(everHeld, replicaKey(event.node, event.key), () => ({
+    covered: new Map(),
+    shown: new Map(),
+  }));
   for (const pair of event.clock) {
     if (pair.counter > (held.covered.get(pair.actor)?.counter ?? 0)) held.covered.set(pair.actor, pair);
   }
@@ -60,14 +63,14 @@ const asReplica = ({ covered, shown }: EverHeld): Omit<TrackedReplica, 'since'> 
 function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
   if (event.node === 'lab') return [];
   if (event.kind === 'MessageSent' && event.type === 'AcknowledgePut') {
-    return acknowledgedTooEarly(state, event.node, event);
+    return checkAcknowledgement(state, event.node, event);
   }
-  if (event.kind === 'HintDeleted') return deletedTooEarly(state, event.node, event);
+  if (event.kind === 'HintDeleted') return checkHintDeletion(state, event.node, event);
   return [];
 }
 
 // Skips requests that created no version: those acknowledgements belong to the write-back of a read.
-function acknowledgedTooEarly(
+function checkAcknowledgement(
   { copies, minted, accounted }: CheckState,
   node: NodeId,
   { at, key, request, to }: EventOf<'MessageSent'>,
@@ -86,13 +89,13 @@ function acknowledgedTooEarly(
   return [{ at, node, key, sentence: `${node} acknowledged ${request} of ${key} to ${to} before it held ${ids}` }];
 }
 
-function deletedTooEarly(
+function checkHintDeletion(
   { copies, everHeld, run, accounted }: CheckState,
   node: NodeId,
   { at, key, owner }: EventOf<'HintDeleted'>,
 ): readonly Violation[] {
   if (run.olderThanTrace) return [];
-  const ever = everHeld.get(placeOf(owner, key));
+  const ever = everHeld.get(replicaKey(owner, key));
   const held = ever && asReplica(ever);
   const hint = copies.hint(node, owner, key) ?? [];
   const missing = hint.filter(({ dot }) => held === undefined || !accounted.inReplica(key, held, dot));

@@ -4,7 +4,7 @@ import { labTime } from '../../base/ids';
 import type { EventBody, RingChange } from '../../trace/events/event';
 import { msg, node, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { gossipSanity } from './gossip-sanity';
+import { checkGossipSanity } from './gossip-sanity';
 
 const of = node('n3');
 const started = (subject: string, incarnation = 1): EventBody => ({
@@ -62,8 +62,8 @@ describe('rules 22–24: gossipSanity', () => {
       .by('n1', adopted(1, [{ kind: 'remove', node: of }]))
       .by('n1', adopted(2, []))
       .by('n1', heard(1, 2));
-    expect(violationsIn(trace, gossipSanity)).toEqual([]);
-    expect(violationsIn(four().by('n1', adopted(2, [])).by('n1', heard(1, 2)), gossipSanity)).toHaveLength(1);
+    expect(violationsIn(trace, checkGossipSanity)).toEqual([]);
+    expect(violationsIn(four().by('n1', adopted(2, [])).by('n1', heard(1, 2)), checkGossipSanity)).toHaveLength(1);
   });
 
   it('passes a node that is suspected, confirmed, marked down everywhere, and up again after refuting', () => {
@@ -76,7 +76,7 @@ describe('rules 22–24: gossipSanity', () => {
       .by('lab', { kind: 'NodeKilled', subject: of })
       .by('lab', started('n3', 3))
       .by('n3', raised(3, 1));
-    expect(violationMessages(trace, gossipSanity)).toEqual([]);
+    expect(violationMessages(trace, checkGossipSanity)).toEqual([]);
   });
 
   it.each<[string, TraceBuilder, string]>([
@@ -129,7 +129,7 @@ describe('rules 22–24: gossipSanity', () => {
       'n3 refuted with incarnation 1, but has 1 already',
     ],
   ])('catches %s', (_what, trace, sentence) => {
-    expect(violationMessages(trace, gossipSanity)[0]).toContain(sentence);
+    expect(violationMessages(trace, checkGossipSanity)[0]).toContain(sentence);
   });
 
   it('catches a confirmation sent by a node that considered itself isolated', () => {
@@ -150,7 +150,7 @@ describe('rules 22–24: gossipSanity', () => {
     trace
       .by('n1', { kind: 'MessageDelivered', id: msg('m1'), from: node('n2'), type: 'AnswerSuspicion' })
       .by('n1', confirmed('n2', 1));
-    expect(violationsIn(trace, gossipSanity)).toEqual([
+    expect(violationsIn(trace, checkGossipSanity)).toEqual([
       { at: 4000, node: 'n1', sentence: 'n2 confirmed to n1 that n3 is silent, but considered itself isolated' },
     ]);
   });

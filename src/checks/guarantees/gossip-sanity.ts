@@ -16,7 +16,7 @@ interface CheckState {
   readonly handlingDoubt: Map<NodeId, NodeId>;
 }
 
-export function gossipSanity({ events, olderThanTrace }: Run): readonly Violation[] {
+export function checkGossipSanity({ events, olderThanTrace }: Run): readonly Violation[] {
   const state: CheckState = {
     olderThanTrace,
     views: new MembershipViews(),

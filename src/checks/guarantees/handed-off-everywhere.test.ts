@@ -4,9 +4,9 @@ import { labTime, messageId } from '../../base/ids';
 import type { EventBody } from '../../trace/events/event';
 import { node, nodes, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened, violationMessages } from '../testing/run-check';
-import { handedOffEverywhere } from './handed-off-everywhere';
+import { checkHandedOffEverywhere } from './handed-off-everywhere';
 
-describe('handedOffEverywhere', () => {
+describe('checkHandedOffEverywhere', () => {
   const copy = stored('k', 'n1:1', [sibling('n1:1', 'milk')]);
   const given: EventBody = { kind: 'KeyHandedOff', key: 'k', to: nodes('n1 n3'), hintFor: undefined };
   const hint: EventBody = {
@@ -22,15 +22,17 @@ describe('handedOffEverywhere', () => {
       .by('n2', copy)
       .by('n1', copy)
       .by('n3', stored('k', 'n1:1 n3:1', [sibling('n3:1', 'oat')]));
-    expect(violationMessages(both.by('n2', given), handedOffEverywhere)).toEqual([]);
-    expect(violationMessages(opened().by('n2', copy).by('n1', copy).by('n2', given), handedOffEverywhere)).toEqual([
-      'n2 deleted k (n1:1) although n3 did not have it',
-    ]);
+    expect(violationMessages(both.by('n2', given), checkHandedOffEverywhere)).toEqual([]);
+    expect(violationMessages(opened().by('n2', copy).by('n1', copy).by('n2', given), checkHandedOffEverywhere)).toEqual(
+      ['n2 deleted k (n1:1) although n3 did not have it'],
+    );
     const hinted = opened()
       .by('n2', hint)
       .by('n1', copy)
       .by('n2', { ...given, hintFor: node('n9') });
-    expect(violationMessages(hinted, handedOffEverywhere)).toEqual(['n2 deleted k (n1:1) although n3 did not have it']);
+    expect(violationMessages(hinted, checkHandedOffEverywhere)).toEqual([
+      'n2 deleted k (n1:1) although n3 did not have it',
+    ]);
   });
 
   it('rule 28: exempts an owner only if the tombstone it purged had deleted that version', () => {
@@ -46,8 +48,8 @@ describe('handedOffEverywhere', () => {
         .by('n1', copy)
         .by('n3', stored('k', clock, [sibling('n3:1', undefined)]))
         .by('n3', reaped);
-    expect(violationMessages(deletedAt('n1:1 n3:1').by('n2', given), handedOffEverywhere)).toEqual([]);
-    expect(violationMessages(deletedAt('n3:1').by('n2', given), handedOffEverywhere)).toHaveLength(1);
+    expect(violationMessages(deletedAt('n1:1 n3:1').by('n2', given), checkHandedOffEverywhere)).toEqual([]);
+    expect(violationMessages(deletedAt('n3:1').by('n2', given), checkHandedOffEverywhere)).toHaveLength(1);
   });
 
   it('rule 32: exempts an owner that lost its disk only for versions it had acknowledged', () => {
@@ -65,20 +67,20 @@ describe('handedOffEverywhere', () => {
     const missing = ['n2 deleted k (n1:1) although n3 did not have it'];
     const held = (): TraceBuilder => opened().by('n2', copy).by('n1', copy).by('n3', copy);
     const underWay = held().by('n3', acknowledged('n2')).by('lab', wiped).by('n2', given);
-    expect(violationMessages(underWay, handedOffEverywhere)).toEqual([]);
+    expect(violationMessages(underWay, checkHandedOffEverywhere)).toEqual([]);
     const silent = held().by('lab', wiped).by('n2', given);
-    expect(violationMessages(silent, handedOffEverywhere)).toEqual(missing);
+    expect(violationMessages(silent, checkHandedOffEverywhere)).toEqual(missing);
     const toAnother = held().by('n3', acknowledged('n4')).by('lab', wiped).by('n2', given);
-    expect(violationMessages(toAnother, handedOffEverywhere)).toEqual(missing);
+    expect(violationMessages(toAnother, checkHandedOffEverywhere)).toEqual(missing);
     const untrue = opened().by('n2', copy).by('n1', copy).by('n3', acknowledged('n2')).by('lab', wiped);
-    expect(violationMessages(untrue.by('n2', given), handedOffEverywhere)).toEqual(missing);
+    expect(violationMessages(untrue.by('n2', given), checkHandedOffEverywhere)).toEqual(missing);
     const grown = held()
       .by('n3', acknowledged('n2'))
       .by('lab', wiped)
       .by('n2', stored('k', 'n1:2', [sibling('n1:2', 'oat')]));
-    expect(violationMessages(grown.by('n1', stored('k', 'n1:2', [])).by('n2', given), handedOffEverywhere)).toEqual([
-      'n2 deleted k (n1:2) although n3 did not have it',
-    ]);
+    expect(
+      violationMessages(grown.by('n1', stored('k', 'n1:2', [])).by('n2', given), checkHandedOffEverywhere),
+    ).toEqual(['n2 deleted k (n1:2) although n3 did not have it']);
   });
 
   it('rules 18, 32: a later version of a register is enough, an earlier one is not', () => {
@@ -88,8 +90,8 @@ describe('handedOffEverywhere', () => {
         .by('n1', stored('k', 'n1:2', [sibling('n1:2', 'milk')]))
         .by('n3', stored('k', owned, [sibling(owned, 'oat')]))
         .by('n2', given);
-    expect(violationMessages(cut('n3:3'), handedOffEverywhere)).toEqual([]);
-    expect(violationMessages(cut('n3:1'), handedOffEverywhere)).toEqual([
+    expect(violationMessages(cut('n3:3'), checkHandedOffEverywhere)).toEqual([]);
+    expect(violationMessages(cut('n3:1'), checkHandedOffEverywhere)).toEqual([
       'n2 deleted k (n1:2) although n3 did not have it',
     ]);
   });

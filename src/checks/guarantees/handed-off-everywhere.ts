@@ -12,7 +12,7 @@ import { VersionCoverage } from '../trace-model/version-coverage';
 
 type HandOff = EventOf<'KeyHandedOff'>;
 
-export function handedOffEverywhere(run: Run): Violation[] {
+export function checkHandedOffEverywhere(run: Run): Violation[] {
   const owners = new Owners(run);
   const violations: Violation[] = [];
   for (const event of run.events) {
@@ -64,15 +64,15 @@ class Owners {
   }
 
   has(owner: NodeId, sender: NodeId, key: string, sibling: SiblingSummary): boolean {
-    const acknowledged = this.#acknowledged.get(nameOf(owner, sender, key));
+    const acknowledged = this.#acknowledged.get(handoffKey(owner, sender, key));
     const lost = acknowledged?.lost === true ? acknowledged.had : undefined;
     const purged = this.#purged.get(`${owner} ${key}`);
     return [this.#replicas.replicaOn(owner, key), lost, purged, this.#confirmed.get(key)].some(
-      (copy) => copy !== undefined && this.#isIn(copy, key, sibling),
+      (copy) => copy !== undefined && this.#isInReplica(copy, key, sibling),
     );
   }
 
-  #isIn(copy: TrackedReplica, key: string, { dot }: SiblingSummary): boolean {
+  #isInReplica(copy: TrackedReplica, key: string, { dot }: SiblingSummary): boolean {
     const isShown = copy.siblings.some((one) => versionId(one.dot) === versionId(dot));
     return isShown || this.#coverage.inReplica(key, copy, dot);
   }
@@ -92,7 +92,7 @@ class Owners {
     if (event.kind === 'MessageSent' && event.type === 'AcknowledgeHandOff' && event.key !== undefined) {
       const { node: owner, to: sender, key } = event;
       const had = this.#replicas.replicaOn(owner, key);
-      this.#acknowledged.set(nameOf(owner, sender, key), { owner, key, had, lost: false });
+      this.#acknowledged.set(handoffKey(owner, sender, key), { owner, key, had, lost: false });
     }
   }
 
@@ -103,4 +103,4 @@ class Owners {
   }
 }
 
-const nameOf = (owner: NodeId, sender: NodeId, key: string): string => `${owner} ${sender} ${key}`;
+const handoffKey = (owner: NodeId, sender: NodeId, key: string): string => `${owner} ${sender} ${key}`;

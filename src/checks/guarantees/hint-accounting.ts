@@ -21,7 +21,7 @@ interface Ledger {
 }
 
 /** Must hold at all times. Leftover hints are reported only if the run ends healed and idle, and not for a node that stays down. */
-export function hintAccounting({ events, settings, unsettled }: Run): readonly Violation[] {
+export function checkHintAccounting({ events, settings, unsettled }: Run): readonly Violation[] {
   const maxAgeMs = Math.min(settings.hintWindowMs, settings.tombstoneGraceMs);
   const ledger: Ledger = { kept: new Map(), maxAgeMs };
   const violations = events.flatMap((event) => checkEvent(ledger, event));
@@ -52,36 +52,36 @@ function checkEvent(ledger: Ledger, event: LabEvent): readonly Violation[] {
   const { node, at } = event;
   switch (event.kind) {
     case 'HintStored':
-      kept.set(idOf(node, event.owner, event.key), { holder: node, owner: event.owner, key: event.key, since: at });
+      kept.set(hintId(node, event.owner, event.key), { holder: node, owner: event.owner, key: event.key, since: at });
       return event.owner === node ? [violation(event, node, `${node} keeps a hint of ${event.key} for itself`)] : [];
     case 'MessageDelivered':
-      if (event.type === 'AcknowledgeHint') acknowledge(kept, node, event.from);
+      if (event.type === 'AcknowledgeHint') onHintAcknowledged(kept, node, event.from);
       return [];
     case 'HintSent':
-      return send(ledger, event, node);
+      return onHintSent(ledger, event, node);
     case 'HintDeleted':
-      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'deleted')];
+      return kept.delete(hintId(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'deleted')];
     case 'KeyHandedOff':
-      if (event.hintFor !== undefined) kept.delete(idOf(node, event.hintFor, event.key));
+      if (event.hintFor !== undefined) kept.delete(hintId(node, event.hintFor, event.key));
       return [];
     case 'HintExpired':
       return checkExpiry(ledger, event, node);
     case 'HintRefused':
       return checkRejection(event, node);
     case 'HintLost':
-      return kept.delete(idOf(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'lost')];
+      return kept.delete(hintId(node, event.owner, event.key)) ? [] : [missingHintViolation(event, node, 'lost')];
     case 'CopiesLeftBehind':
       for (const [id, hint] of kept) if (hint.holder === node) kept.delete(id);
       return [];
     case 'HintsRecovered':
-      return recover(kept, event, node);
+      return onHintsRecovered(kept, event, node);
     default:
       return [];
   }
 }
 
-function send({ kept }: Ledger, event: EventOf<'HintSent'>, node: NodeId): readonly Violation[] {
-  const id = idOf(node, event.owner, event.key);
+function onHintSent({ kept }: Ledger, event: EventOf<'HintSent'>, node: NodeId): readonly Violation[] {
+  const id = hintId(node, event.owner, event.key);
   const hint = kept.get(id);
   if (hint === undefined) return [missingHintViolation(event, node, 'sent')];
   kept.set(id, { ...hint, delivery: 'sent' });
@@ -89,7 +89,7 @@ function send({ kept }: Ledger, event: EventOf<'HintSent'>, node: NodeId): reado
 }
 
 // The event has no key, so every hint sent to this owner counts as acknowledged.
-function acknowledge(kept: Ledger['kept'], holder: NodeId, owner: NodeId): void {
+function onHintAcknowledged(kept: Ledger['kept'], holder: NodeId, owner: NodeId): void {
   for (const [id, hint] of kept) {
     const isTheirs = hint.holder === holder && hint.owner === owner;
     if (isTheirs && hint.delivery === 'sent') kept.set(id, { ...hint, delivery: 'acknowledged' });
@@ -100,7 +100,7 @@ function checkExpiry({ kept, maxAgeMs }: Ledger, event: EventOf<'HintExpired'>, 
   const { owner, key, ageMs } = event;
   const early = ageMs < Math.floor(maxAgeMs);
   return [
-    ...(kept.delete(idOf(node, owner, key)) ? [] : [missingHintViolation(event, node, 'let expire')]),
+    ...(kept.delete(hintId(node, owner, key)) ? [] : [missingHintViolation(event, node, 'let expire')]),
     ...(early
       ? [violation(event, node, `${node} let a hint of ${key} for ${owner} expire after ${ageMs} of ${maxAgeMs} ms`)]
       : []),
@@ -113,7 +113,7 @@ function checkRejection(event: EventOf<'HintRefused'>, node: NodeId): readonly V
   return [violation(event, node, `${node} rejected a hint of ${key} for ${owner} with ${held} of ${limit} hints`)];
 }
 
-const idOf = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
+const hintId = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
 
 const missingHintViolation = (
   event: LabEvent & { readonly owner: NodeId; readonly key: string },
@@ -129,12 +129,16 @@ const violation = (event: LabEvent & { readonly key: string }, node: NodeId, sen
 });
 
 // Registers hints that predate the trace, and reports traced hints that were not recovered.
-function recover(kept: Map<string, KeptHint>, event: EventOf<'HintsRecovered'>, node: NodeId): readonly Violation[] {
-  const found = new Set(event.hints.map(({ owner, key }) => idOf(node, owner, key)));
+function onHintsRecovered(
+  kept: Map<string, KeptHint>,
+  event: EventOf<'HintsRecovered'>,
+  node: NodeId,
+): readonly Violation[] {
+  const found = new Set(event.hints.map(({ owner, key }) => hintId(node, owner, key)));
   const gone = [...kept].filter(([id, hint]) => hint.holder === node && !found.has(id));
   for (const [id] of gone) kept.delete(id);
   for (const { owner, key } of event.hints) {
-    const id = idOf(node, owner, key);
+    const id = hintId(node, owner, key);
     if (!kept.has(id)) kept.set(id, { holder: node, owner, key, since: event.at });
   }
   const lost = gone.filter(([, { delivery }]) => delivery !== 'acknowledged');

@@ -5,7 +5,7 @@ import { sampleSettings } from '../../trace/testing/sample-settings';
 import { answered, node, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
 import { operation } from '../testing/histories';
 import { runOf } from '../trace-model/run';
-import { linearizability, linearizabilityOfHistory, linearizabilityOfKeys } from './linearizability';
+import { checkLinearizability, linearizabilityOfHistory, linearizabilityOfKeys } from './linearizability';
 
 describe('a register’s history is linearizable', () => {
   it.each([
@@ -115,7 +115,7 @@ describe('linearizability of a trace', () => {
       ['good', 'linearizable'],
       ['bad', 'not-linearizable'],
     ]);
-    expect(linearizability(runOf(twoKeys()))).toEqual([
+    expect(checkLinearizability(runOf(twoKeys()))).toEqual([
       {
         at: 4500,
         node: node('n1'),
@@ -130,7 +130,7 @@ describe('linearizability of a trace', () => {
     const back = (settings: Partial<Settings>, toldAt: number) => {
       const trace = addRequest(addRequest(opened(1, settings), 1, 'put', 'k', 'a'), 2, 'put', 'k', 'b');
       trace.at(toldAt).by('n2', { kind: 'KeyResurrected', key: 'k', dots: [], reapedAt: 0 });
-      return linearizability(runOf(addRequest(trace, 4, 'get', 'k', 'a').events)).length;
+      return checkLinearizability(runOf(addRequest(trace, 4, 'get', 'k', 'a').events)).length;
     };
     expect(back({ tombstoneReap: 'grace-only' }, 3)).toBe(0);
     expect(back({ tombstoneReap: 'grace-only' }, 5)).toBe(1);
@@ -138,7 +138,7 @@ describe('linearizability of a trace', () => {
   });
 
   it('is undecided if the history began before the trace', () => {
-    expect(linearizability(runOf(twoKeys(2))).map(({ sentence }) => sentence.slice(0, 46))).toEqual([
+    expect(checkLinearizability(runOf(twoKeys(2))).map(({ sentence }) => sentence.slice(0, 46))).toEqual([
       'undecided: the trace begins after a reload, an',
       'undecided: the trace begins after a reload, an',
     ]);

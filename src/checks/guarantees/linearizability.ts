@@ -26,7 +26,7 @@ export interface KeyVerdict {
 }
 
 /** An undecided key is reported as a violation with `undecided` set. */
-export const linearizability = ({ events, settings }: Run): readonly Violation[] =>
+export const checkLinearizability = ({ events, settings }: Run): readonly Violation[] =>
   linearizabilityOfKeys(events, settings.consistency === 'cp' ? STEP_LIMIT : INFORMATIONAL_STEP_LIMIT).flatMap(
     ({ violation }) => violation ?? [],
   );

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
 import { node, put, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { merkleAgreement } from './merkle-agreement';
+import { checkMerkleAgreement } from './merkle-agreement';
 
 const A = sibling('n1:1', 'a');
 const range = 'n1,n2,n3';
@@ -24,14 +24,14 @@ const round = (...holders: string[]): TraceBuilder => {
   return trace.at(5).by('n1', began).at(6);
 };
 
-describe('merkleAgreement', () => {
+describe('checkMerkleAgreement', () => {
   it('passes equal roots for equal replicas and different roots for different replicas', () => {
-    expect(violationMessages(round('n2').by('n1', compared('aa', 'aa')), merkleAgreement)).toEqual([]);
-    expect(violationMessages(round().by('n1', compared('aa', '')), merkleAgreement)).toEqual([]);
+    expect(violationMessages(round('n2').by('n1', compared('aa', 'aa')), checkMerkleAgreement)).toEqual([]);
+    expect(violationMessages(round().by('n1', compared('aa', '')), checkMerkleAgreement)).toEqual([]);
   });
 
   it('catches equal roots for different replicas', () => {
-    expect(violationsIn(round().by('n1', compared('aa', 'aa')), merkleAgreement)).toEqual([
+    expect(violationsIn(round().by('n1', compared('aa', 'aa')), checkMerkleAgreement)).toEqual([
       {
         at: 6000,
         node: 'n1',
@@ -42,7 +42,7 @@ describe('merkleAgreement', () => {
   });
 
   it('catches different roots for equal replicas', () => {
-    expect(violationMessages(round('n2').by('n1', compared('aa', 'bb')), merkleAgreement)).toEqual([
+    expect(violationMessages(round('n2').by('n1', compared('aa', 'bb')), checkMerkleAgreement)).toEqual([
       'n1 and n2 compared the roots of n1,n2,n3 and found them different, but their data is identical',
     ]);
   });
@@ -51,8 +51,8 @@ describe('merkleAgreement', () => {
     const late = round()
       .by('n2', stored('k', 'n1:1', [A]))
       .by('n1', compared('aa', ''));
-    expect(violationMessages(late, merkleAgreement)).toEqual([]);
+    expect(violationMessages(late, checkMerkleAgreement)).toEqual([]);
     const reloaded = opened({}, 2).by('n1', began).at(6).by('n1', compared('aa', 'bb'));
-    expect(violationMessages(reloaded, merkleAgreement)).toEqual([]);
+    expect(violationMessages(reloaded, checkMerkleAgreement)).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ interface Replicas {
   readonly rangeOf: ReadonlyMap<string, string>;
 }
 
-export function merkleAgreement(run: Run): readonly Violation[] {
+export function checkMerkleAgreement(run: Run): readonly Violation[] {
   // Data written before the trace began may differ without the trace showing it.
   if (run.olderThanTrace) return [];
   // Ranges are derived from each key's final home replicas, which is only valid if the ring never changed.

@@ -2,17 +2,17 @@
 import { describe, expect, it } from 'vitest';
 import { put, sibling, stored } from '../../trace/testing/trace-builder';
 import { opened, read, violationMessages, violationsIn, written } from '../testing/run-check';
-import { phantomValues } from './phantom-values';
+import { checkPhantomValues } from './phantom-values';
 
-describe('phantomValues', () => {
+describe('checkPhantomValues', () => {
   it('passes written values, tombstones, and values recovered after a reload', () => {
     expect(
-      violationMessages(written('n2').by('n1', read(sibling('n1:1', 'a'), sibling('n2:1'))), phantomValues),
+      violationMessages(written('n2').by('n1', read(sibling('n1:1', 'a'), sibling('n2:1'))), checkPhantomValues),
     ).toEqual([]);
     const reloaded = opened({}, 2)
       .by('n1', stored('k', 'n1:1', [sibling('n1:1', 'old')]))
       .by('n1', read(sibling('n1:1', 'old')));
-    expect(violationMessages(reloaded, phantomValues)).toEqual([]);
+    expect(violationMessages(reloaded, checkPhantomValues)).toEqual([]);
   });
 
   it('catches a value that was never written, was written to another key, or was written later', () => {
@@ -20,7 +20,7 @@ describe('phantomValues', () => {
       written('n2')
         .at(3)
         .by('n2', read(sibling('n1:1', 'z'))),
-      phantomValues,
+      checkPhantomValues,
     );
     expect(verdict).toEqual([
       { at: 3000, node: 'n2', key: 'k', sentence: 'get r9 of k returned “z” (n1:1), which no request had put' },
@@ -29,18 +29,18 @@ describe('phantomValues', () => {
       'n1',
       read(sibling('n1:1', 'a')),
     );
-    expect(violationMessages(otherKey, phantomValues)).toHaveLength(1);
+    expect(violationMessages(otherKey, checkPhantomValues)).toHaveLength(1);
     const later = opened()
       .by('n1', read(sibling('n1:1', 'a')))
       .at(5);
     put(later, { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
-    expect(violationMessages(later, phantomValues)).toHaveLength(1);
+    expect(violationMessages(later, checkPhantomValues)).toHaveLength(1);
   });
 
   it('does not accept a stored value as written unless the lab was reloaded', () => {
     const trace = opened()
       .by('n1', stored('k', 'n1:1', [sibling('n1:1', 'made up')]))
       .by('n1', read(sibling('n1:1', 'made up')));
-    expect(violationMessages(trace, phantomValues)).toHaveLength(1);
+    expect(violationMessages(trace, checkPhantomValues)).toHaveLength(1);
   });
 });

@@ -4,7 +4,7 @@ import type { ResponseEvent, SiblingSummary } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
-export function phantomValues({ events, olderThanTrace }: Run): readonly Violation[] {
+export function checkPhantomValues({ events, olderThanTrace }: Run): readonly Violation[] {
   const written = new Set<string>();
   const violations: Violation[] = [];
   for (const event of events) {

@@ -19,7 +19,7 @@ interface LocalState {
 
 const EMPTY_STATE: LocalState = { siblings: [], clock: [] };
 
-export function putReplacesCovered({ events, settings, olderThanTrace }: Run): readonly Violation[] {
+export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Run): readonly Violation[] {
   const copies = new ReplicaTracker();
   const given = new Map<RequestId, Clock>();
   const pendingCreations = new Map<NodeId, CreationEvent>();

@@ -37,7 +37,7 @@ interface CheckState {
   readonly accounted: VersionCoverage;
 }
 
-export function quorumAccounting(run: Run): readonly Violation[] {
+export function checkQuorumAccounting(run: Run): readonly Violation[] {
   const accounted = new VersionCoverage(run);
   const state: CheckState = { run, copies: new ReplicaTracker(), all: new Map(), open: new Map(), accounted };
   return run.events.flatMap((event) => {
@@ -87,12 +87,14 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
     case 'VersionMinted':
       return onVersionCreated(state, event);
     case 'VersionStored':
-      store(state, event.key, event.node as NodeId, 'replica', (dot) =>
+      recordStored(state, event.key, event.node as NodeId, 'replica', (dot) =>
         state.accounted.inReplica(event.key, event, dot),
       );
       return [];
     case 'HintStored':
-      store(state, event.key, event.owner, 'hint', (dot) => state.accounted.inHint(event.key, event.siblings, dot));
+      recordStored(state, event.key, event.owner, 'hint', (dot) =>
+        state.accounted.inHint(event.key, event.siblings, dot),
+      );
       return [];
     case 'RequestAnswered':
       return checkResponse(state, event);
@@ -134,7 +136,7 @@ function onVersionCreated(
   return [];
 }
 
-function store(
+function recordStored(
   { open }: CheckState,
   key: string,
   owner: NodeId,

@@ -16,9 +16,9 @@ import {
   value,
 } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { durableBeforeAnswer } from './durable-before-answer';
-import { quorumAccounting } from './quorum-accounting';
-import { monotonicReads, readYourWrites } from './session-guarantees';
+import { checkDurableBeforeResponse } from './durable-before-answer';
+import { checkQuorumAccounting } from './quorum-accounting';
+import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees';
 
 const A = sibling('n1:1', 'a');
 
@@ -49,14 +49,14 @@ const asked = (request: number, op: 'put' | 'get' | 'delete'): EventBody => ({
 
 describe('rules 16, 17, 20: quorumAccounting', () => {
   it('passes an ok backed by two replicas, or by one replica and a hint for another', () => {
-    expect(violationMessages(written('n2').by('n1', answered(1, 'k')), quorumAccounting)).toEqual([]);
-    expect(violationMessages(written().by('n5', hintFor('n3')).by('n1', answered(1, 'k')), quorumAccounting)).toEqual(
-      [],
-    );
+    expect(violationMessages(written('n2').by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([]);
+    expect(
+      violationMessages(written().by('n5', hintFor('n3')).by('n1', answered(1, 'k')), checkQuorumAccounting),
+    ).toEqual([]);
   });
 
   it('catches an ok backed by one replica, by the same home replica twice, or by a node outside the preference list', () => {
-    expect(violationsIn(written().at(6).by('n1', answered(1, 'k')), quorumAccounting)).toEqual([
+    expect(violationsIn(written().at(6).by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([
       {
         at: 6000,
         node: 'n1',
@@ -65,32 +65,32 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
       },
     ]);
     const twice = written().by('n5', hintFor('n1')).by('n1', answered(1, 'k'));
-    expect(violationMessages(twice, quorumAccounting)).toHaveLength(1);
-    expect(violationMessages(written('n4').by('n1', answered(1, 'k')), quorumAccounting)).toHaveLength(1);
+    expect(violationMessages(twice, checkQuorumAccounting)).toHaveLength(1);
+    expect(violationMessages(written('n4').by('n1', answered(1, 'k')), checkQuorumAccounting)).toHaveLength(1);
   });
 
   it('catches a replica that became durable only after the ok', () => {
     const late = written()
       .by('n1', answered(1, 'k'))
       .by('n2', stored('k', 'n1:1', [A]));
-    expect(violationMessages(late, quorumAccounting)).toHaveLength(1);
+    expect(violationMessages(late, checkQuorumAccounting)).toHaveLength(1);
   });
 
   it('catches a version created before or after its write was reported as failed', () => {
-    expect(violationMessages(written().by('n1', answered(1, 'k', { outcome: 'failed' })), quorumAccounting)).toEqual([
-      'put r1 of k returned failed, meaning nothing was stored, but n1:1 was created for it',
-    ]);
+    expect(
+      violationMessages(written().by('n1', answered(1, 'k', { outcome: 'failed' })), checkQuorumAccounting),
+    ).toEqual(['put r1 of k returned failed, meaning nothing was stored, but n1:1 was created for it']);
     const first = opened()
       .by('n1', asked(1, 'put'))
       .by('n1', answered(1, 'k', { outcome: 'failed' }));
     put(first, { request: 1, at: 'n2', key: 'k', text: 'a', dot: 'n2:1', clock: 'n2:1' });
-    expect(violationMessages(first, quorumAccounting)).toEqual([
+    expect(violationMessages(first, checkQuorumAccounting)).toEqual([
       'n2:1 of k was created for r1, which was reported as failed with nothing stored',
     ]);
     const refused = opened()
       .by('n1', asked(1, 'put'))
       .by('n1', answered(1, 'k', { outcome: 'failed' }));
-    expect(violationMessages(refused, quorumAccounting)).toEqual([]);
+    expect(violationMessages(refused, checkQuorumAccounting)).toEqual([]);
   });
 
   const read = (replicas: string): TraceBuilder => {
@@ -131,9 +131,9 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
   };
 
   it('counts read responses once per home replica', () => {
-    expect(violationMessages(read('n1 n5'), quorumAccounting)).toEqual([]);
-    expect(violationMessages(read('n4 n5'), quorumAccounting)).toEqual([]);
-    expect(violationMessages(read('n4 n2'), quorumAccounting)).toEqual([
+    expect(violationMessages(read('n1 n5'), checkQuorumAccounting)).toEqual([]);
+    expect(violationMessages(read('n4 n5'), checkQuorumAccounting)).toEqual([]);
+    expect(violationMessages(read('n4 n2'), checkQuorumAccounting)).toEqual([
       'get r2 of k returned ok, but 1 of R=2 had answered (n2)',
     ]);
   });
@@ -152,8 +152,10 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
   };
 
   it('passes an acknowledgement sent after the replica or hint is stored', () => {
-    expect(violationMessages(written('n2').by('n2', acknowledge), durableBeforeAnswer)).toEqual([]);
-    expect(violationMessages(written().by('n5', hintFor('n3')).by('n5', acknowledge), durableBeforeAnswer)).toEqual([]);
+    expect(violationMessages(written('n2').by('n2', acknowledge), checkDurableBeforeResponse)).toEqual([]);
+    expect(
+      violationMessages(written().by('n5', hintFor('n3')).by('n5', acknowledge), checkDurableBeforeResponse),
+    ).toEqual([]);
   });
 
   it('catches an acknowledgement sent before the write is stored, or after its disk was lost', () => {
@@ -161,13 +163,13 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
       .at(3)
       .by('n2', acknowledge)
       .by('n2', stored('k', 'n1:1', [A]));
-    expect(violationsIn(early, durableBeforeAnswer)).toEqual([
+    expect(violationsIn(early, checkDurableBeforeResponse)).toEqual([
       { at: 3000, node: 'n2', key: 'k', sentence: 'n2 acknowledged r1 of k to n1 before it held n1:1' },
     ]);
     const wiped = written('n2')
       .by('lab', { kind: 'DiskWiped', subject: node('n2') })
       .by('n2', acknowledge);
-    expect(violationMessages(wiped, durableBeforeAnswer)).toHaveLength(1);
+    expect(violationMessages(wiped, checkDurableBeforeResponse)).toHaveLength(1);
   });
 
   it('under last-write-wins, accepts only a later write in place of the acknowledged one', () => {
@@ -181,9 +183,9 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
       const hint = { ...hintFor('n3'), siblings: [sibling('n1:3', 'a')] } as EventBody;
       return trace.by('n5', hint).by('n5', acknowledge);
     };
-    expect(violationMessages(times(20, 30), durableBeforeAnswer)).toEqual([]);
+    expect(violationMessages(times(20, 30), checkDurableBeforeResponse)).toEqual([]);
     // With a slow clock, the version that replaced n1:1 has an older timestamp.
-    expect(violationMessages(times(20, 5), durableBeforeAnswer)).toHaveLength(1);
+    expect(violationMessages(times(20, 5), checkDurableBeforeResponse)).toHaveLength(1);
   });
 
   it('catches a hint that is deleted although its owner never had it', () => {
@@ -192,8 +194,8 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
       .by('n5', hintFor('n3'))
       .by('n3', stored('k', 'n1:1', [A], 'hint-delivery'))
       .by('n5', gone);
-    expect(violationMessages(delivered, durableBeforeAnswer)).toEqual([]);
-    expect(violationMessages(written().by('n5', hintFor('n3')).by('n5', gone), durableBeforeAnswer)).toEqual([
+    expect(violationMessages(delivered, checkDurableBeforeResponse)).toEqual([]);
+    expect(violationMessages(written().by('n5', hintFor('n3')).by('n5', gone), checkDurableBeforeResponse)).toEqual([
       'n5 deleted its hint of k for n3, which never had n1:1',
     ]);
   });
@@ -206,13 +208,15 @@ describe('rule 17: sessions of one client', () => {
       .by(via, answered(request, 'k', { op: 'get', context: clock(context), siblings }));
 
   it('monotonicReads passes reads that only advance, and older reads by another client', () => {
-    expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n1', 'n1:1 n2:1'), monotonicReads)).toEqual([]);
-    expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n2', '', []), monotonicReads)).toEqual([]);
+    expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n1', 'n1:1 n2:1'), checkMonotonicReads)).toEqual(
+      [],
+    );
+    expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n2', '', []), checkMonotonicReads)).toEqual([]);
   });
 
   it('monotonicReads catches a read that is older than the previous one', () => {
     const falling = get(get(written(), 2, 'n1', 'n1:1').at(5), 3, 'n1', '', []);
-    expect(violationsIn(falling, monotonicReads)).toEqual([
+    expect(violationsIn(falling, checkMonotonicReads)).toEqual([
       {
         at: 5000,
         node: 'n1',
@@ -226,22 +230,22 @@ describe('rule 17: sessions of one client', () => {
     const [older, newer] = [sibling('n1:1', 'a'), sibling('n2:2', 'b')];
     const cp = (): TraceBuilder => opened({ consistency: 'cp' });
     const rising = get(get(cp(), 2, 'n1', 'n1:1', [older]), 3, 'n1', 'n2:2', [newer]);
-    expect(violationMessages(rising, monotonicReads)).toEqual([]);
+    expect(violationMessages(rising, checkMonotonicReads)).toEqual([]);
     const falling = get(get(cp(), 2, 'n1', 'n1:1 n2:2', [newer]), 3, 'n1', 'n1:1 n2:2', [older]);
-    expect(violationMessages(falling, monotonicReads)).toHaveLength(1);
+    expect(violationMessages(falling, checkMonotonicReads)).toHaveLength(1);
   });
 
   it('monotonicReads ignores overlapping reads', () => {
     const beside = written().by('n1', asked(3, 'get'));
     get(beside, 2, 'n1', 'n1:1').by('n1', answered(3, 'k', { op: 'get', siblings: [] }));
-    expect(violationMessages(beside, monotonicReads)).toEqual([]);
+    expect(violationMessages(beside, checkMonotonicReads)).toEqual([]);
   });
 
   it('readYourWrites passes a read that includes the write, and catches one that misses it', () => {
     const wrote = (): TraceBuilder => written('n2').by('n1', answered(1, 'k'));
-    expect(violationMessages(get(wrote(), 2, 'n1', 'n1:1'), readYourWrites)).toEqual([]);
-    expect(violationMessages(get(wrote(), 2, 'n3', '', []), readYourWrites)).toEqual([]);
-    expect(violationMessages(get(wrote(), 2, 'n1', '', []), readYourWrites)).toEqual([
+    expect(violationMessages(get(wrote(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
+    expect(violationMessages(get(wrote(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);
+    expect(violationMessages(get(wrote(), 2, 'n1', '', []), checkReadYourWrites)).toEqual([
       'get r2 of k through n1 misses n1:1, which put r1 had read or written there before',
     ]);
   });

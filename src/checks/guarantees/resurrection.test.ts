@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
 import { answered, clock, dot, node, nodes, put, req, sibling, stored } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { causalMaxima } from './causal-maxima';
-import { resurrection } from './resurrection';
+import { checkCausalMaxima } from './causal-maxima';
+import { checkNoResurrection } from './resurrection';
 
 const A = sibling('n1:1', 'a');
 
@@ -28,16 +28,16 @@ describe('rule 28: resurrection', () => {
   };
 
   it('passes a tombstone on all home replicas, and a value written after it', () => {
-    expect(violationMessages(deleted(), resurrection)).toEqual([]);
+    expect(violationMessages(deleted(), checkNoResurrection)).toEqual([]);
     const since = deleted().by('n3', stored('k', 'n1:1 n2:1 n3:1', [sibling('n2:1'), sibling('n3:1', 'new')]));
-    expect(violationMessages(since, resurrection)).toEqual([]);
+    expect(violationMessages(since, checkNoResurrection)).toEqual([]);
   });
 
   it('catches a home replica that holds the deleted value again', () => {
     const back = deleted()
       .at(7)
       .by('n3', stored('k', 'n1:1', [A]));
-    expect(violationsIn(back, resurrection)).toEqual([
+    expect(violationsIn(back, checkNoResurrection)).toEqual([
       { at: 7000, node: node('n3'), key: 'k', sentence: 'n3 holds n1:1 of k (“a”), which r2 had deleted' },
     ]);
   });
@@ -48,8 +48,8 @@ describe('rule 28: resurrection', () => {
       deleted('ok', settings)
         .by('n3', resurrected)
         .by('n3', stored('k', 'n1:1', [A]));
-    expect(violationMessages(back({ tombstoneReap: 'grace-only' }), resurrection)).toEqual([]);
-    expect(violationMessages(back({}), resurrection)).toHaveLength(1);
+    expect(violationMessages(back({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toEqual([]);
+    expect(violationMessages(back({}), checkNoResurrection)).toHaveLength(1);
   });
 
   it('allows a resurrected value as a sibling of the purging node’s next version, but not of a descendant', () => {
@@ -63,13 +63,13 @@ describe('rule 28: resurrection', () => {
       return trace.by('n2', stored('k', 'n1:1 n2:2', [A, sibling('n2:2', 'new')]));
     };
     const graceOnly = { tombstoneReap: 'grace-only' };
-    expect(violationMessages(back(graceOnly), causalMaxima)).toEqual([]);
-    expect(violationMessages(back({}), causalMaxima)).toHaveLength(1);
+    expect(violationMessages(back(graceOnly), checkCausalMaxima)).toEqual([]);
+    expect(violationMessages(back({}), checkCausalMaxima)).toHaveLength(1);
     const resolved = back(graceOnly);
     const replacing = { request: 4, at: 'n2', key: 'k', text: 'newer', dot: 'n2:3', context: 'n1:1 n2:2' };
     put(resolved, { ...replacing, clock: 'n1:1 n2:3' });
     resolved.by('n3', stored('k', 'n1:1 n2:3', [A, sibling('n2:3', 'newer')]));
-    expect(violationMessages(resolved, causalMaxima)).toEqual([
+    expect(violationMessages(resolved, checkCausalMaxima)).toEqual([
       'n3’s copy of k shows n1:1 beside n2:3, though a known version supersedes it',
     ]);
   });
@@ -85,11 +85,11 @@ describe('rule 28: resurrection', () => {
       return trace.by('n4', answered(2, 'k', { op: 'delete' }));
     };
     const expired = { kind: 'HintExpired', ...hint, ageMs: 9, heldBy: [], held: 0 } as const;
-    expect(violationMessages(away(), resurrection)).toHaveLength(1);
-    expect(violationMessages(away().by('n4', expired), resurrection)).toHaveLength(1);
+    expect(violationMessages(away(), checkNoResurrection)).toHaveLength(1);
+    expect(violationMessages(away().by('n4', expired), checkNoResurrection)).toHaveLength(1);
   });
 
   it('ignores an unacknowledged delete', () => {
-    expect(violationMessages(deleted('unknown').by('n3', stored('k', 'n1:1', [A])), resurrection)).toEqual([]);
+    expect(violationMessages(deleted('unknown').by('n3', stored('k', 'n1:1', [A])), checkNoResurrection)).toEqual([]);
   });
 });

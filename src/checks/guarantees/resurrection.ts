@@ -14,7 +14,7 @@ import type { Violation } from '../trace-model/verdict';
 /** A tombstone. Its context covers the versions that were deleted. */
 type Deletion = CreatedVersion;
 
-export function resurrection(run: Run): readonly Violation[] {
+export function checkNoResurrection(run: Run): readonly Violation[] {
   const exempt = permittedResurrections(run);
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
   // A register read stops at a majority, so a replica that missed a purged tombstone may never be compared with one.

@@ -18,9 +18,10 @@ interface Clients {
   readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
 }
 
-export const monotonicReads = (run: Run): readonly Violation[] => checkSessions(run, (response) => shownDots(response));
+export const checkMonotonicReads = (run: Run): readonly Violation[] =>
+  checkSessions(run, (response) => shownDots(response));
 
-export function readYourWrites(run: Run): readonly Violation[] {
+export function checkReadYourWrites(run: Run): readonly Violation[] {
   return checkSessions(run, (response) => {
     if (response.op === 'get') return [];
     const versions = run.histories.get(response.key)?.byRequest.get(response.request) ?? [];
@@ -36,7 +37,7 @@ function checkSessions(
   const clients: Clients = { known: new Map(), atCall: new Map() };
   const violations: Violation[] = [];
   for (const event of events) {
-    if (event.kind === 'RequestReceived') call(clients, event);
+    if (event.kind === 'RequestReceived') recordCall(clients, event);
     if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok') continue;
     const called = clients.atCall.get(event.request);
     clients.atCall.delete(event.request);
@@ -50,7 +51,7 @@ function checkSessions(
   return violations;
 }
 
-function call({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
+function recordCall({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
   const client = `${event.node} ${event.key}`;
   if (!atCall.has(event.request)) atCall.set(event.request, { client, known: known.get(client) ?? new Map() });
 }

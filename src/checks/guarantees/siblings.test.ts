@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { Clock, EventBody, SiblingSummary } from '../../trace/events/event';
 import { answered, clock, dot, node, put, req, sibling, stored, value } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
-import { causalMaxima } from './causal-maxima';
-import { countersUnique } from './counters-unique';
-import { putReplacesCovered } from './put-replaces-covered';
+import { checkCausalMaxima } from './causal-maxima';
+import { checkCountersUnique } from './counters-unique';
+import { checkPutReplacesCovered } from './put-replaces-covered';
 
 const A = sibling('n1:1', 'a');
 const B = sibling('n2:1', 'b');
@@ -35,7 +35,7 @@ describe('rules 9–13: causalMaxima', () => {
       .by('n3', found('n1:1 n2:1', both));
     const resolving = { request: 3, at: 'n1', key: 'k', text: 'c', dot: 'n1:2', context: 'n1:1 n2:1' };
     put(trace, { ...resolving, clock: 'n1:2 n2:1' }).by('n3', found('n1:2 n2:1', [C]));
-    expect(violationMessages(trace, causalMaxima)).toEqual([]);
+    expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
   it('catches a replica that drops a sibling but keeps its clock', () => {
@@ -43,7 +43,7 @@ describe('rules 9–13: causalMaxima', () => {
       .at(4)
       .by('n3', stored('k', 'n1:1 n2:1', [B]))
       .by('n1', stored('k', 'n1:1 n2:1', [B]));
-    expect(violationsIn(trace, causalMaxima)).toEqual([
+    expect(violationsIn(trace, checkCausalMaxima)).toEqual([
       {
         at: 4000,
         node: 'n3',
@@ -56,7 +56,7 @@ describe('rules 9–13: causalMaxima', () => {
   it('catches a get that returns a superseded sibling', () => {
     const trace = twoBlind();
     put(trace, { request: 3, at: 'n1', key: 'k', text: 'c', dot: 'n1:2', context: 'n1:1', clock: 'n1:2' });
-    expect(violationMessages(trace.by('n1', found('n1:2', [A, C])), causalMaxima)).toEqual([
+    expect(violationMessages(trace.by('n1', found('n1:2', [A, C])), checkCausalMaxima)).toEqual([
       'get r9 of k shows n1:1 beside n1:2, though a known version supersedes it',
     ]);
   });
@@ -67,7 +67,7 @@ describe('rules 9–13: causalMaxima', () => {
     const trace = twoBlind().by('lab', started('n1'));
     trace.by('n1', stored('k', 'n1:1 n2:1 n3:1', [...both, untraced]));
     put(trace, { request: 3, at: 'n1', key: 'k', text: 'c', dot: 'n1:2', context: 'n1:1 n2:1', clock: 'n1:2' });
-    expect(violationMessages(trace.by('lab', started('n1')).by('n1', recovered), causalMaxima)).toEqual([]);
+    expect(violationMessages(trace.by('lab', started('n1')).by('n1', recovered), checkCausalMaxima)).toEqual([]);
   });
 
   it('does not check the ancestry of versions written before a reload', () => {
@@ -78,11 +78,11 @@ describe('rules 9–13: causalMaxima', () => {
     bring('n2', 'n3:2 n4:5', sibling('n4:5', 'older'));
     bring('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
     bring('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
-    expect(violationMessages(trace, causalMaxima)).toEqual([]);
+    expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
   it('catches a version that its own clock does not cover', () => {
-    expect(violationMessages(twoBlind().by('n3', stored('k', 'n1:1', both)), causalMaxima)).toEqual([
+    expect(violationMessages(twoBlind().by('n3', stored('k', 'n1:1', both)), checkCausalMaxima)).toEqual([
       'n3’s copy of k shows n2:1, which its clock does not cover',
     ]);
   });
@@ -92,16 +92,16 @@ describe('rules 9–13: causalMaxima', () => {
     put(trace, { request: 2, at: 'n2', key: 'k', text: 'b', dot: 'n2:1', context: 'n1:1', clock: 'n1:1 n2:1' });
     trace.by('n1', { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'confirmed' });
     put(trace, { request: 3, at: 'n1', key: 'k', text: 'c', dot: 'n1:2', clock: 'n1:2' });
-    expect(violationMessages(trace, causalMaxima)).toEqual([]);
+    expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
   it('rule 18: requires a register to hold only its newest version', () => {
     const cp = { consistency: 'cp' } as const;
-    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [B])), causalMaxima)).toEqual([]);
-    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [A])), causalMaxima)).toEqual([
+    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [B])), checkCausalMaxima)).toEqual([]);
+    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [A])), checkCausalMaxima)).toEqual([
       'n3’s copy of k shows n1:1, but its clock covers the newer n2:1',
     ]);
-    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', both)), causalMaxima)).toEqual([
+    expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', both)), checkCausalMaxima)).toEqual([
       'n3’s copy of k is a register and shows n1:1, n2:1',
     ]);
   });
@@ -145,15 +145,17 @@ const third = (more: {
 
 describe('rules 9, 10: putReplacesCovered', () => {
   it('passes a blind put, one that has seen one sibling, and one that has seen both', () => {
-    expect(violationMessages(third({ left: [...both, C] }), putReplacesCovered)).toEqual([]);
+    expect(violationMessages(third({ left: [...both, C] }), checkPutReplacesCovered)).toEqual([]);
     const one = third({ given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
-    expect(violationMessages(one, putReplacesCovered)).toEqual([]);
+    expect(violationMessages(one, checkPutReplacesCovered)).toEqual([]);
     const all = third({ given: 'n1:1 n2:1', left: [C], replaced: ['n1:1', 'n2:1'] });
-    expect(violationMessages(all, putReplacesCovered)).toEqual([]);
+    expect(violationMessages(all, checkPutReplacesCovered)).toEqual([]);
   });
 
   it('catches a put that drops a sibling that its context does not cover', () => {
-    expect(violationsIn(third({ given: 'n2:1', left: [C], replaced: ['n1:1', 'n2:1'] }), putReplacesCovered)).toEqual(
+    expect(
+      violationsIn(third({ given: 'n2:1', left: [C], replaced: ['n1:1', 'n2:1'] }), checkPutReplacesCovered),
+    ).toEqual(
       [
         'n1:2 of k, created for r3, lost n1:1, which its context does not cover',
         'n1:2 of k, created for r3, says it replaced n1:1, which was not there to be replaced',
@@ -162,11 +164,11 @@ describe('rules 9, 10: putReplacesCovered', () => {
   });
 
   it('catches a put that keeps a covered sibling or uses a different context', () => {
-    expect(violationMessages(third({ given: 'n1:1', left: [...both, C] }), putReplacesCovered)).toEqual([
+    expect(violationMessages(third({ given: 'n1:1', left: [...both, C] }), checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, left n1:1 beside it, which its context covers',
     ]);
     expect(
-      violationMessages(third({ given: '', minted: clock('n1:1'), left: [...both, C] }), putReplacesCovered),
+      violationMessages(third({ given: '', minted: clock('n1:1'), left: [...both, C] }), checkPutReplacesCovered),
     ).toEqual(['n1:2 of k, created for r3, was based on [n1:1], but its client sent []']);
   });
 
@@ -180,8 +182,8 @@ describe('rules 9, 10: putReplacesCovered', () => {
         .by('n3', givenUpon([]))
         .by('n3', mintedAs('n3+1:2', 'n3+1:2'))
         .by('n3', { ...kept, siblings: both });
-    expect(violationMessages(mintedUpon([sibling('n3+1:1', 'b')]), putReplacesCovered)).toEqual([]);
-    expect(violationMessages(mintedUpon([]), putReplacesCovered)).toEqual([
+    expect(violationMessages(mintedUpon([sibling('n3+1:1', 'b')]), checkPutReplacesCovered)).toEqual([]);
+    expect(violationMessages(mintedUpon([]), checkPutReplacesCovered)).toEqual([
       'n3+1:2 of k, created for r3, left n3+1:1 beside it, which its context covers',
     ]);
   });
@@ -189,19 +191,19 @@ describe('rules 9, 10: putReplacesCovered', () => {
   it('with plain vector clocks, expects all siblings or none to be replaced', () => {
     const plain = { versioning: 'plain' } as const;
     const some = third({ settings: plain, given: 'n2:1', left: [...both, C] });
-    expect(violationMessages(some, putReplacesCovered)).toEqual([]);
+    expect(violationMessages(some, checkPutReplacesCovered)).toEqual([]);
     const dropping = third({ settings: plain, given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
-    expect(violationMessages(dropping, putReplacesCovered)).toHaveLength(2);
+    expect(violationMessages(dropping, checkPutReplacesCovered)).toHaveLength(2);
   });
 
   it('rule 18: catches a register write with a stale context that is not rejected', () => {
     const cp = { consistency: 'cp' } as const;
     const trace = third({ settings: cp, given: 'n1:1', left: [C] });
-    expect(violationMessages(trace, putReplacesCovered)).toEqual([
+    expect(violationMessages(trace, checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, was not rejected, though its context does not cover n2:1',
     ]);
     // A context with n3:2 supersedes all earlier versions, even when truncated to that one entry.
-    expect(violationMessages(third({ settings: cp, given: 'n3:2', left: [C] }), putReplacesCovered)).toEqual([]);
+    expect(violationMessages(third({ settings: cp, given: 'n3:2', left: [C] }), checkPutReplacesCovered)).toEqual([]);
   });
 });
 
@@ -209,9 +211,9 @@ describe('rule 15: countersUnique', () => {
   it('allows the same counter for two keys, and catches its reuse for one key', () => {
     const trace = twoBlind();
     put(trace, { request: 3, at: 'n1', key: 'other', text: 'c', dot: 'n1:1', clock: 'n1:1' });
-    expect(violationMessages(trace, countersUnique)).toEqual([]);
+    expect(violationMessages(trace, checkCountersUnique)).toEqual([]);
     put(trace, { request: 4, at: 'n1', key: 'k', text: 'd', dot: 'n1:1', clock: 'n1:1' });
-    expect(violationMessages(trace, countersUnique)).toEqual([
+    expect(violationMessages(trace, checkCountersUnique)).toEqual([
       'n1 created n1:1 of k for r4, but had created it for r1 before',
     ]);
   });

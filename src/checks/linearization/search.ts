@@ -69,7 +69,7 @@ export class LinearizationSearch {
         return { outcome: 'not-linearizable', blocked: this.#lastBlocked as Operation };
       }
       const { done, value: choice } = frame.next.next();
-      if (done) this.#leave();
+      if (done) this.#popSearchStep();
       else this.#pushSearchStep(choice, 'effect' in choice ? choice.effect.value : this.#writtenBy(choice.closed));
     }
     return { outcome: 'linearizable' };
@@ -93,7 +93,7 @@ export class LinearizationSearch {
   }
 
   /** Backtracks by undoing the top frame. */
-  #leave(): void {
+  #popSearchStep(): void {
     const { chosen, lifted = [] } = this.#frames.pop() ?? {};
     if (chosen !== undefined && 'effect' in chosen) chosen.effect.used--;
     for (const operation of lifted.toReversed()) {
@@ -233,7 +233,7 @@ class OpenWrites {
     for (const { input, calledAt, returnedAt } of operations) {
       if (returnedAt !== undefined || input.kind === 'get') continue;
       const compares = input.kind === 'put' ? undefined : { expected: input.expected };
-      if (compares !== undefined && compares.expected === input.value) continue; // it changes nothing
+      if (compares !== undefined && compares.expected === input.value) continue; // this compare-and-set would change nothing
       const name = JSON.stringify([compares ?? 'put', input.value]);
       const effect = getOrInsert(effects, name, () => ({ compares, value: input.value, calledAt: [], used: 0 }));
       effect.calledAt.push(calledAt);

@@ -7,8 +7,8 @@ export type Entry = number;
 
 export const operationAt = (entry: Entry): number => entry >>> 1;
 export const isReturn = (entry: Entry): boolean => (entry & 1) === 1;
-const callOf = (operation: number): Entry => operation * 2;
-const returnOf = (operation: number): Entry => operation * 2 + 1;
+const callEntryOf = (operation: number): Entry => operation * 2;
+const returnEntryOf = (operation: number): Entry => operation * 2 + 1;
 
 export class Timeline {
   readonly #next: Int32Array;
@@ -23,8 +23,8 @@ export class Timeline {
     this.#previous = new Int32Array(this.#head + 1);
     this.#size = operations.length;
     const entries = operations.flatMap(({ calledAt, returnedAt = calledAt }, i) => [
-      { entry: callOf(i), at: calledAt },
-      { entry: returnOf(i), at: returnedAt },
+      { entry: callEntryOf(i), at: calledAt },
+      { entry: returnEntryOf(i), at: returnedAt },
     ]);
     // At equal times calls sort before returns, so that the operations count as concurrent.
     entries.sort((a, b) => a.at - b.at || (a.entry & 1) - (b.entry & 1) || a.entry - b.entry);
@@ -51,15 +51,15 @@ export class Timeline {
 
   /** Removes an operation. `nextEntry` still works on its call entry, so iteration can continue. */
   lift(operation: number): void {
-    this.#unlink(returnOf(operation));
-    this.#unlink(callOf(operation));
+    this.#unlink(returnEntryOf(operation));
+    this.#unlink(callEntryOf(operation));
     this.#size--;
   }
 
   /** REQUIRES: operations are restored in reverse order of removal. */
   putBack(operation: number): void {
-    this.#relink(callOf(operation));
-    this.#relink(returnOf(operation));
+    this.#relink(callEntryOf(operation));
+    this.#relink(returnEntryOf(operation));
     this.#size++;
   }
 

@@ -15,7 +15,7 @@ export interface CreatedVersion {
 export type SeenCounters = ReadonlyMap<string, number>;
 
 interface ActorVersions {
-  /** In ascending order. */
+  /** The actor's counters, in ascending order. */
   readonly counters: number[];
   readonly versions: CreatedVersion[];
   /** Entry i is the merge of the contexts of versions 0 to i. */
@@ -32,7 +32,7 @@ export class Ancestry {
     if (counter <= (line.counters.at(-1) ?? 0)) return;
     line.counters.push(counter);
     line.versions.push(version);
-    line.joined.push(join(line.joined.at(-1), version.context));
+    line.joined.push(withContext(line.joined.at(-1), version.context));
   }
 
   has({ actor, counter }: Dot): boolean {
@@ -81,7 +81,7 @@ export const coversDot = (seen: SeenCounters, { actor, counter }: Dot): boolean 
 
 const clockOf = (seen: SeenCounters): Clock => [...seen].map(([actor, counter]) => ({ actor, counter, timeMs: 0 }));
 
-function join(seen: SeenCounters | undefined, context: Clock): SeenCounters {
+function withContext(seen: SeenCounters | undefined, context: Clock): SeenCounters {
   if (seen !== undefined && context.every(({ actor, counter }) => counter <= (seen.get(actor) ?? 0))) return seen;
   const joined = new Map(seen);
   for (const { actor, counter } of context) raiseCounters(joined, [[actor, counter]]);

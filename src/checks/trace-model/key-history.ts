@@ -75,15 +75,15 @@ class PreexistingVersions {
     if (event.kind !== 'HintsRecovered' && (event.kind !== 'VersionStored' || event.cause !== 'recovered')) return;
     if (this.#starts.get(event.node) !== 1) return;
     for (const { key, siblings = [] } of event.kind === 'VersionStored' ? [event] : event.hints)
-      for (const { dot } of siblings) this.#names.add(nameOf(key, dot));
+      for (const { dot } of siblings) this.#names.add(versionKey(key, dot));
   }
 
   has(key: string, dot: Dot): boolean {
-    return this.#names.has(nameOf(key, dot));
+    return this.#names.has(versionKey(key, dot));
   }
 }
 
-const nameOf = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
+const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
 
 type StoredEvent = EventOf<'VersionStored'>;
 
@@ -115,7 +115,7 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
  * Returns a predicate for versions that are among the siblings, were purged, or are superseded by either. The replica's
  * clock is not used: a store that drops a sibling but keeps the clock has lost that write.
  */
-function accountedFor(
+function coverageBySiblings(
   { ancestry, reaped }: KeyHistory,
   siblings: readonly Pick<SiblingSummary, 'dot'>[],
 ): (dot: Dot) => boolean {
@@ -125,13 +125,13 @@ function accountedFor(
   return (dot) => present.has(versionId(dot)) || coversDot(replaced, dot);
 }
 
-/** Like `accountedFor`, except that in `cp` mode any version at least as new counts. */
+/** Like `coverageBySiblings`, except that in `cp` mode any version at least as new counts. */
 export function coverageOf(
   { consistency }: Pick<Settings, 'consistency'>,
   history: KeyHistory,
   siblings: readonly SiblingSummary[] = [],
 ): (dot: Dot) => boolean {
-  if (consistency !== 'cp') return accountedFor(history, siblings);
+  if (consistency !== 'cp') return coverageBySiblings(history, siblings);
   const newest = [...siblings.map(({ dot }) => dot), ...history.reaped];
   return (dot) => newest.some((one) => !isLater(dot, one));
 }

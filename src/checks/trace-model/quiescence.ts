@@ -23,7 +23,7 @@ export function unsettledReason(
   const since = Math.max(changedAt, lastFaultAt(events));
   if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
   const quietMs = ((events.at(-1)?.at ?? 0) - since) / 1000;
-  const neededMs = settings.suspectAfterMs + CYCLES * longestCycle(events) * paceMs(events, settings, since);
+  const neededMs = settings.suspectAfterMs + CYCLES * longestCycleLength(events) * paceMs(events, settings, since);
   return quietMs >= neededMs
     ? undefined
     : `healed for ${Math.floor(quietMs)} ms, and anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
@@ -43,7 +43,7 @@ function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[
 }
 
 /** Returns the largest number of (range, peer) pairs that any node has compared. Short runs underestimate the cycle. */
-function longestCycle(events: readonly LabEvent[]): number {
+function longestCycleLength(events: readonly LabEvent[]): number {
   const pairs = new Map<string, Set<string>>();
   for (const event of events) {
     if (event.kind !== 'AntiEntropyStarted') continue;

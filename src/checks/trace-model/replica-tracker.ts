@@ -22,7 +22,7 @@ export const hasSeen = (
 
 interface Disk {
   readonly own: Map<string, TrackedReplica>;
-  /** By owner, then key. */
+  /** The siblings in each hint, by owner and then key. */
   readonly hints: Map<NodeId, Map<string, readonly SiblingSummary[]>>;
 }
 

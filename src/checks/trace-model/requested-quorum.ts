@@ -8,16 +8,16 @@ export type ReceivedEvent = EventOf<'RequestReceived'>;
 /** Replicas needed in one datacenter or, if `dc` is undefined, anywhere. */
 type Demand = readonly [dc: string | undefined, needed: number];
 
-const majority = (replicas: number): number => (replicas >> 1) + 1;
+const majorityOf = (replicas: number): number => (replicas >> 1) + 1;
 
 function demandsOf({ settings, datacenters }: Run, level: QuorumLevel, via: string): readonly Demand[] {
   if (level === 'one') return [[undefined, 1]];
-  if (level === 'quorum') return [[undefined, majority(settings.n)]];
+  if (level === 'quorum') return [[undefined, majorityOf(settings.n)]];
   if (level === 'all') return [[undefined, settings.n]];
   if (typeof level === 'number') return [[undefined, level]];
   return Object.entries(settings.replicasPerDc ?? {})
     .filter(([dc]) => level === 'each_quorum' || dc === datacenters.get(via))
-    .map(([dc, replicas]) => [dc, majority(replicas)]);
+    .map(([dc, replicas]) => [dc, majorityOf(replicas)]);
 }
 
 /** Returns the size of the request's quorum: the larger of its R and PR, or of its W and PW. */

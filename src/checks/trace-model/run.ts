@@ -18,7 +18,7 @@ export interface Run {
    * expired removal.
    */
   readonly diskLosses: number;
-  /** Members joined or left, or tried to. */
+  /** True if a ring change was made or attempted. */
   readonly ringChanges: boolean;
   /** The number of vector clock truncations. Each can cause false siblings (rule 14). */
   readonly clockCuts: number;

@@ -22,7 +22,7 @@ export interface Verdict {
   readonly kind: 'must' | 'report';
   /** Why the result is only informational. */
   readonly because: string | undefined;
-  /** No violation. */
+  /** True if the check found no violation. */
   readonly ok: boolean;
   /** The first `MAX_VIOLATIONS` violations. */
   readonly violations: readonly Violation[];

@@ -22,10 +22,10 @@ export class VersionCoverage {
   /** Must be called with every event, in order. */
   apply(event: LabEvent): void {
     if (!this.#isLastWriteWins) return;
-    if (event.kind === 'VersionMinted') this.#writtenMs.set(nameOf(event.key, event.dot), event.writtenMs);
+    if (event.kind === 'VersionMinted') this.#writtenMs.set(versionKey(event.key, event.dot), event.writtenMs);
     if (event.kind !== 'WriteOverruled') return;
     for (const { dot, writtenMs } of [event.winner, ...event.losers]) {
-      this.#writtenMs.set(nameOf(event.key, dot), writtenMs);
+      this.#writtenMs.set(versionKey(event.key, dot), writtenMs);
     }
   }
 
@@ -50,12 +50,12 @@ export class VersionCoverage {
 
   // Equal timestamps are ordered by actor name, then by counter.
   #isNoOlder(key: string, held: Dot, dot: Dot): boolean {
-    const heldMs = this.#writtenMs.get(nameOf(key, held));
-    const dotMs = this.#writtenMs.get(nameOf(key, dot));
+    const heldMs = this.#writtenMs.get(versionKey(key, held));
+    const dotMs = this.#writtenMs.get(versionKey(key, dot));
     if (heldMs === undefined || dotMs === undefined || heldMs > dotMs) return true;
     if (heldMs < dotMs) return false;
     return held.actor === dot.actor ? held.counter >= dot.counter : held.actor > dot.actor;
   }
 }
 
-const nameOf = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
+const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;

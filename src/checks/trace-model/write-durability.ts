@@ -4,7 +4,7 @@ import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
 
 /** Returns the number of disk losses that can destroy each write that has its own quorum. */
-function durableCopies(run: Run): ReadonlyMap<RequestId, number> {
+function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
   const copies = new Map<RequestId, number>();
   const keysWithExpiredHints = new Set(run.events.flatMap((event) => (event.kind === 'HintExpired' ? event.key : [])));
   for (const event of run.events) {
@@ -22,7 +22,7 @@ function durableCopies(run: Run): ReadonlyMap<RequestId, number> {
  */
 export function withoutExcusedWrites(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;
-  const copies = durableCopies(run);
+  const copies = countDurableCopies(run);
   if (copies.size === 0) return undefined;
   const events = run.events.filter(
     (event) => event.kind !== 'RequestAnswered' || run.diskLosses < (copies.get(event.request) ?? run.settings.w),

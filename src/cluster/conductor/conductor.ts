@@ -68,7 +68,7 @@ export class Conductor {
 
   /** Runs all events before `time` at full speed, whether the lab is playing or paused. */
   runUntil(time: LabTime, wakeConditions?: WakeConditions): Promise<boolean> {
-    return this.#runTowards({ limit: time, drives: () => true, isMet: () => false }, wakeConditions);
+    return this.#runTowards({ limit: time, drivesClock: () => true, isMet: () => false }, wakeConditions);
   }
 
   /** Runs until the first wake condition holds. Rejects with LabError `paused` if that requires resuming a node. */
@@ -79,7 +79,7 @@ export class Conductor {
       at === undefined && answered.every((request) => run.pausedFor(request) !== undefined) ? answered[0] : undefined;
     await this.#driver.runUntilGoal({
       limit: at ?? addTime(run.now, STUCK_AFTER_US),
-      drives: () => true,
+      drivesClock: () => true,
       isMet: () => answered.some(isAnswered) || stuckRequest() !== undefined,
     });
     const waiting = answered.some(isAnswered) ? undefined : stuckRequest();
@@ -100,13 +100,13 @@ export class Conductor {
     const { run } = driver;
     const isDone = (request: RequestId): boolean =>
       stage === 'closed' ? !run.isOpen(request) : run.isAnswered(request);
-    const drives = (): boolean => driver.transport === 'on-demand';
+    const drivesClock = (): boolean => driver.transport === 'on-demand';
     // A program that is waiting for a time may resume the node when it wakes.
     const isStuck = (request: RequestId): boolean =>
-      drives() && wakeConditions?.at === undefined && run.pausedFor(request) !== undefined;
+      drivesClock() && wakeConditions?.at === undefined && run.pausedFor(request) !== undefined;
     const limit = addTime(run.now, STUCK_AFTER_US);
     const isMet = (): boolean => requests.every((request) => isDone(request) || isStuck(request));
-    if (!(await this.#runTowards({ limit, drives, isMet }, wakeConditions))) return false;
+    if (!(await this.#runTowards({ limit, drivesClock, isMet }, wakeConditions))) return false;
     const stuck = requests.find((request) => !isDone(request) && isStuck(request));
     if (stuck !== undefined) {
       throw pausedError(stuck, run.pausedFor(stuck));
@@ -122,13 +122,13 @@ export class Conductor {
   async runUntilIdle(limit: LabTime, wakeConditions?: WakeConditions): Promise<readonly string[] | false> {
     const driver = this.#driver;
     const { run } = driver;
-    const drives = (): boolean => driver.transport !== 'playing';
+    const drivesClock = (): boolean => driver.transport !== 'playing';
     let idle = false;
     const isMet = (): boolean => {
       idle = run.idle;
       return idle;
     };
-    if (!(await this.#runTowards({ limit, drives, isMet }, wakeConditions))) return false;
+    if (!(await this.#runTowards({ limit, drivesClock, isMet }, wakeConditions))) return false;
     return idle ? [] : run.pendingWork();
   }
 
@@ -221,7 +221,7 @@ export class Conductor {
 
   /** Returns true if the goal is met or reaches its limit, false if a wake condition holds first. */
   async #runTowards(
-    goal: Pick<Goal, 'limit' | 'drives' | 'isMet'>,
+    goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>,
     wakeConditions: WakeConditions | undefined,
   ): Promise<boolean> {
     const driver = this.#driver;

@@ -104,7 +104,7 @@ export class Driver {
   }
 
   /** Resolves to whether the goal was met by its time limit. */
-  runUntilGoal(goal: Pick<Goal, 'limit' | 'drives' | 'isMet'>): Promise<boolean> {
+  runUntilGoal(goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>): Promise<boolean> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
     if (this.#goals.count >= MAX_GOALS) {
       return Promise.reject(
@@ -153,10 +153,10 @@ export class Driver {
   }
 
   async #runUnpaced(limit: LabTime): Promise<void> {
-    const someEnded = (): boolean => this.#goals.someEnded(this.run.now);
-    await this.#runTo(limit, someEnded);
+    const hasEndedGoal = (): boolean => this.#goals.someEnded(this.run.now);
+    await this.#runTo(limit, hasEndedGoal);
     await this.#notifyListeners();
-    if (!someEnded()) await this.#ports.clock.yieldToEventLoop();
+    if (!hasEndedGoal()) await this.#ports.clock.yieldToEventLoop();
   }
 
   async #play(): Promise<void> {

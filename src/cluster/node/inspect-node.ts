@@ -146,9 +146,9 @@ function describeTree(tree: MerkleTree): NodeTree {
   for (let level = 0; level <= tree.depth; level++) {
     for (let index = 0; index < 2 ** level; index++) hashes.push(hashText(tree.hash(level, index)));
   }
-  const list = (_: unknown, bucket: number) =>
-    tree.list(bucket).map(({ key, digest }) => [key, hashText(digest)] as const);
-  const buckets = tree.keys > MAX_INSPECTED_KEYS ? undefined : Array.from({ length: 2 ** tree.depth }, list);
+  const listBucket = (_: unknown, bucket: number) =>
+    tree.listBucket(bucket).map(({ key, digest }) => [key, hashText(digest)] as const);
+  const buckets = tree.keys > MAX_INSPECTED_KEYS ? undefined : Array.from({ length: 2 ** tree.depth }, listBucket);
   return { hashes, keys: tree.keys, buckets };
 }
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
-import { exponentialGap, keyChoice } from './load-clients';
+import { createKeyChooser, exponentialGap } from './load-clients';
 
 const DRAWS = 100_000;
 
 it('zipf picks the second key half as often as the first, and reaches the last key', () => {
   const random = randomStream(1, 'keys');
-  const choose = keyChoice({ skew: 'zipf', keys: 50 });
+  const choose = createKeyChooser({ skew: 'zipf', keys: 50 });
   const drawn = new Array<number>(51).fill(0);
   for (let i = 0; i < DRAWS; i++) {
     const key = choose(random);

@@ -4,7 +4,7 @@
 import { countUpTo } from '../../base/collections';
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../base/ids';
 import { bucketOf } from '../../base/latency-histogram';
-import { isMetricsOnly, loadRequest } from '../../base/load-request-ids';
+import { isMetricsOnly, loadRequestId } from '../../base/load-request-ids';
 import { type RandomStream, randomStream } from '../../base/random';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
@@ -65,7 +65,14 @@ export class LoadClients {
     const { self, seed, session, start, schedule } = this.#ports;
     const { plan, clients, gapUs } = host;
     const random = randomStream(seed, `session ${session} start ${start} ${plan.load} ${self}`);
-    const load: RunningLoad = { host, random, choose: keyChoice(plan), asked: 0, tally: undefined, stopped: false };
+    const load: RunningLoad = {
+      host,
+      random,
+      choose: createKeyChooser(plan),
+      asked: 0,
+      tally: undefined,
+      stopped: false,
+    };
     this.#running.set(plan.load, load);
     for (let i = 0; i < clients; i++) schedule({ load, isOpenLoop: false, read: undefined }, at);
     if (gapUs !== undefined) this.#scheduleArrival(load, gapUs, at);
@@ -140,7 +147,7 @@ export class LoadClients {
     const { load: name, trace } = load.host.plan;
     const number = ++load.asked;
     const isTraced = trace === 'all' || (trace !== 'counts' && number % trace === 0);
-    return loadRequest(name, start === 1 ? self : `${self}.${start}`, number, isTraced);
+    return loadRequestId(name, start === 1 ? self : `${self}.${start}`, number, isTraced);
   }
 
   #tallyOf(load: RunningLoad, now: LabTime): LoadTally {
@@ -186,7 +193,7 @@ function harmonicSums(count: number): Float64Array {
  * Samples keys and inter-arrival times for load clients. Uses only basic arithmetic, because powers and logarithms
  * round differently between browsers and would break determinism. Returns a sampler of key numbers, starting at 1.
  */
-export function keyChoice({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>): (random: RandomStream) => number {
+export function createKeyChooser({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>): (random: RandomStream) => number {
   if (skew === 'uniform') return (random) => random.integer(1, keys);
   const upTo = harmonicSums(keys);
   const all = upTo[keys - 1] ?? 0;

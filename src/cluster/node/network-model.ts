@@ -49,11 +49,11 @@ export class NetworkModel {
     this.#options = options;
     this.#trace = trace;
     for (const change of options.links) this.change(change);
-    for (const [to, number] of options.lastNumbers) this.#link(to).lastNumber = number;
+    for (const [to, number] of options.lastNumbers) this.#linkTo(to).lastNumber = number;
   }
 
   change({ from, to, state }: LinkChange): void {
-    if (from === this.#options.self) this.#link(to).state = state;
+    if (from === this.#options.self) this.#linkTo(to).state = state;
     else if (state.cut) this.#incomingCut.add(from);
     else this.#incomingCut.delete(from);
   }
@@ -63,7 +63,7 @@ export class NetworkModel {
   }
 
   lastNumberTo(to: NodeId): number {
-    return this.#link(to).lastNumber;
+    return this.#linkTo(to).lastNumber;
   }
 
   /**
@@ -72,7 +72,7 @@ export class NetworkModel {
    */
   send(to: NodeId, message: Message, now: LabTime, outbox: Envelope[], untraced = false): void {
     assert(to !== this.#options.self, 'a node must not send a message to itself');
-    const link = this.#link(to);
+    const link = this.#linkTo(to);
     const { settings, cut } = link.state;
     const number = ++link.lastNumber;
     const id = untraced ? UNTRACED_ID : messageId(link.prefix + number);
@@ -104,7 +104,7 @@ export class NetworkModel {
     this.#trace({ kind: 'MessageSent', id, to, type: message.kind, due, key, request, copyOf });
   }
 
-  #link(to: NodeId): OutgoingLink {
+  #linkTo(to: NodeId): OutgoingLink {
     let link = this.#outgoing.get(to);
     if (link === undefined) {
       const { seed, session, self, start, defaults } = this.#options;

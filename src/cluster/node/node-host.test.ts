@@ -161,7 +161,7 @@ describe('a node’s host', () => {
     const { host } = hostOf(() => []);
     expect(host.receive({ ...from(n2, 1, 100), window: 0 })).toBe(false);
     expect(host.receive({ ...from(n2, 1, 100), session: 2 })).toBe(false);
-    expect(host.missingFor(grant(101, { window: 9, expect: 1 }))).toBe(1);
+    expect(host.missingMessageCount(grant(101, { window: 9, expect: 1 }))).toBe(1);
   });
 
   it('performs a write’s deferred outputs just before reporting its completion', () => {

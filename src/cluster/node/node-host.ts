@@ -112,7 +112,7 @@ export class NodeHost {
   }
 
   /** Number of messages sent before the grant's window that have not arrived yet. */
-  missingFor({ window, expect }: Grant): number {
+  missingMessageCount({ window, expect }: Grant): number {
     return expect - this.#arrivals.countBefore(window);
   }
 
@@ -188,14 +188,14 @@ export class NodeHost {
       this.#node = node;
       this.#performOutputs(node.start(at, written.kind === 'Failed' ? written.reason : undefined));
       for (const load of this.#spec.loads) this.#loads.begin(load, at);
-      return { ...this.#report(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
+      return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
     } catch (thrown) {
-      return { ...this.#report(window, undefined, failureOf(thrown, at)), incarnation, freshDisk: false };
+      return { ...this.#buildReport(window, undefined, failureOf(thrown, at)), incarnation, freshDisk: false };
     }
   }
 
   *#run(grant: Grant, foreign: ForeignTraffic | undefined): Steps<HostReport> {
-    assert(this.missingFor(grant) === 0, 'all messages must have arrived before a node runs');
+    assert(this.missingMessageCount(grant) === 0, 'all messages must have arrived before a node runs');
     const firstSeq = this.#nextSeq;
     let failure: HostFailure | undefined;
     try {
@@ -229,7 +229,7 @@ export class NodeHost {
       failure = failureOf(thrown, grant.from);
     }
     if (failure?.code === DISK_FULL) failure = { ...failure, neededBytes: this.#storage?.refusedBytes };
-    return this.#report(grant.window, foreign, failure);
+    return this.#buildReport(grant.window, foreign, failure);
   }
 
   #moveTo(time: LabTime): void {
@@ -419,7 +419,7 @@ export class NodeHost {
     this.#nextSeq = firstSeq;
   }
 
-  #report(window: number, foreign: ForeignTraffic | undefined, failure: HostFailure | undefined): HostReport {
+  #buildReport(window: number, foreign: ForeignTraffic | undefined, failure: HostFailure | undefined): HostReport {
     const { node: from, session, source } = this.#spec;
     const lastNumberTo = (to: NodeId): number => this.#network.lastNumberTo(to);
     const sent = this.#outboxes.postAll({ session, window, from, source }, lastNumberTo, this.#ports.post);
@@ -427,7 +427,7 @@ export class NodeHost {
     const replies = this.#replies;
     this.#events = [];
     this.#replies = [];
-    const nextAt = notBefore(this.#queue.nextAt, this.#now);
+    const nextAt = clampToNow(this.#queue.nextAt, this.#now);
     const busy = this.#node?.busy() ?? false;
     return { events, replies, loads: this.#loads.takeTallies(), sent, nextAt, busy, foreign, failure };
   }
@@ -446,7 +446,7 @@ function isFromUntracedRequest(event: QueuedEvent): boolean {
   }
 }
 
-const notBefore = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
+const clampToNow = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
   at === undefined || at >= now ? at : now;
 
 const failureOf = (thrown: unknown, at: LabTime): HostFailure => ({

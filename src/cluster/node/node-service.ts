@@ -99,7 +99,7 @@ export class NodeService {
   async #run(grant: Grant): Promise<NodeWorkerResponse> {
     if (this.#running === undefined) throw new LabError('lab-failed', 'A node received a grant before it was started.');
     const { host, spec } = this.#running;
-    if (host.missingFor(grant) > 0) await this.#waitForMessages(host, spec, grant);
+    if (host.missingMessageCount(grant) > 0) await this.#waitForMessages(host, spec, grant);
     return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeign()) };
   }
 
@@ -123,11 +123,11 @@ export class NodeService {
   #waitForMessages(host: NodeHost, spec: StartSpec, grant: Grant): Promise<void> {
     return new Promise((resolve, reject) => {
       const cancel = this.#clock.after(ARRIVAL_TIMEOUT_MINUTES * 60_000, () => {
-        const message = `${host.missingFor(grant)} of ${grant.expect} messages sent to ${spec.node} have not arrived within ${ARRIVAL_TIMEOUT_MINUTES} minutes. Reload the page; if it happens again, this browser's BroadcastChannel loses messages.`;
+        const message = `${host.missingMessageCount(grant)} of ${grant.expect} messages sent to ${spec.node} have not arrived within ${ARRIVAL_TIMEOUT_MINUTES} minutes. Reload the page; if it happens again, this browser's BroadcastChannel loses messages.`;
         reject(new LabError('messages-missing', message));
       });
       this.#onArrival = () => {
-        if (host.missingFor(grant) > 0) return;
+        if (host.missingMessageCount(grant) > 0) return;
         this.#onArrival = () => {};
         cancel();
         resolve();

@@ -197,7 +197,7 @@ export class NodeStorage {
    */
   *tryCommit(batch: readonly WriteEntry[]): Steps<StorageResult> {
     try {
-      if (this.#isNearlyFull) yield* this.#checkSpace(); // first, so that the retries do not use up what is left
+      if (this.#isNearlyFull) yield* this.#checkSpace(); // check first, so that retried commits do not use up the remaining space
       if (this.#isFull) yield* wait(this.#engine.commit(this.#mark())); // retry the previous failed commit
       yield* wait(this.append(batch));
       yield* wait(this.#engine.commit(this.#mark())); // also commits the changes made by recovery

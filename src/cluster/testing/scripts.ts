@@ -115,7 +115,7 @@ const setClock = (node: string, offsetMs: number): Command => ({
 export const cut = (...links: string[]): Command => ({ kind: 'Cut', links: links.map(linkOf) });
 export const heal = (...links: string[]): Command => ({ kind: 'Heal', links: links.map(linkOf) });
 
-/** `n1>n2` as a link. */
+/** Parses a link such as `n1>n2`. */
 function linkOf(text: string): Link {
   const [from = '', to = ''] = text.split('>');
   return { from: nodeId(from), to: nodeId(to) };

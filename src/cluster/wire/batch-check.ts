@@ -9,9 +9,9 @@ type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === 'string';
 const isCount: Check = (value) => Number.isSafeInteger(value);
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const isMessage: Check = (value) =>
-  isFields(value) && typeof value.kind === 'string' && Object.hasOwn(MESSAGE_CLASS, value.kind);
+  isObject(value) && typeof value.kind === 'string' && Object.hasOwn(MESSAGE_CLASS, value.kind);
 
 const ENVELOPE: Readonly<Record<string, Check>> = {
   id: isText,
@@ -45,7 +45,7 @@ export function parseBatch(data: unknown): Batch | string {
 }
 
 function findInvalidField(data: unknown, checks: Readonly<Record<string, Check>>): string | undefined {
-  if (!isFields(data)) return 'the message is not a batch';
+  if (!isObject(data)) return 'the message is not a batch';
   for (const name in checks) if (checks[name]?.(data[name]) !== true) return `${name} is not valid in a batch`;
   for (const name in data) if (!Object.hasOwn(checks, name)) return `a batch has no ${name.slice(0, 40)}`;
   return undefined;

@@ -4,7 +4,7 @@ import type { Message } from '../../protocol/messages';
 import type { MessageKind } from './lab-event';
 
 export interface Envelope {
-  /** Empty for an untraced message. */
+  /** The message's ID; empty for an untraced message. */
   readonly id: MessageId;
   /** Orders messages on one link: 2 × the message number, plus 1 for a duplicate. */
   readonly order: number;
@@ -76,7 +76,7 @@ export const MESSAGE_CLASS: Readonly<Record<MessageKind, MessageClass>> = {
   AnswerSuspicion: 'question',
 };
 
-export const isWork = (type: MessageKind): boolean =>
+export const isWorkMessage = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'upkeep';
 
 export const isFollowed = (type: MessageKind): boolean =>

@@ -116,7 +116,7 @@ export interface SentCount {
   readonly to: NodeId;
   /** Number of messages in flight; 0 if all were lost. */
   readonly count: number;
-  /** Infinity if no message is in flight. */
+  /** When the first message is due; Infinity if none is in flight. */
   readonly earliestDue: number;
   /** The last message number used for this destination, including lost messages. */
   readonly lastNumber: number;

@@ -71,7 +71,10 @@ export interface NodeTree {
   readonly buckets: readonly (readonly (readonly [key: string, digest: string])[])[] | undefined;
 }
 
-/** Choices that are left open, or are impossible on this ring, are made in favour of replicas that differ. */
+/**
+ * Selects the replicas to compare. Where an option is omitted or impossible on this ring, replicas that differ are
+ * preferred.
+ */
 export interface MerkleQuery {
   /** The completed ring changes, which determine the ranges. */
   readonly changes: readonly RingChange[];
@@ -125,7 +128,7 @@ export interface RecordSummary {
   readonly bytes: number;
   /** The number of versions in a replica's record or a hint; 0 for other records. */
   readonly versions: number;
-  /** The first few of them. A version without a value is a client's delete. */
+  /** The first few versions. One without a value is a client's delete. */
   readonly siblings: readonly SiblingSummary[];
 }
 

@@ -7,7 +7,7 @@ import type { QuorumOptions } from '../../protocol/quorum-levels';
 export type LoadTrace = 'all' | 'counts' | number;
 
 export interface LoadPlan {
-  /** `load1`, `load2`, … */
+  /** The load's ID: `load1`, `load2`, … */
   readonly load: RequestId;
   /**
    * Number of closed-loop clients, each waiting for a response before its next request. Undefined if `perSecond` is

@@ -6,7 +6,7 @@ import { labTime, type NodeId } from '../../base/ids';
 import { expectSync, runSteps } from '../../base/maybe-promise';
 import { randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
-import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { NodeStorage } from '../../cluster/node/node-storage';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -19,7 +19,7 @@ const idsOf = ({ siblings }: VersionSet): string => siblings.map(({ dot }) => ve
 
 /** Reads the disk as the node would, skipping corrupt blocks. */
 async function onDisk(lab: ObservableLab, node: NodeId): Promise<readonly string[]> {
-  const engine = openEngineSync(diskOf(Object.entries(unzipSync(await lab.exportDisk(node)))));
+  const engine = openEngineSync(diskFromFiles(Object.entries(unzipSync(await lab.exportDisk(node)))));
   const random = randomStream(1, 'disk');
   const storage = new NodeStorage(engine, { minMs: 1, maxMs: 1 }, random, labTime(0), () => new Uint8Array(0));
   const records = expectSync(runSteps(storage.records()));

@@ -5,7 +5,14 @@ import { labTime } from '../../base/ids';
 import { create } from '../../lab/node-lab';
 import { captureRun, parseRun } from '../../lab/runs/run-file';
 import { buildThumbnail, type ThumbnailData } from '../../lab/runs/run-thumbnail';
-import { deleteSaved, listSavedRuns, openSaved, renameSaved, saveRun, textOfSaved } from '../../lab/runs/saved-runs';
+import {
+  deleteSavedRun,
+  listSavedRuns,
+  openSaved,
+  renameSavedRun,
+  savedRunText,
+  saveRun,
+} from '../../lab/runs/saved-runs';
 import { lecture } from '../testing/lecture';
 
 const DATABASE = 'ringside-runs';
@@ -41,7 +48,7 @@ describe('saved runs', () => {
     await save(odd, 3);
     expect(await names()).toEqual([odd, 'same', 'same']);
     const [newest, , oldest] = await listSavedRuns();
-    await renameSaved(oldest?.id ?? 0, 'renamed');
+    await renameSavedRun(oldest?.id ?? 0, 'renamed');
     expect(await names()).toEqual([odd, 'same', 'renamed']);
     expect((await openSaved(newest?.id ?? 0)).name).toBe(odd);
   });
@@ -50,9 +57,9 @@ describe('saved runs', () => {
     await save('one', 1);
     await save('two', 2);
     const [, one] = await listSavedRuns();
-    const undo = await deleteSaved(one?.id ?? 0);
+    const undo = await deleteSavedRun(one?.id ?? 0);
     expect(await names()).toEqual(['two']);
-    await expect(textOfSaved(one?.id ?? 0)).rejects.toMatchObject({ code: 'gone' });
+    await expect(savedRunText(one?.id ?? 0)).rejects.toMatchObject({ code: 'gone' });
     await undo();
     expect(await names()).toEqual(['two', 'one']);
     expect((await openSaved(one?.id ?? 0)).seed).toBe(1);
@@ -75,7 +82,7 @@ describe('saved runs', () => {
       ['whole', SKETCH],
     ]);
     await expect(openSaved(damaged?.id ?? 0)).rejects.toMatchObject({ code: 'bad-run' });
-    expect(await textOfSaved(damaged?.id ?? 0)).toBe('{"format": "ringside-run", "vers');
+    expect(await savedRunText(damaged?.id ?? 0)).toBe('{"format": "ringside-run", "vers');
   });
 
   it('are not modified by an older release', async () => {

@@ -80,7 +80,7 @@ interface Turn {
   readonly a: string;
   readonly b: string;
   readonly key: string;
-  /** Unique to this step. */
+  /** A value that is unique to this step. */
   readonly value: string;
   /** Names the last read of `key`; undefined for a blind write. */
   readonly context: string | undefined;

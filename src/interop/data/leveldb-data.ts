@@ -2,7 +2,7 @@
 // and vector clocks are decoded.
 import { hexOf, tryTextOf } from '../../base/bytes';
 import { findLevelDbDirectory } from '../../cluster/conductor/disk-images/leveldb-files';
-import { zipFiles } from '../../cluster/conductor/disk-images/zip-files';
+import { unzipFiles } from '../../cluster/conductor/disk-images/zip-files';
 import { IDENTITY_KEY } from '../../protocol/records';
 import { settingsFrom } from '../../protocol/settings';
 import type { ExportedFile } from '../../storage/import-export/export-files';
@@ -14,7 +14,7 @@ import { readLiveRecords, storedKeysInRecords } from './stored-keys';
 
 /** Throws LabError `bad-data`. */
 export const zippedLevelData = (zip: Uint8Array): DataFile => {
-  const files = zipFiles(zip, MAX_DATA_MIB, rejectData);
+  const files = unzipFiles(zip, MAX_DATA_MIB, rejectData);
   const names = files.map(([path]) => path);
   if (
     names.includes('[Content_Types].xml') ||

@@ -2,8 +2,8 @@
 // no requests, so the run is unaffected.
 import { textOf } from '../../base/bytes';
 import { expectSync } from '../../base/maybe-promise';
-import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
-import { zipFiles } from '../../cluster/conductor/disk-images/zip-files';
+import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { unzipFiles } from '../../cluster/conductor/disk-images/zip-files';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { decodeHint, decodePurged, decodeSet, recordNameOf } from '../../protocol/records';
 import type { Settings } from '../../protocol/settings';
@@ -24,7 +24,7 @@ export interface StoredKey {
 export function storedKeysOnDisks(disks: readonly Uint8Array[], settings: Settings): readonly StoredKey[] {
   const sets = new Map<string, VersionSet>();
   for (const disk of disks) {
-    const files = zipFiles(disk, MAX_DISK_MIB, rejectData);
+    const files = unzipFiles(disk, MAX_DISK_MIB, rejectData);
     if (files.length > 0) addSets(sets, readLiveRecords(files), settings);
   }
   return valuesOf(sets, settings);
@@ -41,7 +41,7 @@ export function storedKeysInRecords(records: readonly KeyValue[], settings: Sett
 
 /** Returns the live records of a LevelDB directory. Throws LabError `corrupt`. */
 export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyValue[] {
-  const engine = openEngineSync(diskOf(files));
+  const engine = openEngineSync(diskFromFiles(files));
   try {
     return expectSync(engine.scan(new Uint8Array(0)));
   } finally {

@@ -2,7 +2,7 @@
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { expectSync } from '../../base/maybe-promise';
-import { diskOf, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import type { Lab, PlainValue } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { exportFiles } from '../../storage/import-export/export-files';
@@ -123,7 +123,7 @@ it('sends no more requests after cancellation', { tags: 'long' }, async () => {
 });
 
 it('reads the live keys of another program’s LevelDB directory, and those of a node’s disk', async () => {
-  const disk = diskOf([]);
+  const disk = diskFromFiles([]);
   const engine = openEngineSync(disk);
   const put = (key: string, value: Uint8Array) => ({ key: utf8(key), value });
   expectSync(

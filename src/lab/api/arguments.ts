@@ -24,7 +24,7 @@ export function requireNode(nodes: readonly NodeId[], name: unknown): NodeId {
 
 const STORES: Readonly<Record<DamagedFile, FileStore>> = { log: 'wal', manifest: 'manifest', table: 'sst' };
 
-/** Throws LabError `bad-file`. */
+/** Maps a file kind (log, manifest or table) to its store. Throws LabError `bad-file`. */
 export function parseFileStore(file: unknown): FileStore {
   const named = Object.entries(STORES).find(([name]) => name === file);
   if (named !== undefined) return named[1];
@@ -71,13 +71,13 @@ export function linksAcross(nodes: readonly NodeId[], groups: unknown): Link[] {
   return linksOf(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
 }
 
-/** Throws LabError `bad-seed`. */
+/** Validates a seed. Throws LabError `bad-seed`. */
 export function parseSeed(input: unknown): number {
   if (Number.isSafeInteger(input)) return input as number;
   throw new LabError('bad-seed', `The seed must be a whole number of at most 15 digits; got ${textOf(input)}.`);
 }
 
-/** Throws LabError `bad-executor`. */
+/** Validates an executor name. Throws LabError `bad-executor`. */
 export function parseExecutor(input: unknown): ExecutorName {
   if (input === 'workers' || input === 'in-process') return input;
   throw new LabError('bad-executor', `The executor must be 'workers' or 'in-process'; got ${textOf(input)}.`);
@@ -86,7 +86,7 @@ export function parseExecutor(input: unknown): ExecutorName {
 /** Applies a patch to link settings; omitted fields keep their value. Throws LabError `bad-link`. */
 export function applyLinkPatch(current: LinkSettings, patch: unknown): LinkSettings {
   const input = linkPatchSchema.safeParse(patch);
-  const merged = input.success ? linkSchema.safeParse(patched(current, input.data)) : input;
+  const merged = input.success ? linkSchema.safeParse(patchedLink(current, input.data)) : input;
   if (merged.success) return merged.data as LinkSettings;
   throw new LabError(
     'bad-link',
@@ -94,10 +94,10 @@ export function applyLinkPatch(current: LinkSettings, patch: unknown): LinkSetti
   );
 }
 
-/** Throws LabError `bad-disk`. */
+/** Validates a disk latency option. Throws LabError `bad-disk`. */
 export function parseDiskPatch(patch: unknown): DiskLatency {
   const input = diskPatchSchema.safeParse(patch);
-  const checked = input.success ? latencySchema.safeParse(rangeOf(input.data.latency)) : input;
+  const checked = input.success ? latencySchema.safeParse(latencyRangeOf(input.data.latency)) : input;
   if (checked.success) return checked.data as DiskLatency;
   throw new LabError(
     'bad-disk',
@@ -112,10 +112,10 @@ function reasonsText(issues: readonly { readonly path: readonly PropertyKey[]; r
 }
 
 const MAX_OFFSET_MS = 365 * 86_400_000;
-/** A drift of 10 %. */
+/** The largest allowed clock drift, 10 %. */
 const MAX_DRIFT_PPM = 100_000;
 
-/** Throws LabError `bad-clock`. */
+/** Validates a clock offset and drift. Throws LabError `bad-clock`. */
 export function parseClockPatch(patch: unknown): ClockChange {
   const input = clockPatchSchema.safeParse(patch);
   const { offsetMs, driftPpm } = input.data ?? {};
@@ -127,7 +127,7 @@ export function parseClockPatch(patch: unknown): ClockChange {
   );
 }
 
-/** Throws LabError `bad-message`. */
+/** Validates an action on an in-flight message. Throws LabError `bad-message`. */
 export function parseMessageFate(input: unknown): MessageFate {
   const fate = fateSchema.safeParse(input);
   if (fate.success) return fate.data;
@@ -137,14 +137,14 @@ export function parseMessageFate(input: unknown): MessageFate {
   );
 }
 
-function rangeOf(latency: LinkPatch['latency']): { minMs?: number | undefined; maxMs?: number | undefined } {
+function latencyRangeOf(latency: LinkPatch['latency']): { minMs?: number | undefined; maxMs?: number | undefined } {
   const range = typeof latency === 'number' ? [latency, latency] : latency;
   const [minMs, maxMs] = Array.isArray(range) ? range : [range?.minMs, range?.maxMs];
   return { minMs, maxMs };
 }
 
-function patched(current: LinkSettings, { latency, loss, duplicate }: LinkPatch): LinkSettings {
-  const { minMs, maxMs } = rangeOf(latency);
+function patchedLink(current: LinkSettings, { latency, loss, duplicate }: LinkPatch): LinkSettings {
+  const { minMs, maxMs } = latencyRangeOf(latency);
   return {
     latency: { minMs: minMs ?? current.latency.minMs, maxMs: maxMs ?? current.latency.maxMs },
     loss: loss ?? current.loss,
@@ -165,7 +165,7 @@ export function runLengthMs(ms: unknown): number {
 export function parseSpeed(speed: unknown): Speed {
   if (speed === 'auto' || speed === 'max') return speed;
   if (typeof speed === 'number' && speed >= 0.001 && speed <= 1000) return speed;
-  const messageSeconds = secondsIn(speed);
+  const messageSeconds = messageSecondsOf(speed);
   if (messageSeconds !== undefined && messageSeconds >= 0.1 && messageSeconds <= 60) return { messageSeconds };
   throw new LabError(
     'bad-speed',
@@ -173,7 +173,7 @@ export function parseSpeed(speed: unknown): Speed {
   );
 }
 
-const secondsIn = (speed: unknown): number | undefined =>
+const messageSecondsOf = (speed: unknown): number | undefined =>
   typeof speed === 'object' && speed !== null && 'messageSeconds' in speed && typeof speed.messageSeconds === 'number'
     ? speed.messageSeconds
     : undefined;

@@ -61,7 +61,7 @@ function contextFrom(key: string, { context, blind }: ClientPutOptions, client: 
 
 const MAX_NAME = 40;
 
-/** Throws LabError `bad-client`. */
+/** Validates a client name. Throws LabError `bad-client`. */
 export function parseClientName(name: unknown): string {
   // Control characters are rejected because they would be invisible in the UI.
   if (typeof name === 'string' && name.trim() === name && /^[^\p{C}]+$/u.test(name) && [...name].length <= MAX_NAME)

@@ -41,7 +41,7 @@ export const encodeContext = (key: string, clock: Clock): string | undefined =>
 export function decodeContext(key: string, text: unknown): Clock {
   const parsed =
     typeof text === 'string' && text.length <= MAX_TEXT && text.startsWith(PREFIX)
-      ? parse(text.slice(PREFIX.length))
+      ? parseToken(text.slice(PREFIX.length))
       : undefined;
   if (parsed === undefined) {
     throw new LabError(
@@ -62,7 +62,7 @@ export function decodeContext(key: string, text: unknown): Clock {
 
 const digestOf = (key: string): string => hexOf(sha256Of(utf8(key)).subarray(0, 8));
 
-function parse(encoded: string): z.output<typeof contextSchema> | undefined {
+function parseToken(encoded: string): z.output<typeof contextSchema> | undefined {
   try {
     const parsed = contextSchema.safeParse(JSON.parse(fromBase64Url(encoded)));
     if (!parsed.success) return undefined;

@@ -7,15 +7,15 @@ import type { ResumeOptions } from '../../cluster/conductor/conductor-api';
 import type { RingLab } from '../facade/ring-lab';
 import { parseLegacyRecord } from './legacy-record';
 
-const recordName = (name: string): string => `ringside/${name}`;
-const clockName = (name: string): string => `ringside/${name}/clock`;
+const legacyRecordKey = (name: string): string => `ringside/${name}`;
+const clockKey = (name: string): string => `ringside/${name}/clock`;
 
 /** Returns the locally stored state that the conductor needs to resume the cluster. */
 export function loadResumeState(name: string): ResumeOptions {
-  const [created, at] = (read(clockName(name)) ?? '').split(' ').map(Number);
+  const [created, at] = (readItem(clockKey(name)) ?? '').split(' ').map(Number);
   const isSeen = Number.isSafeInteger(created) && Number.isSafeInteger(at);
   const seen = isSeen ? { created: created as number, at: labTime(at as number) } : undefined;
-  const record = read(recordName(name));
+  const record = readItem(legacyRecordKey(name));
   if (record === undefined) return { seen, earlier: undefined, unreadable: undefined };
   try {
     return { seen, earlier: parseLegacyRecord(record), unreadable: undefined };
@@ -27,7 +27,7 @@ export function loadResumeState(name: string): ResumeOptions {
 /** Removes the legacy record once the conductor has migrated it. */
 export function removeLegacyRecord(name: string): void {
   try {
-    localStorage.removeItem(recordName(name));
+    localStorage.removeItem(legacyRecordKey(name));
   } catch {
     // if storage is inaccessible, the record cannot be read again either
   }
@@ -35,13 +35,13 @@ export function removeLegacyRecord(name: string): void {
 
 export function saveClock(name: string, lab: RingLab): void {
   try {
-    localStorage.setItem(clockName(name), `${lab.opened.created} ${lab.now()}`);
+    localStorage.setItem(clockKey(name), `${lab.opened.created} ${lab.now()}`);
   } catch {
     // the clock then resumes from the last journal entry
   }
 }
 
-function read(item: string): string | undefined {
+function readItem(item: string): string | undefined {
   try {
     return localStorage.getItem(item) ?? undefined;
   } catch {

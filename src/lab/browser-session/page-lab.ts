@@ -221,11 +221,11 @@ async function openOwnedLab(options: OpenOptions): Promise<RingLab> {
   const lab = await RingLab.open(options, openWorkerConductor);
   const { name } = options;
   removeLegacyRecord(name);
-  const leave = (): void => saveClock(name, lab);
+  const saveClockOnLeave = (): void => saveClock(name, lab);
   const offRelay = relayLab(name, lab);
   const offPersistence = requestPersistence(lab);
   const cancelRestore = restoreHistory(lab);
-  window.addEventListener('pagehide', leave);
+  window.addEventListener('pagehide', saveClockOnLeave);
   owned = {
     lab,
     name,
@@ -233,7 +233,7 @@ async function openOwnedLab(options: OpenOptions): Promise<RingLab> {
       offPersistence();
       cancelRestore();
       offRelay();
-      window.removeEventListener('pagehide', leave);
+      window.removeEventListener('pagehide', saveClockOnLeave);
     },
   };
   if (displayedRun === undefined) exposeGlobally(lab);

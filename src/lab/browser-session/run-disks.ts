@@ -19,7 +19,7 @@ export async function allocateRunDisks(): Promise<RunDisks> {
   for (let number = 1; ; number++) {
     const name = `${PREFIX}${number}`;
     const lock = await tryLock(name);
-    if (lock !== undefined) return { name, leave: () => clear(name, lock) };
+    if (lock !== undefined) return { name, leave: () => deleteRunDisks(name, lock) };
   }
 }
 
@@ -31,7 +31,7 @@ export async function removeOrphanedRunDisks(): Promise<void> {
   const names = new Set(databases.map((database) => database.slice(start.length).split('/')[0] ?? ''));
   for (const name of names) {
     const lock = await tryLock(name);
-    if (lock !== undefined) await clear(name, lock);
+    if (lock !== undefined) await deleteRunDisks(name, lock);
   }
 }
 
@@ -39,7 +39,7 @@ const tryLock = (name: string): Promise<TabLock | undefined> =>
   lockTab(name, { steal: false, onStolen: () => undefined }); // run locks are never stolen
 
 // A disk that cannot be deleted yet is retried at the next cleanup.
-async function clear(name: string, lock: TabLock): Promise<void> {
+async function deleteRunDisks(name: string, lock: TabLock): Promise<void> {
   const databases = await listDatabases(nodeResource(name, ''));
   const disks = databases.map((database) =>
     indexedDbDisk({ name: database, startTimer: realClock.after, onError: () => undefined }),

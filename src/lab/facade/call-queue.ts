@@ -114,12 +114,12 @@ export class CallQueue {
     }
     const { commands, refusals, done } = this.#batch;
     commands.push(command);
-    const end = (refusal: unknown): void => {
+    const throwIfRejected = (refusal: unknown): void => {
       if (refusal !== undefined) throw refusal;
     };
     return done.then(
-      () => end(refusals.get(command)),
-      (thrown: unknown) => end(refusals.get(command) ?? thrown),
+      () => throwIfRejected(refusals.get(command)),
+      (thrown: unknown) => throwIfRejected(refusals.get(command) ?? thrown),
     );
   }
 
@@ -149,7 +149,7 @@ export class CallQueue {
       try {
         return await this.#runOn(port, run);
       } catch (thrown) {
-        await this.#catchUp().catch(() => undefined); // fails if the lab is closed
+        await this.#catchUp().catch(() => undefined); // catching up fails if the lab is closed
         throw thrown;
       } finally {
         this.#runs--;

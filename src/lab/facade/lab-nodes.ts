@@ -63,7 +63,7 @@ export class LabNodes {
    */
   prepareNode(given: unknown, replaces: string | undefined, view: ClusterView): AddedNode {
     const old = replaces === undefined ? undefined : requireNode(this.names, replaces);
-    const { id = this.#nextName(), seed, ...rest } = objectFrom(given);
+    const { id = this.#nextName(), seed, ...rest } = requireObject(given);
     const inherited = old === undefined ? undefined : this.#present.get(old);
     const parsed = nodeSchema.safeParse({
       ...omitUndefined({ capacity: inherited?.capacity, rack: inherited?.rack, dc: inherited?.dc }),
@@ -72,10 +72,10 @@ export class LabNodes {
     });
     if (!parsed.success) {
       const reasons = parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`.trim());
-      throw badNode(reasons.join('; '));
+      throw badNodeError(reasons.join('; '));
     }
     if (this.#used.has(parsed.data.id)) {
-      throw badNode(
+      throw badNodeError(
         `the name ${parsed.data.id} has been used in this cluster, and names cannot be reused: choose a new one`,
       );
     }
@@ -84,7 +84,7 @@ export class LabNodes {
       throw new LabError('too-many-nodes', message);
     }
     const member = nodeSettingsOf(parsed.data);
-    return { member, seed: this.#seed(seed, old, view), replaces: old };
+    return { member, seed: this.#chooseSeedNode(seed, old, view), replaces: old };
   }
 
   /** Registers a node as soon as its AddNode command is submitted. */
@@ -100,7 +100,7 @@ export class LabNodes {
   }
 
   // Picks the seed node: the given one, or else the first live member, preferably not the one being replaced.
-  #seed(given: unknown, replaced: NodeId | undefined, { nodes, ring }: ClusterView): NodeId {
+  #chooseSeedNode(given: unknown, replaced: NodeId | undefined, { nodes, ring }: ClusterView): NodeId {
     if (given !== undefined) return requireNode(this.names, given);
     const isAwake = (name: NodeId): boolean => nodes.get(name)?.state === 'live' && nodes.get(name)?.paused !== true;
     const members = ring.members.map(({ id }) => id).filter(isAwake);
@@ -120,14 +120,14 @@ export class LabNodes {
 const namesOf = (changes: readonly RingChange[]): string[] =>
   changes.flatMap((change) => joiningNodeOf(change)?.id ?? []);
 
-const badNode = (why: string): LabError =>
+const badNodeError = (why: string): LabError =>
   new LabError(
     'bad-node',
     `Cannot add the node: ${why}. It may have an id (letters and digits), a capacity (1 to 64), a rack, dc and a seed (a live node).`,
   );
 
-function objectFrom(given: unknown): Record<string, unknown> {
+function requireObject(given: unknown): Record<string, unknown> {
   if (given === undefined) return {};
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) throw badNode('expected an object');
+  if (typeof given !== 'object' || given === null || Array.isArray(given)) throw badNodeError('expected an object');
   return omitUndefined(given as Record<string, unknown>);
 }

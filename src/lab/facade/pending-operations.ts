@@ -60,7 +60,7 @@ export class PendingOperations {
       request: reply.request,
       outcome: reply.outcome,
       ...(reply.reason === undefined ? {} : { reason: describeReason(reply.reason), reasonCode: reply.reason.code }),
-      ...(left === 0 ? {} : { note: this.isLastWriteWins ? LATER_THAN_DELETE : leftByDelete(left) }),
+      ...(left === 0 ? {} : { note: this.isLastWriteWins ? LATER_THAN_DELETE : survivingValuesText(left) }),
       ...(siblings === undefined ? {} : { siblings }),
       ...(context === undefined ? {} : { context }),
       coordinator: reply.coordinator,
@@ -98,5 +98,5 @@ const plainSiblings = ({ siblings, merged }: ClientReply): PlainValue[] | undefi
 const LATER_THAN_DELETE =
   "A value is still there: its timestamp is later than this delete's, according to their coordinators' clocks.";
 
-const leftByDelete = (count: number): string =>
+const survivingValuesText = (count: number): string =>
   `${count === 1 ? 'A value is' : `${count} values are`} still there: a delete removes only the versions that its context covers. Get the key, then delete it with the returned context.`;

@@ -137,7 +137,7 @@ export class RingLab implements ObservableLab {
       now: this.now,
     });
     this.queue = new CallQueue({
-      port: () => this.openPort(),
+      port: () => this.requireOpenPort(),
       now: this.now,
       // A paused lab emits nothing further, so listeners that read the command log would miss the last command.
       onLogged: () => {
@@ -232,9 +232,9 @@ export class RingLab implements ObservableLab {
   start = (node: string): Promise<void> => this.nodeCommand('Start', node);
   wipe = (node: string): Promise<void> => this.nodeCommand('Wipe', node);
   flipBit = (node: string, file: DamagedFile): Promise<void> =>
-    this.command(() => ({ kind: 'FlipBit', node: this.requireNode(node), store: parseFileStore(file) }));
+    this.submitCommand(() => ({ kind: 'FlipBit', node: this.requireNode(node), store: parseFileStore(file) }));
   importDisk = (node: string, zip: Uint8Array): Promise<void> =>
-    this.command(() => ({
+    this.submitCommand(() => ({
       kind: 'ImportDisk',
       node: this.requireNode(node),
       zip: toBase64(requireZipBytes(zip)),
@@ -245,31 +245,31 @@ export class RingLab implements ObservableLab {
   pauseNode = (node: string): Promise<void> => this.nodeCommand('PauseNode', node);
   resumeNode = (node: string): Promise<void> => this.nodeCommand('ResumeNode', node);
   setDisk = (node: string, disk: DiskPatch): Promise<void> =>
-    this.command(() => ({ kind: 'SetDisk', node: this.requireNode(node), latency: parseDiskPatch(disk) }));
+    this.submitCommand(() => ({ kind: 'SetDisk', node: this.requireNode(node), latency: parseDiskPatch(disk) }));
 
   setClock = (node: string, clock: ClockPatch): Promise<void> =>
-    this.command(() => ({ kind: 'SetClock', node: this.requireNode(node), ...parseClockPatch(clock) }));
+    this.submitCommand(() => ({ kind: 'SetClock', node: this.requireNode(node), ...parseClockPatch(clock) }));
 
   cut(a: string, b: string, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'cut', options);
     const { oneWay = false } = options;
-    return this.command(() => ({ kind: 'Cut', links: linksBetween(this.nodes.names, a, b, oneWay) }));
+    return this.submitCommand(() => ({ kind: 'Cut', links: linksBetween(this.nodes.names, a, b, oneWay) }));
   }
 
   heal(a?: string, b?: string): Promise<void> {
-    return this.command(() => ({ kind: 'Heal', links: linksOf(this.nodes.names, a, b) }));
+    return this.submitCommand(() => ({ kind: 'Heal', links: linksOf(this.nodes.names, a, b) }));
   }
 
   partition(groups: readonly (readonly string[])[]): Promise<void> {
-    return this.command(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, groups) }));
+    return this.submitCommand(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, groups) }));
   }
 
   killDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.kill);
   startDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.start);
   isolateDatacenter = (dc: string): Promise<void> =>
-    this.command(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
+    this.submitCommand(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
   healDatacenter = (dc: string): Promise<void> =>
-    this.command(() => ({ kind: 'Heal', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
+    this.submitCommand(() => ({ kind: 'Heal', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
 
   setLink(a: string, b: string, link: LinkPatch, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'setLink', options);
@@ -287,7 +287,7 @@ export class RingLab implements ObservableLab {
   }
 
   message = (id: string, fate: MessageFate): Promise<void> =>
-    this.command(() => ({ kind: 'Message', id: messageId(String(id)), fate: parseMessageFate(fate) }));
+    this.submitCommand(() => ({ kind: 'Message', id: messageId(String(id)), fate: parseMessageFate(fate) }));
 
   /** Rejects all later commands for which `rule` returns a message. */
   restrictCommands(rule: (command: Command) => string | undefined): void {
@@ -346,7 +346,7 @@ export class RingLab implements ObservableLab {
 
   // Bypasses the call queue, where it would split batches of commands and wait for long runs of the clock.
   inspect = async <Q extends Query>(query: Q): Promise<Inspected<Q>> =>
-    (await this.openPort().call('inspect', query)).value as Inspected<Q>;
+    (await this.requireOpenPort().call('inspect', query)).value as Inspected<Q>;
 
   sessions = (maxBytes: number): Promise<CallResult<'sessions'>['value']> =>
     this.queue.queryNonBlocking((port) => port.call('sessions', maxBytes));
@@ -367,7 +367,7 @@ export class RingLab implements ObservableLab {
 
   async close(problem = 'This lab is closed.'): Promise<void> {
     if (this.current.phase === 'closed') return;
-    const port = this.openPort();
+    const port = this.requireOpenPort();
     this.current = { ...this.current, phase: 'closed', problem, pace: 0 };
     await port.close();
     this.programs.wake(this.current.now);
@@ -412,7 +412,7 @@ export class RingLab implements ObservableLab {
   /** Implements `client.wait`: resolves after this much lab time. */
   private wait(labMs: number): Promise<void> {
     return rejectOnThrow(() => {
-      this.openPort();
+      this.requireOpenPort();
       const at = addTime(this.current.now, usFromMs(runLengthMs(labMs)));
       return AwaitedPromise.of(this.programs.sleepUntil(at), () => {
         this.runPrograms();
@@ -450,15 +450,15 @@ export class RingLab implements ObservableLab {
     await Promise.all(this.nodes.inDatacenter(dc).map(act));
   }
 
-  private command(build: () => Command): Promise<void> {
+  private submitCommand(build: () => Command): Promise<void> {
     return rejectOnThrow(() => this.queue.submit(build()));
   }
 
   private nodeCommand(kind: 'Kill' | 'Start' | 'Wipe' | 'RemoveNode' | 'PauseNode' | 'ResumeNode', node: string) {
-    return this.command(() => ({ kind, node: this.requireNode(node) }));
+    return this.submitCommand(() => ({ kind, node: this.requireNode(node) }));
   }
 
-  private openPort(): ConductorPort {
+  private requireOpenPort(): ConductorPort {
     if (this.current.phase === 'closed') throw closedError();
     return this.port;
   }

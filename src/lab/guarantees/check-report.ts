@@ -18,9 +18,9 @@ export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   return { verdicts, passed: failedVerdicts(verdicts).length === 0 };
 }
 
-export const formatCheckReport = ({ verdicts }: CheckReport): readonly string[] => verdicts.flatMap(linesOf);
+export const formatCheckReport = ({ verdicts }: CheckReport): readonly string[] => verdicts.flatMap(verdictLines);
 
-function linesOf({ check, kind, because, ok, violations }: Verdict): readonly string[] {
+function verdictLines({ check, kind, because, ok, violations }: Verdict): readonly string[] {
   const isOpen = !ok && violations.every(({ undecided }) => undecided);
   if (isOpen && because !== undefined) return [`${check} (${rulesText(check)}): undecided (${because})`];
   const state = ok ? 'holds' : kind === 'must' ? 'BROKEN' : 'does not hold';

@@ -21,14 +21,14 @@ export function withStoredRecords(
   const versions = new Map(traced?.versions);
   const holders = new Map(traced?.holders);
   const held = new Map([...view.hints.held].filter(([, hint]) => hint.key === name));
-  const add = (set: VersionSet): readonly string[] => addVersions(versions, set, at);
+  const addSet = (set: VersionSet): readonly string[] => addVersions(versions, set, at);
   for (const { node, replica, hints, problem } of records) {
     if (problem !== undefined || (holders.get(node)?.since ?? 0) > at) continue;
     if (replica === undefined) holders.delete(node);
-    else holders.set(node, holderOf(replica, add(replica), holders.get(node), at));
+    else holders.set(node, holderOf(replica, addSet(replica), holders.get(node), at));
     for (const [id, hint] of held) if (hint.holder === node && hint.storedAt <= at) held.delete(id);
     for (const { owner, storedAtMs, set } of hints)
-      held.set(hintKey(node, owner, name), hintOf(node, owner, name, add(set), storedAtMs));
+      held.set(hintKey(node, owner, name), hintOf(node, owner, name, addSet(set), storedAtMs));
   }
   const key: KeyView = { key: name, seen: 0, notes: [], ...traced, versions, holders };
   return { ...view, versions: new Map(versions.size === 0 ? [] : [[name, key]]), hints: { ...view.hints, held } };

@@ -3,7 +3,7 @@
 
 import { defaultLink } from '../../base/default-link';
 import { autoPace, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';
-import { isFollowed, isWork } from '../../cluster/wire/envelope';
+import { isFollowed, isWorkMessage } from '../../cluster/wire/envelope';
 import { meanLatencyMs } from '../../cluster/wire/link';
 import type { ClusterView, MessageView } from '../../trace/views/views';
 import type { Speed } from '../api/lab-api';
@@ -28,7 +28,7 @@ export function replayPace(speed: Speed, view: ClusterView): number {
   const scene = {
     followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
     busy:
-      flying.some(({ type }) => isWork(type)) ||
+      flying.some(({ type }) => isWorkMessage(type)) ||
       [...requests.recent.values()].some(({ closedAt }) => closedAt === undefined),
     unsettled: links.cut.size > 0 || [...nodes.values()].some(({ state, paused }) => paused || state !== 'live'),
   };

@@ -15,8 +15,9 @@ import { beginsWithData, incompleteJournalError, type Run, withoutLastCommands }
 const MAX_JOURNAL_BYTES = 64 * 1024 * 1024;
 
 /**
- * Everything up to and including `at`. With other settings all is played as if the page had never been closed, on the disks with which
- * the run begins. Rejects with a LabError: `run-goes-on`, `watching`, `unreadable`, or `bad-config` for the changed settings.
+ * Returns the run up to and including `at`. With changed settings, all commands are replayed in one session, starting
+ * from the run's initial disks. Rejects with a LabError: `run-goes-on`, `watching`, `unreadable`, or `bad-config` for
+ * the changed settings.
  */
 export async function branchOf(lab: ObservableLab, at: LabTime, changes: SettingsInput = {}): Promise<Run> {
   const { config, seed } = lab;

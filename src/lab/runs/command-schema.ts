@@ -52,7 +52,7 @@ const context = z
   .optional()
   .transform((given) => given);
 
-/** Forty characters of up to two UTF-16 code units each. */
+/** The length limit of a client name: forty characters of up to two UTF-16 code units each. */
 const MAX_CLIENT = 80;
 const requestFields = {
   request: requestName,

@@ -7,7 +7,7 @@ import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { rejectingAt, validate } from '../../base/text/parse-file';
+import { createRejecter, validate } from '../../base/text/parse-file';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
@@ -122,7 +122,7 @@ export function validateRun(given: unknown, where: PathLocator = pathText): Run 
   if (isStepList(given))
     throw new LabError('bad-run', 'This is a list of steps, not a run: wrap it in {"steps": […]} to make it a script.');
   const file = Array.isArray(given) ? { format: RUN_FORMAT, version: NEWEST_VERSION, commands: given } : given;
-  const valid = validate(runSchema, file, rejectingAt('bad-run', 'Invalid run', where));
+  const valid = validate(runSchema, file, createRejecter('bad-run', 'Invalid run', where));
   const { name, seed, commands, until, trace, protocol, shown, sessions } = valid;
   const named = valid.settings ?? {};
   const derived = isRecord(named) && 'replicasPerDc' in named ? { n: undefined } : {};
@@ -214,12 +214,12 @@ export const beginsWithData = ({ sessions: [first] = [] }: Pick<Run, 'sessions'>
 /** Converts a run to JSON-safe form, omitting default settings. */
 export const runToJson = (run: Run): Record<string, unknown> => ({
   format: RUN_FORMAT,
-  version: versionOf(run),
+  version: formatVersionOf(run),
   ...plainFields(run),
 });
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
-function versionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
+function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   if (protocol !== undefined || shown?.stage !== undefined) return REVISION_VERSION;
   const logs = [commands, ...sessions.map((session) => session.commands)];
   if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum))) return QUORUMS_VERSION;
@@ -254,9 +254,9 @@ export function runText(run: Run): string {
     Record<'commands' | 'sessions', readonly unknown[]>
   >;
   const head = JSON.stringify(rest, undefined, 2).slice(0, -2);
-  const list = (name: string, items: readonly unknown[]): string =>
+  const listText = (name: string, items: readonly unknown[]): string =>
     `,\n  "${name}": [${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`;
-  return `${head}${sessions === undefined ? '' : list('sessions', sessions)}${list('commands', commands)}\n}\n`;
+  return `${head}${sessions === undefined ? '' : listText('sessions', sessions)}${listText('commands', commands)}\n}\n`;
 }
 
 function nonDefaultSettings(settings: Settings): SettingsInput {

@@ -46,14 +46,14 @@ export function encodeRunLink(run: Run): string {
     at: at - (all[i - 1]?.at ?? 0),
     command,
   }));
-  return `run=${pack(utf8(JSON.stringify({ ...rest, trace, commands: spans })), 'run')}`;
+  return `run=${packPayload(utf8(JSON.stringify({ ...rest, trace, commands: spans })), 'run')}`;
 }
 
 /** Returns the URL fragment `own-lesson=1…` for a lesson's text. Throws LabError `long-link`. */
-export const encodeLessonLink = (text: string): string => `own-lesson=${pack(utf8(text), 'lesson')}`;
+export const encodeLessonLink = (text: string): string => `own-lesson=${packPayload(utf8(text), 'lesson')}`;
 
 /** Returns the URL parameter `name=1…` for any text. Throws LabError `long-link`. */
-export const encodeLinkParameter = (name: string, text: string): string => `${name}=${pack(utf8(text), name)}`;
+export const encodeLinkParameter = (name: string, text: string): string => `${name}=${packPayload(utf8(text), name)}`;
 
 /** The inverse of `encodeLinkParameter`; undefined if the address has no such parameter. Throws LabError `bad-link`. */
 export function decodeLinkParameter(name: string, address: string): string | undefined {
@@ -61,7 +61,7 @@ export function decodeLinkParameter(name: string, address: string): string | und
   return text && textOf(text);
 }
 
-function pack(text: Uint8Array, what: string): string {
+function packPayload(text: Uint8Array, what: string): string {
   if (text.length > MAX_TEXT_BYTES)
     throw new LabError('long-link', `This ${what} is too large for a link: share it as a file.`);
   const deflated = deflateSync(text, { level: 9, dictionary: LINK_DICTIONARY });
@@ -96,7 +96,7 @@ function extractPayload(name: RegExp, address: string): Uint8Array | undefined {
   const [, version = '', encoded = ''] = part;
   if (encoded === '') throw linkError('it is empty', ASK_AGAIN);
   if (version !== VERSION) throw linkError('a newer Ringside made it', UPDATE);
-  return unpack(encoded);
+  return unpackPayload(encoded);
 }
 
 const ASK_AGAIN = 'copy the original link again, or ask for the run as a file';
@@ -114,7 +114,7 @@ function normalizeLink(address: string): string {
 }
 
 /** Trailing text is harmless, because a deflate stream marks its own end. */
-function unpack(encoded: string): Uint8Array {
+function unpackPayload(encoded: string): Uint8Array {
   if (encoded.length > MAX_READ_CHARACTERS) throw linkError('it exceeds the maximum link length', ASK_AGAIN);
   const whole = encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded;
   const bytes = fromBase64(whole.replaceAll('-', '+').replaceAll('_', '/'));

@@ -5,7 +5,7 @@ import type { LabTime } from '../../base/ids';
 import { TimelineTracks } from '../../trace/log/timeline-tracks';
 import type { ObservableLab } from '../api/lab-api';
 
-/** More would be illegible at thumbnail size. */
+/** Limits on what is drawn, because more would be illegible at thumbnail size. */
 const MAX_LANES = 8;
 const MAX_MARKS = 200;
 
@@ -36,20 +36,20 @@ export function buildThumbnail({ trace, now, config }: ObservableLab, at?: LabTi
   tracks.catchUp(trace);
   const until = now();
   const nodes: readonly string[] = config.nodes.slice(0, MAX_LANES).map(({ id }) => id);
-  const onLane = <Item extends { readonly node: string }>(items: readonly Item[]) =>
+  const withLanes = <Item extends { readonly node: string }>(items: readonly Item[]) =>
     items.map((item) => ({ item, lane: nodes.indexOf(item.node) })).filter((each) => each.lane >= 0);
   return {
     from: trace.beginsAt,
     until,
     at: at ?? until,
     lanes: nodes.length,
-    downs: onLane(tracks.downtimes)
+    downs: withLanes(tracks.downtimes)
       .map((each) => ({ lane: each.lane, from: each.item.from, to: each.item.to ?? until }))
       .slice(-MAX_MARKS),
     cuts: mergeIntervals(tracks.cuts.map(({ since, until: end }) => ({ from: since, to: end ?? until }))).slice(
       -MAX_MARKS,
     ),
-    requests: onLane(tracks.spans)
+    requests: withLanes(tracks.spans)
       .map((each) => ({ lane: each.lane, at: each.item.from, ok: each.item.outcome === 'ok' }))
       .slice(-MAX_MARKS),
   };

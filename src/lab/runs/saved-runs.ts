@@ -18,9 +18,9 @@ interface RunsSchema extends DBSchema {
 
 const aboutSchema = z.object({
   name: z.string(),
-  /** In ms since 1970. */
+  /** When the run was saved, in ms since 1970. */
   savedAt: z.number(),
-  /** In µs of lab time. */
+  /** The run's end, in µs of lab time. */
   until: z.number().min(0),
   /** Thumbnail data; undefined if missing or corrupt. */
   sketch: thumbnailSchema.optional().catch(undefined),
@@ -34,14 +34,14 @@ export interface SavedRun {
 
 /** Lists saved runs, newest first. All functions in this module reject with a LabError that suggests a remedy. */
 export const listSavedRuns = (): Promise<readonly SavedRun[]> =>
-  withRuns(async (runs) => {
+  withRunsDatabase(async (runs) => {
     const stored = runs.transaction('about').store;
     const [ids, all] = await Promise.all([stored.getAllKeys(), stored.getAll()]);
     return ids.map((id, i) => ({ id, about: aboutSchema.safeParse(all[i]).data })).reverse();
   });
 
 export const saveRun = (run: Run, sketch: ThumbnailData): Promise<void> =>
-  withRuns(async (runs) => {
+  withRunsDatabase(async (runs) => {
     const saving = runs.transaction(['about', 'text'], 'readwrite', { durability: 'strict' });
     const add = async (): Promise<void> => {
       const about = { name: run.name ?? '', savedAt: realClock.epochMs(), until: sketch.until, sketch };
@@ -51,8 +51,8 @@ export const saveRun = (run: Run, sketch: ThumbnailData): Promise<void> =>
     await Promise.all([add(), saving.done]);
   });
 
-export const renameSaved = (id: number, name: string): Promise<void> =>
-  withRuns(async (runs) => {
+export const renameSavedRun = (id: number, name: string): Promise<void> =>
+  withRunsDatabase(async (runs) => {
     const saving = runs.transaction('about', 'readwrite', { durability: 'strict' });
     const rename = async (): Promise<void> => {
       const about: unknown = await saving.store.get(id);
@@ -62,19 +62,19 @@ export const renameSaved = (id: number, name: string): Promise<void> =>
   });
 
 /** Returns the run file's text without validating it. */
-export const textOfSaved = (id: number): Promise<string> =>
-  withRuns(async (runs) => {
+export const savedRunText = (id: number): Promise<string> =>
+  withRunsDatabase(async (runs) => {
     const text = await runs.get('text', id);
     if (text === undefined) throw new LabError('gone', 'This run is no longer here: another tab has deleted it.');
     return text;
   });
 
 /** Also throws LabError `bad-run` if the run is corrupt. */
-export const openSaved = async (id: number): Promise<Run> => parseRun(await textOfSaved(id));
+export const openSaved = async (id: number): Promise<Run> => parseRun(await savedRunText(id));
 
 /** Returns a function that undoes the deletion. */
-export const deleteSaved = (id: number): Promise<() => Promise<void>> =>
-  withRuns(async (runs) => {
+export const deleteSavedRun = (id: number): Promise<() => Promise<void>> =>
+  withRunsDatabase(async (runs) => {
     const [about, text] = await Promise.all([runs.get('about', id), runs.get('text', id)]);
     const deleting = runs.transaction(['about', 'text'], 'readwrite');
     await Promise.all([
@@ -83,7 +83,7 @@ export const deleteSaved = (id: number): Promise<() => Promise<void>> =>
       deleting.done,
     ]);
     return () =>
-      withRuns(async (again) => {
+      withRunsDatabase(async (again) => {
         const saving = again.transaction(['about', 'text'], 'readwrite', { durability: 'strict' });
         await Promise.all([
           saving.objectStore('about').put(about, id),
@@ -93,7 +93,7 @@ export const deleteSaved = (id: number): Promise<() => Promise<void>> =>
       });
   });
 
-async function withRuns<Result>(act: (runs: IDBPDatabase<RunsSchema>) => Promise<Result>): Promise<Result> {
+async function withRunsDatabase<Result>(act: (runs: IDBPDatabase<RunsSchema>) => Promise<Result>): Promise<Result> {
   let runs: IDBPDatabase<RunsSchema> | undefined;
   try {
     runs = await openDB<RunsSchema>(DATABASE, VERSION, {

@@ -9,7 +9,7 @@ import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { type RejectAt, rejectingAt, validate } from '../../base/text/parse-file';
+import { createRejecter, type RejectAt, validate } from '../../base/text/parse-file';
 import { checkQuorum, type QuorumOptions, quorumField } from '../../protocol/quorum-levels';
 import { settingsFrom } from '../../protocol/settings';
 import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
@@ -67,7 +67,7 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
     const rejectStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
     const step = readStep(each, rejectStep);
     if ('context' in step && step.context !== undefined && !names.has(step.context))
-      return rejectStep(['context'], noSuchResult(step.context, [...names]));
+      return rejectStep(['context'], unknownResultMessage(step.context, [...names]));
     if ('as' in step && step.as !== undefined) names.add(step.as);
     return step;
   });
@@ -77,14 +77,14 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
 /** Validates one step. Throws LabError `bad-script`. */
 export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptError(pathText));
 
-const scriptError = (where: PathLocator): RejectAt => rejectingAt('bad-script', 'Invalid script', where);
+const scriptError = (where: PathLocator): RejectAt => createRejecter('bad-script', 'Invalid script', where);
 
-const noSuchResult = (name: string, names: readonly string[]): string =>
+const unknownResultMessage = (name: string, names: readonly string[]): string =>
   `the context refers to '${name}', but no earlier step has that name${didYouMean(name, names) || `: give it "as": ${JSON.stringify(name)}`}`;
 
 export interface StepOutcome {
   readonly step: ScriptStep;
-  /** Gets, puts and deletes only. */
+  /** The result of a get, put or delete; undefined for other steps. */
   readonly result: OperationResult | undefined;
 }
 
@@ -182,7 +182,7 @@ interface StepOptions extends QuorumOptions {
 function requestOptions(step: StepOptions, named: ReadonlyMap<string, OperationResult>): ClientPutOptions & GetOptions {
   const from = step.context === undefined ? undefined : named.get(step.context);
   if (step.context !== undefined && from === undefined) {
-    throw new LabError('bad-script', `${noSuchResult(step.context, [...named.keys()])}.`);
+    throw new LabError('bad-script', `${unknownResultMessage(step.context, [...named.keys()])}.`);
   }
   return {
     ...(step.via === undefined ? {} : { via: step.via }),

@@ -14,7 +14,7 @@ const STORAGE_BLOCKED =
   'This browser blocks the page’s storage, so the nodes cannot have disks. Allow cookies and site data for this site.';
 
 // Web Locks are unavailable in insecure contexts and in pages with an opaque origin.
-function whyNoLocks(): string {
+function locksUnavailableReason(): string {
   const need = 'Web Locks, which stop two tabs from opening the same disks';
   if (!isSecureContext)
     return `This page came over plain http, and browsers give such a page no ${need}. Open it over https, or from localhost on the machine that serves it.`;
@@ -31,7 +31,7 @@ export function lockTab(
   name: string,
   { steal, onStolen }: { readonly steal: boolean; readonly onStolen: () => void },
 ): Promise<TabLock | undefined> {
-  if (!canLock()) throw new LabError('no-locks', whyNoLocks());
+  if (!canLock()) throw new LabError('no-locks', locksUnavailableReason());
   return new Promise((resolve, reject) => {
     let held = false;
     const holding = navigator.locks.request(lockName(name), steal ? { steal } : { ifAvailable: true }, (lock) => {
@@ -65,14 +65,14 @@ export const isFree = (name: string): Promise<boolean> =>
 /** Resolves once the page is visible, including after a return from the back/forward cache. */
 export function whenVisible(): Promise<void> {
   return new Promise((resolve) => {
-    const check = (): void => {
+    const resolveIfVisible = (): void => {
       if (document.visibilityState !== 'visible') return;
-      document.removeEventListener('visibilitychange', check);
-      window.removeEventListener('pageshow', check);
+      document.removeEventListener('visibilitychange', resolveIfVisible);
+      window.removeEventListener('pageshow', resolveIfVisible);
       resolve();
     };
-    document.addEventListener('visibilitychange', check);
-    window.addEventListener('pageshow', check);
-    check();
+    document.addEventListener('visibilitychange', resolveIfVisible);
+    window.addEventListener('pageshow', resolveIfVisible);
+    resolveIfVisible();
   });
 }

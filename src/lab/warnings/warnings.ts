@@ -53,7 +53,7 @@ export function warnOnMerges(warnings: Warnings, source: string, events: readonl
 }
 
 /** Identifies a change across events. */
-const nameOf = (change: RingChange): string =>
+const changeKey = (change: RingChange): string =>
   `${change.kind === 'add' ? '' : change.node} ${change.kind === 'remove' ? '' : change.member.id}`;
 
 /**
@@ -69,9 +69,9 @@ export class RingChangeWarnings {
 
   applyEvents(events: readonly LabEvent[]): void {
     for (const event of events) {
-      if (event.kind === 'RingChangeBegun') this.#begun.add(nameOf(event.change));
+      if (event.kind === 'RingChangeBegun') this.#begun.add(changeKey(event.change));
       if (event.kind !== 'RingChangeWaits' || event.change === undefined) continue;
-      const name = nameOf(event.change);
+      const name = changeKey(event.change);
       if (this.#begun.has(name)) continue; // already streaming, so waiting is normal
       this.#warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response

@@ -6,7 +6,7 @@ function connect(
   signal = new AbortController().signal,
   worker = new Worker(new URL('./testing/rpc.worker.ts', import.meta.url), { type: 'module' }),
 ) {
-  worker.addEventListener('error', (event) => event.preventDefault()); // or Vitest reports it as uncaught
+  worker.addEventListener('error', (event) => event.preventDefault()); // otherwise Vitest reports an uncaught error
   const client = connectWorker<RpcWorker>(worker, { label: 'test', code: 'worker-error', signal });
   onTestFinished(client.terminate);
   return client;

@@ -5,11 +5,11 @@ import { describeReason, type Reason } from '../../base/reasons';
 import type { ClientReply } from '../outputs';
 import { EMPTY_CLOCK } from '../versions/clock';
 import { summariseSiblings } from '../versions/version-set';
-import { summaryOf } from './merged-response';
+import { mergedSummaryField } from './merged-response';
 import type { Operation, Outcome } from './outcome';
 import type { RequestEvent } from './request-events';
 
-/** A final response without data. */
+/** Builds a final response that carries no data. */
 export const emptyReply = (
   request: RequestId,
   coordinator: NodeId,
@@ -43,7 +43,7 @@ export function responseEvent(
     answered,
     needed,
     siblings: siblings === undefined ? undefined : summariseSiblings(siblings),
-    ...summaryOf(merged),
+    ...mergedSummaryField(merged),
     context,
   };
 }

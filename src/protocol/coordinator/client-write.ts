@@ -10,7 +10,7 @@ export interface ClientWrite {
   readonly key: string;
   readonly value: Value | undefined;
   readonly context: Clock;
-  /** Undefined if the write uses the cluster's W. */
+  /** The write's own quorum; undefined if it uses the cluster's W. */
   readonly quorum: RequestQuorum | undefined;
   /** Nodes that the write was forwarded to earlier without a response. One of them may have stored it. */
   readonly mayBeAt: readonly NodeId[];

@@ -10,7 +10,7 @@ import type { ClientRequest } from '../inputs';
 import { datacenterOf, isLocal, isMember } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import { isStrict } from '../quorum-kind';
-import { neededFor, quorumField, type RequestQuorum, resolveQuorum } from '../quorum-levels';
+import { quorumField, quorumSizeFor, type RequestQuorum, resolveQuorum } from '../quorum-levels';
 import { isAmnesiac } from '../repair/amnesia';
 import type { RequestPlan } from '../ring/preference';
 import { summarise } from '../value';
@@ -72,7 +72,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     rejectUnavailable(
       core,
       { ...rejected, op },
-      neededFor(core.settings, op, quorum),
+      quorumSizeFor(core.settings, op, quorum),
       plan,
       noCoordinatorReason(core, plan, quorum),
     );

@@ -37,7 +37,7 @@ export interface CoordinatedRequest {
   readonly openedAt: LabTime;
   /** The quorum size, W or R. */
   readonly needed: number;
-  /** Set if the request has its own quorum. */
+  /** The conditions of the request's own quorum, if it has one. */
   readonly conditions: readonly KeyCondition[] | undefined;
   readonly preference: readonly NodeId[];
   /**
@@ -81,7 +81,7 @@ export const isAcknowledged = ({ state }: ReplicaSlot): boolean => state === 'ac
 export const isWaiting = ({ state }: ReplicaSlot): boolean => state === 'waiting';
 
 /** Returns the home replica that a target represents: the node itself or, for a fallback, the hint's owner. */
-export const ownerOf = ({ node, standsInFor }: Target): NodeId => standsInFor ?? node;
+export const homeReplicaOfTarget = ({ node, standsInFor }: Target): NodeId => standsInFor ?? node;
 
 /**
  * Counts the home replicas that have a slot matching `counts`; with two quorum lists, returns the lower count. A home
@@ -103,7 +103,7 @@ export function countTowardsQuorum(
   return fewest;
 }
 
-// Hot path: a plain loop avoids allocations.
+// Uses a plain loop to avoid allocations, because this is a hot path.
 function hasSlotFor(node: NodeId, slots: readonly ReplicaSlot[], counts: (slot: ReplicaSlot) => boolean): boolean {
   for (const slot of slots) if ((slot.standsInFor ?? slot.node) === node && counts(slot)) return true;
   return false;
@@ -145,7 +145,7 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   const isRead = op === 'get' || phase === 'learn';
   if (outdatedBy !== undefined) return reasonFor('ring-changed', outdatedBy, !isRead);
   const acknowledged = slots.filter(isAcknowledged);
-  const got = namesOf(acknowledged);
+  const got = nodeIdsOf(acknowledged);
   const rejected = slots.filter(({ state }) => state === 'refused');
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
   const timedOut = replicaNotes('replicas-timed-out', unresponsiveSlots(request));
@@ -171,10 +171,10 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
 
 type Replicas = readonly { readonly node: NodeId }[];
 
-const namesOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => node);
+const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => node);
 
 const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
-  replicas.length === 0 ? [] : [reasonFor(code, namesOf(replicas))];
+  replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
 // A request with its own quorum can fail while it waits for nodes that cannot help, such as a fallback under PW. They
 // may have only just been contacted, so they are not reported as timed out.

@@ -13,10 +13,10 @@ import { isLocal } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import type { ClientReply } from '../outputs';
 import { isSloppy } from '../quorum-kind';
-import { neededFor } from '../quorum-levels';
+import { quorumSizeFor } from '../quorum-levels';
 import { emptyReply, responseEvent } from './client-response';
 import type { ClientWrite } from './client-write';
-import { ownerOf } from './coordinated-request';
+import { homeReplicaOfTarget } from './coordinated-request';
 import type { ForwardedWrite } from './forwarded-write';
 import { mayCoordinate, planFor } from './plan';
 import { qualifyFailure, rejectRequest } from './rejection';
@@ -59,7 +59,7 @@ export function onCoordinateWrite(
   { request, key, value, context, quorum }: CoordinateWrite,
 ): void {
   if (isDiskFull(core) && !core.seenForwards.has(request)) {
-    remember(core, request); // a duplicate must not execute the rejected write once space is free
+    rememberForward(core, request); // a duplicate must not execute the rejected write once space is free
     send(core, from, { kind: 'RefuseWrite', request });
     return;
   }
@@ -68,7 +68,7 @@ export function onCoordinateWrite(
     probe('forwarded-twice');
     return;
   }
-  remember(core, request);
+  rememberForward(core, request);
   const clientWrite: ClientWrite = {
     request,
     op: value === undefined ? 'delete' : 'put',
@@ -84,7 +84,7 @@ export function onCoordinateWrite(
   else coordinateWrite(core, clientWrite, planFor(core, key));
 }
 
-function remember(core: Core, request: RequestId): void {
+function rememberForward(core: Core, request: RequestId): void {
   core.seenForwards.add(request);
   dropOldest(core.seenForwards, MAX_REMEMBERED);
 }
@@ -130,14 +130,14 @@ function reforward(core: Core, write: ForwardedWrite, to: NodeId): void {
     const { request, key } = write.clientWrite;
     probe('coordinated-after-forward-failed');
     core.forwarded.delete(request);
-    coordinateWrite(core, { ...write.clientWrite, mayBeAt: mayHaveStored(write) }, planFor(core, key));
+    coordinateWrite(core, { ...write.clientWrite, mayBeAt: nodesThatMayHaveStored(write) }, planFor(core, key));
     return;
   }
   probe('forward-retried');
   forwardTo(core, write, to);
 }
 
-const mayHaveStored = ({ forwardedTo, rejectedBy }: ForwardedWrite): readonly NodeId[] =>
+const nodesThatMayHaveStored = ({ forwardedTo, rejectedBy }: ForwardedWrite): readonly NodeId[] =>
   forwardedTo.filter((node) => !rejectedBy.includes(node));
 
 /**
@@ -149,7 +149,7 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
   write.rejectedBy.push(from);
   const { request } = write.clientWrite;
   const { consistency, replication } = core.settings;
-  const mayBeAt = mayHaveStored(write);
+  const mayBeAt = nodesThatMayHaveStored(write);
   const isCertain = mayBeAt.length === 0 || consistency === 'ap';
   const mayReforward = consistency !== 'ca' && replication === 'peer-to-peer' && isCertain;
   const replacement = mayReforward ? nextCoordinator(core, write) : undefined;
@@ -182,7 +182,7 @@ export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): vo
   const { request, replicas, siblings, merged, context, closed } = report;
   const { outcome, reason } = qualifyFailure(
     report,
-    mayHaveStored(write).filter((node) => node !== from),
+    nodesThatMayHaveStored(write).filter((node) => node !== from),
   );
   respond(
     core,
@@ -208,8 +208,9 @@ function respond(core: Core, write: ForwardedWrite, report: ClientReply, counted
   const isTraced = !isMetricsOnly(request);
   if (write.response === undefined && isTraced) {
     const { op, quorum } = write.clientWrite;
-    const answered = counted ?? new Set(replicas.filter(({ state }) => state === 'acknowledged').map(ownerOf)).size;
-    trace(core, responseEvent(write.clientWrite, report, answered, neededFor(core.settings, op, quorum)));
+    const answered =
+      counted ?? new Set(replicas.filter(({ state }) => state === 'acknowledged').map(homeReplicaOfTarget)).size;
+    trace(core, responseEvent(write.clientWrite, report, answered, quorumSizeFor(core.settings, op, quorum)));
   }
   write.response ??= report;
   if (report.closed) {

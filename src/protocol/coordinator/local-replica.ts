@@ -33,7 +33,7 @@ import { EMPTY_SET, summariseSiblings, type VersionCreation, type VersionSet } f
 
 export interface LocalReplica {
   readonly stored: VersionSet;
-  /** New counters must be above this (counter-floor.ts). */
+  /** The counter floor, which new counters must exceed (counter-floor.ts). */
   readonly floor: number;
   /** Returns why a fallback cannot store the write, or undefined if it can. */
   rejectionReason(): Reason | undefined;
@@ -54,7 +54,7 @@ export function readLocalReplica(
 
 function readAsHomeReplica(lock: LockedKey, then: (replica: LocalReplica) => void): void {
   const { core, key } = lock;
-  const replicaOf = (stored: VersionSet): LocalReplica => ({
+  const toLocalReplica = (stored: VersionSet): LocalReplica => ({
     stored,
     floor: core.counterFloor,
     rejectionReason: () => undefined,
@@ -75,21 +75,21 @@ function readAsHomeReplica(lock: LockedKey, then: (replica: LocalReplica) => voi
   });
   lock.read([dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      discardUnreadable(lock, 'copy', result, () => then(replicaOf(EMPTY_SET)));
+      discardUnreadable(lock, 'copy', result, () => then(toLocalReplica(EMPTY_SET)));
       return;
     }
     const [bytes] = result.values;
-    then(replicaOf(bytes === undefined ? EMPTY_SET : decodeSet(bytes)));
+    then(toLocalReplica(bytes === undefined ? EMPTY_SET : decodeSet(bytes)));
   });
 }
 
 function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalReplica) => void): void {
   const { core, key } = lock;
-  const replicaOf = (stored: VersionSet, last: FallbackActor): LocalReplica => {
-    const nameOf = (epoch: number): string => `${core.identity}+${epoch}`;
+  const toLocalReplica = (stored: VersionSet, last: FallbackActor): LocalReplica => {
+    const actorNameFor = (epoch: number): string => `${core.identity}+${epoch}`;
     let epoch = last.epoch;
     const chooseEpoch = (context: Clock): void => {
-      const seen = counterOf(mergeClocks(stored.clock, context), nameOf(last.epoch));
+      const seen = counterOf(mergeClocks(stored.clock, context), actorNameFor(last.epoch));
       if (last.epoch > 0 && seen === last.counter) return;
       if (last.epoch > 0) probe('fallback-actor-renewed');
       core.fallbackActors = Math.max(core.fallbackActors, last.epoch) + 1;
@@ -105,7 +105,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
       },
       actorFor(context) {
         chooseEpoch(context);
-        return nameOf(epoch);
+        return actorNameFor(epoch);
       },
       store(created, release) {
         const { set, dot } = created;
@@ -125,11 +125,11 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
   lock.read([hintKey(owner, key), actorKey(key)], (result) => {
     if (result.kind !== 'Read') {
       // The node now has a new actor ID, so every fallback actor derived from it is unused.
-      discardUnreadable(lock, 'hint', result, () => then(replicaOf(EMPTY_SET, { epoch: 0, counter: 0 })));
+      discardUnreadable(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }
     const [hint, actor] = result.values;
     const stored = hint === undefined ? EMPTY_SET : decodeHint(hint).set;
-    then(replicaOf(stored, actor === undefined ? { epoch: 0, counter: 0 } : decodeActor(actor)));
+    then(toLocalReplica(stored, actor === undefined ? { epoch: 0, counter: 0 } : decodeActor(actor)));
   });
 }

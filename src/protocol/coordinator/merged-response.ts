@@ -27,33 +27,33 @@ export function mergeForResponse(core: Core, { request, key, result }: Coordinat
     ancestor: merge.ancestors,
     merged: result.siblings.map(({ dot }) => dot),
     value: response?.value === undefined ? undefined : summarise(response.value),
-    conflicts: conflictsOf(merge),
-    ...(merge.outcome === 'failed' && problemOf(merge.error)),
+    conflicts: tracedConflictsOf(merge),
+    ...(merge.outcome === 'failed' && mergeFailureFields(merge.error)),
   });
   return response;
 }
 
-function problemOf({ line, message, reasonData: cause = reasonFor('error', message) }: MergeError) {
+function mergeFailureFields({ line, message, reasonData: cause = reasonFor('error', message) }: MergeError) {
   const reasonData = reasonFor('merge-failed', line ?? null, cause);
   return { problem: describeReason(reasonData).slice(0, MAX_ERROR_LENGTH), reasonData };
 }
 
 /** Returns the `merged` field for an event, or an empty object if nothing was merged. */
-export const summaryOf = (
+export const mergedSummaryField = (
   merged: MergedResponse | undefined,
 ): { readonly merged?: { readonly value: ValueSummary | undefined } } =>
   merged === undefined ? {} : { merged: { value: merged.value === undefined ? undefined : summarise(merged.value) } };
 
-const conflictsOf = (merge: SiblingMerge): MergeConflict[] =>
+const tracedConflictsOf = (merge: SiblingMerge): MergeConflict[] =>
   merge.outcome === 'conflict' ? merge.disagreements.slice(0, MAX_TRACED_CONFLICTS).map(summariseConflict) : [];
 
 const summariseConflict = ({ path, ours, theirs }: PathConflict): MergeConflict => ({
   path: truncate(path),
-  ours: preview(ours),
-  theirs: preview(theirs),
+  ours: previewJson(ours),
+  theirs: previewJson(theirs),
 });
 
-const preview = (part: OptionalJson): string | undefined =>
+const previewJson = (part: OptionalJson): string | undefined =>
   part === undefined ? undefined : truncate(JSON.stringify(part));
 
 const truncate = (text: string): string =>

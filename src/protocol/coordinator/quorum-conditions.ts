@@ -11,7 +11,7 @@ export interface KeyCondition extends QuorumCondition {
   readonly eligible: readonly (readonly NodeId[])[];
 }
 
-function countFor({ option, eligible }: KeyCondition, responders: readonly Target[]): number {
+function countEligibleResponders({ option, eligible }: KeyCondition, responders: readonly Target[]): number {
   const counted = countsOnlyHomeReplicas(option)
     ? responders.filter(({ standsInFor }) => standsInFor === undefined)
     : responders;
@@ -24,7 +24,7 @@ export function missingResponses(conditions: readonly KeyCondition[], responders
   let any = 0;
   let home = 0;
   for (const condition of conditions) {
-    const missing = Math.max(0, condition.needed - countFor(condition, responders));
+    const missing = Math.max(0, condition.needed - countEligibleResponders(condition, responders));
     if (countsOnlyHomeReplicas(condition.option)) home += missing;
     else any += missing;
   }
@@ -35,6 +35,6 @@ export function missingResponses(conditions: readonly KeyCondition[], responders
 export const unmetConditions = (conditions: readonly KeyCondition[], responders: readonly Target[]): UnmetCondition[] =>
   conditions.flatMap((condition) => {
     const { option, level, dc = null, needed } = condition;
-    const count = countFor(condition, responders);
+    const count = countEligibleResponders(condition, responders);
     return count >= needed ? [] : { option, level, dc, isHomeOnly: countsOnlyHomeReplicas(option), count, needed };
   });

@@ -9,8 +9,8 @@ import { type Core, reply, send, setTimer, trace } from '../core';
 import { datacenterOf, isOutdatedWrite } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
-import { neededFor, type RequestQuorum } from '../quorum-levels';
-import { withoutDeleted } from '../repair/purged-keys';
+import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
+import { withoutDeletedSiblings } from '../repair/purged-keys';
 import { mergeIntoHint } from '../replica/replica';
 import { type RingVersion, requestRingOf, versionText } from '../ring/configuration';
 import type { RequestPlan, Target } from '../ring/preference';
@@ -20,11 +20,11 @@ import { responseEvent } from './client-response';
 import {
   type CoordinatedRequest,
   countTowardsQuorum,
+  homeReplicaOfTarget,
   isAcknowledged,
   isNewOwner,
   isPastTimeout,
   isWaiting,
-  ownerOf,
   quorumFailureReason,
   type ReplicaSlot,
   replicaStates,
@@ -44,7 +44,7 @@ export function openRequest(
   quorum: RequestQuorum | undefined,
 ): CoordinatedRequest {
   const token = core.ring.tokenOf(key);
-  const needed = neededFor(core.settings, op, quorum);
+  const needed = quorumSizeFor(core.settings, op, quorum);
   const open: CoordinatedRequest = {
     request,
     op,
@@ -190,7 +190,7 @@ export function mergeResponses(core: Core, request: CoordinatedRequest): Version
   let set = EMPTY_SET;
   for (const slot of request.slots)
     if (isAcknowledged(slot) && slot.found !== undefined) set = core.versioning.merge(set, slot.found);
-  for (const slot of request.slots) if (isAcknowledged(slot)) set = withoutDeleted(core, slot.purged, set);
+  for (const slot of request.slots) if (isAcknowledged(slot)) set = withoutDeletedSiblings(core, slot.purged, set);
   return set;
 }
 
@@ -212,7 +212,7 @@ export function onReplicaTimeout(core: Core, request: CoordinatedRequest, replic
     afterUs: core.now - slot.since,
     replacement,
   });
-  replace(core, request, slot, replacement);
+  sendToReplacement(core, request, slot, replacement);
   return true;
 }
 
@@ -244,14 +244,14 @@ export function onReplicaRejection(
   // A replica that timed out earlier has already been replaced, if a fallback was available.
   const replacement = wasWaiting ? replacementFor(core, request, slot) : undefined;
   trace(core, { kind: 'ReplicaRefused', request: request.request, replica, because, replacement });
-  replace(core, request, slot, replacement);
+  sendToReplacement(core, request, slot, replacement);
   return true;
 }
 
 function replacementFor(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): NodeId | undefined {
-  const owner = ownerOf(slot);
+  const owner = homeReplicaOfTarget(slot);
   const covered = request.slots.some(
-    (one) => ownerOf(one) === owner && (one.state === 'waiting' || one.state === 'acknowledged'),
+    (one) => homeReplicaOfTarget(one) === owner && (one.state === 'waiting' || one.state === 'acknowledged'),
   );
   if (covered) probe('owner-covered');
   if (covered || isNewOwner(request, slot) || (request.op === 'get' && request.answered)) return undefined;
@@ -260,9 +260,14 @@ function replacementFor(core: Core, request: CoordinatedRequest, slot: ReplicaSl
   return candidate;
 }
 
-function replace(core: Core, request: CoordinatedRequest, slot: ReplicaSlot, replacement: NodeId | undefined): void {
+function sendToReplacement(
+  core: Core,
+  request: CoordinatedRequest,
+  slot: ReplicaSlot,
+  replacement: NodeId | undefined,
+): void {
   if (replacement === undefined) return;
-  sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: ownerOf(slot) }));
+  sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: homeReplicaOfTarget(slot) }));
 }
 
 function nextCandidate(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
@@ -276,11 +281,11 @@ function nextCandidate(core: Core, request: CoordinatedRequest, dc: string | und
 /** Returns the outcome once the quorum is reached or has become unreachable, else undefined. */
 export function quorumOutcome(request: CoordinatedRequest): Outcome | undefined {
   if (countTowardsQuorum(request) >= request.needed) return 'ok';
-  if (countTowardsQuorum(request, mayCount) >= request.needed) return undefined;
+  if (countTowardsQuorum(request, mayCountTowardsQuorum) >= request.needed) return undefined;
   return request.op === 'get' || request.phase === 'learn' ? 'failed' : 'unknown';
 }
 
-const mayCount = (slot: ReplicaSlot): boolean => isAcknowledged(slot) || isWaiting(slot);
+const mayCountTowardsQuorum = (slot: ReplicaSlot): boolean => isAcknowledged(slot) || isWaiting(slot);
 
 /** Responds to the client, or to the node that forwarded the request. */
 export function respondToRequest(core: Core, request: CoordinatedRequest, outcome: Outcome, reason?: Reason): void {
@@ -300,7 +305,7 @@ export function respondToRequest(core: Core, request: CoordinatedRequest, outcom
     };
     trace(core, responseEvent(request, response, countTowardsQuorum(request), request.needed));
   }
-  report(core, request, false);
+  reportOutcome(core, request, false);
 }
 
 /** Advances a write phase: responds once the outcome is certain, and closes the request when no replica is pending. */
@@ -315,10 +320,10 @@ export function closeRequest(core: Core, request: CoordinatedRequest): void {
   if (request.origin === undefined && !isMetricsOnly(request.request)) {
     trace(core, { kind: 'RequestClosed', request: request.request, replicas: replicaStates(request) });
   }
-  report(core, request, true);
+  reportOutcome(core, request, true);
 }
 
-function report(core: Core, open: CoordinatedRequest, closed: boolean): void {
+function reportOutcome(core: Core, open: CoordinatedRequest, closed: boolean): void {
   const { request, outcome, reason, merged, context, origin } = open;
   // Metrics-only requests need neither a closing reply nor the replica list.
   if (closed && origin === undefined && isMetricsOnly(request)) return;

@@ -5,7 +5,7 @@ import type { RequestId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
 import { isStrict } from '../quorum-kind';
-import { neededFor, type RequestQuorum } from '../quorum-levels';
+import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
 import { purgedTombstone } from '../repair/purged-keys';
 import { repairReplicas } from '../repair/read-repair';
 import { readReplicaAndHints } from '../replica/replica';
@@ -32,7 +32,7 @@ export function coordinateRead(
   plan: RequestPlan,
   quorum: RequestQuorum | undefined,
 ): void {
-  const needed = neededFor(core.settings, 'get', quorum);
+  const needed = quorumSizeFor(core.settings, 'get', quorum);
   const unreachable = unreachableQuorumReason(core, plan, quorum);
   if (unreachable !== undefined || countReachable(plan) < needed) {
     rejectUnavailable(core, { request, op: 'get', key, mayBeAt: [], origin: undefined }, needed, plan, unreachable);

@@ -77,14 +77,14 @@ export function advanceLearnPhase(core: Core, request: CoordinatedRequest): void
 export function writeBack(core: Core, request: CoordinatedRequest, newest: VersionSet): void {
   const { set: stored } = core.versioning.truncate(newest);
   const learned = request.slots;
-  const has = ({ state, found }: ReplicaSlot): boolean =>
+  const holdsNewest = ({ state, found }: ReplicaSlot): boolean =>
     state === 'acknowledged' && (newest.clock.length === 0 || (found !== undefined && sameSets(found, stored)));
-  const held = learned.filter(has).map(({ node }) => node);
-  const enough = countTowardsQuorum(request, has) >= request.needed;
+  const held = learned.filter(holdsNewest).map(({ node }) => node);
+  const enough = countTowardsQuorum(request, holdsNewest) >= request.needed;
   if (!enough) probe('write-back-needed');
   beginStorePhase(core, request, newest, held);
   for (const old of learned) {
-    if (has(old)) openSlot(core, request, old).state = 'acknowledged';
+    if (holdsNewest(old)) openSlot(core, request, old).state = 'acknowledged';
     else if (newest.clock.length > 0 && (!enough || core.settings.readRepair))
       writeBackTo(core, request, openSlot(core, request, old));
   }
@@ -98,12 +98,12 @@ function writeBackTo(core: Core, request: CoordinatedRequest, slot: ReplicaSlot)
   }
   probe('write-back-here');
   mergeIntoReplica(core, request.key, request.result ?? EMPTY_SET, 'read-repair', {
-    durable: () => {
+    onDurable: () => {
       if (!core.coordinated.has(request.request)) return;
       recordResponse(core, request, core.self);
       advanceStorePhase(core, request);
     },
-    full: () => {
+    onNotStored: () => {
       if (!isDiskFull(core) || !onReplicaRejection(core, request, core.self, 'disk-full')) return;
       advanceStorePhase(core, request);
     },
@@ -126,7 +126,7 @@ export function beginStorePhase(
 }
 
 /** Returns a conflict if the put has a context and the stored version is newer than that context. */
-export function conflictOf({ context }: ClientWrite, stored: VersionSet): Reason | undefined {
+export function compareAndSetConflict({ context }: ClientWrite, stored: VersionSet): Reason | undefined {
   const [newest] = stored.siblings;
   if (context.length === 0 || newest === undefined || covers(context, newest.dot)) return undefined;
   return reasonFor('conflict', clockText(context), dotText(newest.dot));

@@ -27,9 +27,9 @@ export interface CoordinateWrite {
   readonly kind: 'CoordinateWrite';
   readonly request: RequestId;
   readonly key: string;
-  /** Undefined for a delete. */
+  /** The value to write; undefined for a delete. */
   readonly value: Value | undefined;
-  /** Empty for a blind write. */
+  /** The causal context; empty for a blind write. */
   readonly context: Clock;
   /** The request's own quorum, as resolved by the node that the client contacted. */
   readonly quorum?: RequestQuorum | undefined;
@@ -96,7 +96,7 @@ export interface ReadReplica {
   readonly kind: 'ReadReplica';
   readonly request: RequestId;
   readonly key: string;
-  /** See `ReplicatePut.ring`. */
+  /** `cp`, `ca`: the request's ring version. A replica with a newer ring rejects the request. */
   readonly ring: RequestRing | undefined;
 }
 
@@ -104,7 +104,7 @@ export interface ReturnReplica {
   readonly kind: 'ReturnReplica';
   readonly request: RequestId;
   readonly key: string;
-  /** Undefined if the replica does not have the key. */
+  /** The replica's versions; undefined if it does not have the key. */
   readonly set: VersionSet | undefined;
   /**
    * A purged tombstone that the replica remembers (purged-keys.ts). It suppresses older versions from other replicas.

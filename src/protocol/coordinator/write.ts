@@ -9,7 +9,7 @@ import { isDiskFull } from '../full-disk';
 import { type LockedKey, MAX_WAITING, withKeyLock } from '../key-lock';
 import { isLocal } from '../membership/current-ring';
 import { isStrict } from '../quorum-kind';
-import { neededFor } from '../quorum-levels';
+import { quorumSizeFor } from '../quorum-levels';
 import { isAmnesiac } from '../repair/amnesia';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
@@ -29,7 +29,7 @@ import {
   respondToRequest,
   sendToReplica,
 } from './quorum';
-import { beginLearnPhase, beginStorePhase, conflictOf } from './register';
+import { beginLearnPhase, beginStorePhase, compareAndSetConflict } from './register';
 import { qualifyFailure, rejectRequest, rejectUnavailable } from './rejection';
 
 /** A write that the coordinator has accepted. */
@@ -44,7 +44,7 @@ interface OpenWrite {
 /** The coordinator always stores the write itself, as a home replica or as a fallback. */
 export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: RequestPlan): void {
   const { request, op, key, origin, quorum } = clientWrite;
-  const needed = neededFor(core.settings, op, quorum);
+  const needed = quorumSizeFor(core.settings, op, quorum);
   const own = plan.targets.find((target) => target.node === core.self) ?? selfAsFallback(core, plan);
   const remote = plan.targets.filter((target) => target.node !== core.self);
   const chosen = { ...plan, targets: [own, ...remote] };
@@ -75,7 +75,7 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
     return;
   }
   beginLearnPhase(core, open, [own, ...others], (newest) => {
-    const conflict = conflictOf(clientWrite, newest);
+    const conflict = compareAndSetConflict(clientWrite, newest);
     if (conflict !== undefined) {
       probe('conflict-in-query-phase');
       rejectWrite(core, write, newest, conflict);
@@ -111,7 +111,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     return;
   }
   const stored = open.result === undefined ? replica.stored : core.versioning.merge(replica.stored, open.result);
-  const conflict = core.settings.consistency === 'cp' ? conflictOf(clientWrite, stored) : undefined;
+  const conflict = core.settings.consistency === 'cp' ? compareAndSetConflict(clientWrite, stored) : undefined;
   if (conflict !== undefined) {
     probe('conflict-when-storing');
     reject(stored, conflict);
@@ -176,7 +176,7 @@ function selfAsFallback(core: Core, plan: RequestPlan): Target {
 function storeNewVersion(core: Core, clientWrite: ClientWrite, replica: LocalReplica, created: VersionCreation): void {
   const { request, key, value } = clientWrite;
   const { dot, dropped, past } = created;
-  const release = (): void => {
+  const emitVersionCreated = (): void => {
     if (isMetricsOnly(request)) return;
     trace(core, {
       kind: 'VersionMinted',
@@ -190,5 +190,5 @@ function storeNewVersion(core: Core, clientWrite: ClientWrite, replica: LocalRep
       replaced: dropped.map((sibling) => sibling.dot),
     });
   };
-  replica.store(created, release);
+  replica.store(created, emitVersionCreated);
 }

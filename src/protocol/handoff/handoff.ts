@@ -33,11 +33,11 @@ export function deliverHintsTo(core: Core, owner: NodeId): void {
     const hint = core.hints.next(owner);
     if (hint === undefined) return;
     core.hints.setInFlight(hint, true);
-    deliver(core, hint);
+    deliverHint(core, hint);
   }
 }
 
-function deliver(core: Core, hint: HeldHint): void {
+function deliverHint(core: Core, hint: HeldHint): void {
   const { owner, key } = hint;
   read(core, [hintKey(owner, key)], (result) => {
     const stored = decodeHintResult(core, key, result);
@@ -63,7 +63,7 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
 
 /** Deletes the hint that the owner acknowledged. A hint that has gained versions since is kept and sent again. */
 export function onAcknowledgeHint(core: Core, from: NodeId, { key, clock }: AcknowledgeHint): void {
-  if (isDiskFull(core)) return; // the hint is resent once it can be deleted
+  if (isDiskFull(core)) return; // the hint is resent when there is space to delete it
   if (core.hints.get(from, key) !== undefined) deleteDeliveredHint(core, from, key, clock);
   else if (core.hints.ownersOf(key).length === 0) probe('hint-acknowledged-twice');
   recordHintReplicated(core, from, key, clock);
@@ -71,7 +71,7 @@ export function onAcknowledgeHint(core: Core, from: NodeId, { key, clock }: Ackn
 
 function deleteDeliveredHint(core: Core, owner: NodeId, key: string, clock: AcknowledgeHint['clock']): void {
   const retryLater = (): void => onHintTimeout(core, owner, key);
-  const remove = (lock: LockedKey): void =>
+  const deleteIfDelivered = (lock: LockedKey): void =>
     lock.read([hintKey(owner, key)], (result) => {
       const stored = decodeHintResult(core, key, result);
       if (stored === undefined || !descends(clock, stored.set.clock)) {
@@ -83,7 +83,7 @@ function deleteDeliveredHint(core: Core, owner: NodeId, key: string, clock: Ackn
       deleteHint(lock, owner, emitDeleted);
       deliverHintsTo(core, owner);
     });
-  withKeyLock(core, key, remove, retryLater);
+  withKeyLock(core, key, deleteIfDelivered, retryLater);
 }
 
 /** Reports and drops a hint that could not be read during an ownership handoff. */

@@ -16,12 +16,13 @@ import { decodeHintResult, deleteHint, dropUnreadableHint } from './hint-store';
 /** The maximum number of overdue hints processed per gossip interval. */
 const MAX_AGED_HINTS_PER_ROUND = 256;
 
-const windowUs = ({ settings }: Core): number => usFromMs(Math.min(settings.hintWindowMs, settings.tombstoneGraceMs));
+const hintWindowUs = ({ settings }: Core): number =>
+  usFromMs(Math.min(settings.hintWindowMs, settings.tombstoneGraceMs));
 
 /** Called every gossip interval. REQUIRES: the disk is not full. */
 export function expireAgedHints(core: Core): void {
-  if (core.nextRing !== undefined) return; // the home replicas are about to change
-  for (const hint of core.hints.takeOlderThan(core.now - windowUs(core), MAX_AGED_HINTS_PER_ROUND)) {
+  if (core.nextRing !== undefined) return; // wait, because the home replicas are about to change
+  for (const hint of core.hints.takeOlderThan(core.now - hintWindowUs(core), MAX_AGED_HINTS_PER_ROUND)) {
     if (hint.inFlight) continue;
     const homeReplicas = reachableHomeReplicas(core, hint.key);
     if (homeReplicas.length < core.settings.w) emitHintKept(core, hint, homeReplicas);
@@ -55,7 +56,7 @@ function replicateToHomeReplicas(core: Core, hint: HeldHint, homeReplicas: reado
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'HintTimeout', owner, key });
     if (!homeReplicas.includes(core.self)) return;
     mergeIntoReplica(core, key, set, 'hint-delivery', {
-      durable: () => recordHintReplicated(core, core.self, key, set.clock),
+      onDurable: () => recordHintReplicated(core, core.self, key, set.clock),
     });
   });
 }
@@ -69,15 +70,15 @@ export function recordHintReplicated(core: Core, replica: NodeId, key: string, c
     const hint = core.hints.get(owner, key);
     if (hint?.replication === undefined || !descends(clock, hint.replication.clock)) continue;
     hint.replication.heldBy.add(replica);
-    if (hint.replication.heldBy.size >= core.settings.w) expire(core, hint, hint.replication);
+    if (hint.replication.heldBy.size >= core.settings.w) expireHint(core, hint, hint.replication);
   }
 }
 
-function expire(core: Core, { owner, key, storedAt }: HeldHint, replication: HintReplication): void {
-  const remove = (lock: LockedKey): void =>
+function expireHint(core: Core, { owner, key, storedAt }: HeldHint, replication: HintReplication): void {
+  const deleteIfReplicated = (lock: LockedKey): void =>
     lock.read([hintKey(owner, key)], (result) => {
       const stored = decodeHintResult(core, key, result);
-      if (stored === undefined || !descends(replication.clock, stored.set.clock)) return; // deleted, or has newer versions
+      if (stored === undefined || !descends(replication.clock, stored.set.clock)) return; // the hint is gone, or has gained newer versions
       const ageMs = Math.floor((core.now - storedAt) / 1000);
       const heldBy = [...replication.heldBy];
       probe('hint-expired');
@@ -85,7 +86,7 @@ function expire(core: Core, { owner, key, storedAt }: HeldHint, replication: Hin
         trace(core, { kind: 'HintExpired', key, owner, ageMs, heldBy, held: core.hints.held });
       deleteHint(lock, owner, emitExpired);
     });
-  withKeyLock(core, key, remove, () => {}); // retried in a later interval
+  withKeyLock(core, key, deleteIfReplicated, () => {}); // if the queue is full, a later interval retries
 }
 
 /** Ends an expiry attempt once the replica timeout has passed. */

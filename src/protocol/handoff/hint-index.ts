@@ -26,17 +26,19 @@ export interface HintReplication {
 }
 
 interface OwnerQueue {
-  /** By key, in round-robin order: the most recently tried hint is last. */
+  /** The owner's hints by key, in round-robin order: the most recently tried hint is last. */
   readonly hints: Map<string, HeldHint>;
   inFlight: number;
 }
 
 export class HintIndex {
   readonly #owners = new Map<NodeId, OwnerQueue>();
-  /** Sorted oldest first, starting at `#oldest`. Entries for replaced or deleted hints are stale and are skipped. */
+  /**
+   * All hints, oldest first, starting at `#oldest`. Entries for replaced or deleted hints are stale and are skipped.
+   */
   #ages: HeldHint[] = [];
   #oldest = 0;
-  /** Overdue hints in round-robin order. Has no stale entries. */
+  /** Overdue hints in round-robin order, without stale entries. */
   readonly #aged = new Set<HeldHint>();
   #held = 0;
   #inFlight = 0;
@@ -99,7 +101,7 @@ export class HintIndex {
     };
     queue.hints.set(key, hint);
     this.#ages.push(hint);
-    this.#sweep();
+    this.#pruneAgeQueue();
   }
 
   delete(owner: NodeId, key: string): void {
@@ -163,7 +165,7 @@ export class HintIndex {
   }
 
   // Removes stale entries once they outnumber the valid ones.
-  #sweep(): void {
+  #pruneAgeQueue(): void {
     if (this.#ages.length <= 2 * this.#held + 64) return;
     this.#ages = this.#ages.slice(this.#oldest).filter((hint) => this.#isValid(hint));
     this.#oldest = 0;

@@ -56,13 +56,13 @@ export function decodeHintResult(core: Core, key: string, result: StorageResult)
 
 /** Drops an unreadable hint (rule 37), which would otherwise be retried forever. */
 export function dropUnreadableHint(core: Core, { owner, key, storedAt }: HeldHint): void {
-  const remove = (lock: LockedKey): void => {
-    if (core.hints.get(owner, key)?.storedAt !== storedAt) return; // it has been rewritten since
+  const deleteIfUnchanged = (lock: LockedKey): void => {
+    if (core.hints.get(owner, key)?.storedAt !== storedAt) return; // the hint was rewritten after the failed read
     probe('hint-lost');
-    const emit = (): void => trace(core, { kind: 'HintLost', key, owner, held: core.hints.held });
-    deleteHint(lock, owner, emit);
+    const emitHintLost = (): void => trace(core, { kind: 'HintLost', key, owner, held: core.hints.held });
+    deleteHint(lock, owner, emitHintLost);
   };
-  withKeyLock(core, key, remove, () => {}); // the next delivery attempt retries this
+  withKeyLock(core, key, deleteIfUnchanged, () => {}); // the next delivery attempt retries this
 }
 
 /**

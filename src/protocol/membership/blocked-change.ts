@@ -59,7 +59,7 @@ function canFinish(core: Core, change: RingChange): boolean {
 }
 
 /** Returns the new `unfilled` list if the change may complete without the `pending` new owners, else undefined. */
-export function unfilledAfterSkipping(
+export function unfilledNodesAfterSkip(
   core: Core,
   queue: readonly RingChange[],
   pending: readonly NodeId[],

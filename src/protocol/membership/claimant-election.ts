@@ -14,7 +14,7 @@ import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { isNewerRing, leavingNodeOf, type RingConfiguration } from '../ring/configuration';
-import { hasChanges, isClaimant, writeEpoch } from './claimant';
+import { hasPendingChanges, isClaimant, writeEpoch } from './claimant';
 import { abandonedTerm, electorates, isMember, otherMembers, saveRing } from './current-ring';
 import { recordIncarnation } from './gossip';
 import { canLead, isAbandoned } from './health';
@@ -46,7 +46,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringState } = core;
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
-  if (!voting) return true; // regain the vote now, before a majority of the members also lose theirs
+  if (!voting) return true; // a non-voter runs immediately, before a majority also lose their votes
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
@@ -55,7 +55,7 @@ function shouldBeCandidate(core: Core): boolean {
       return true;
     }
     if (canLead(core, promisedTo)) return false;
-  } else if (!hasChanges(core) || configuration.claimant === self || canLead(core, configuration.claimant))
+  } else if (!hasPendingChanges(core) || configuration.claimant === self || canLead(core, configuration.claimant))
     return false;
   return [...ring.nodes, ...otherMembers(core)].find((node) => canLead(core, node)) === self;
 }

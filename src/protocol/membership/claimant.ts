@@ -30,7 +30,7 @@ import {
 import { movesBetween } from '../ring/moves';
 import { sharedRing } from '../ring/shared-ring';
 import type { ReportRangesReceived } from '../transfer/transfer-messages';
-import { lacksMajority, queueAfterSuspension, unfilledAfterSkipping } from './blocked-change';
+import { lacksMajority, queueAfterSuspension, unfilledNodesAfterSkip } from './blocked-change';
 import {
   abandonedTerm,
   addProposal,
@@ -62,7 +62,7 @@ export const isClaimant = ({ self, ringState: { configuration, promised, voting 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function advanceRing(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < abandonedTerm(core)) return; // it must win a higher term first
+  if (core.ringState.configuration.term < abandonedTerm(core)) return; // the claimant must first win a higher term
   const next = isRingCommitted(core) ? nextConfiguration(core) : withoutStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -93,7 +93,7 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
     const pending = pendingNewOwners(core);
     const reordered = pending.length === 0 ? undefined : queueAfterSuspension(core, queue, pending);
     if (reordered !== undefined) return { ...now, epoch, joint: undefined, queue: reordered };
-    const unfilled = pending.length === 0 ? undefined : unfilledAfterSkipping(core, queue, pending);
+    const unfilled = pending.length === 0 ? undefined : unfilledNodesAfterSkip(core, queue, pending);
     if (pending.length === 0 || unfilled !== undefined) {
       const changes = [...now.changes, now.joint.change];
       const claimant = claimantAfter(core, changes);
@@ -208,8 +208,8 @@ export function resendRing(core: Core): void {
   const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
   // A non-member receives no gossip, so its membership view is stale.
-  const mayHear = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
-  const late = otherMembers(core).filter((node) => isUnacknowledged(core, node) && mayHear(node));
+  const mayBeReachable = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
+  const late = otherMembers(core).filter((node) => isUnacknowledged(core, node) && mayBeReachable(node));
   for (const node of late.slice(0, MAX_RESENDS_PER_ROUND)) send(core, node, { kind: 'AdoptRing', ring });
 }
 
@@ -298,7 +298,7 @@ export function propose(core: Core, change: RingChange, emit: () => void): void 
 /** Drops a rejected proposal. A node whose own join is rejected shuts down. */
 export function onRefuseRingChange(core: Core, { change }: RefuseRingChange): void {
   const { ringState } = core;
-  if (isDiskFull(core)) return; // cannot be persisted, so the change will be proposed again
+  if (isDiskFull(core)) return; // a full disk cannot record the rejection, so the change is proposed again
   const left = ringState.proposals.filter((one) => !sameChange(one, change));
   if (left.length === ringState.proposals.length) return;
   ringState.proposals = left;
@@ -306,13 +306,13 @@ export function onRefuseRingChange(core: Core, { change }: RefuseRingChange): vo
     core,
     () => {},
     () => {
-      if (joiningNodeOf(change)?.id === core.self && !isMember(core)) leave(core);
+      if (joiningNodeOf(change)?.id === core.self && !isMember(core)) emitLeave(core);
     },
   );
 }
 
 /** Asks the host to stop this node permanently. */
-export const leave = (core: Core): void => {
+export const emitLeave = (core: Core): void => {
   core.outputs.push({ kind: 'Leave' });
 };
 
@@ -332,7 +332,7 @@ export function recordRangesReceived(
 }
 
 /** True while a ring change is in progress, queued or proposed. */
-export const hasChanges = ({ ringState }: Core): boolean =>
+export const hasPendingChanges = ({ ringState }: Core): boolean =>
   ringState.configuration.joint !== undefined ||
   ringState.configuration.queue.length > 0 ||
   pendingProposals(ringState).length > 0;

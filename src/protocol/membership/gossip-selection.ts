@@ -16,8 +16,8 @@ export function selectGossipTargets(core: Core): readonly NodeId[] {
 
 // Always includes this node's watchers. Adds `fanout` random partners while there are recent updates, else one.
 function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, settings }: Core): readonly NodeId[] {
-  const others = members.partners(random, gossipUpdates.hasRecent(now) ? settings.fanout : 1);
-  const down = members.watched(now).filter(({ status }) => status === 'down');
+  const others = members.gossipPartners(random, gossipUpdates.hasRecent(now) ? settings.fanout : 1);
+  const down = members.watchedRows(now).filter(({ status }) => status === 'down');
   return [...new Set([...members.watchersOf(self), ...others, ...random.sample(down, 1).map(({ node }) => node)])];
 }
 

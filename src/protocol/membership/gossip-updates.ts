@@ -15,7 +15,7 @@ interface RecentUpdate {
 }
 
 export class GossipUpdates {
-  /** Oldest first. A row may appear more than once. */
+  /** Recent updates, oldest first. A row may appear more than once. */
   #recent: RecentUpdate[] = [];
   readonly #all = new Map<MembershipRow['node'], MembershipRow>();
   /** The position of the rotation through `#all`. */

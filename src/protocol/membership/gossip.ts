@@ -36,7 +36,7 @@ export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): voi
       onGossipAboutSelf(core, theirs, from);
       continue;
     }
-    const row = rowFor(core, theirs, from);
+    const row = rowToUpdate(core, theirs, from);
     if (row === undefined) continue;
     const wasDownOrSuspected = row.status !== 'up';
     if (theirs.down) applyDownStatus(core, row, theirs, from);
@@ -54,7 +54,7 @@ export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): voi
 
 // In a large cluster only a node's watchers track its heartbeats. A row about a third node is a status change and is
 // always stored.
-function rowFor({ members, now }: Core, { node, down }: GossipRow, from: NodeId): MembershipRow | undefined {
+function rowToUpdate({ members, now }: Core, { node, down }: GossipRow, from: NodeId): MembershipRow | undefined {
   return down || node !== from ? members.getOrCreate(node, now) : members.get(node);
 }
 
@@ -116,14 +116,14 @@ function applyDownStatus(core: Core, row: MembershipRow, theirs: GossipRow, from
 
 function onGossipAboutSelf(core: Core, theirs: GossipRow, from: NodeId): void {
   const stale = theirs.incarnation < core.incarnation || (theirs.incarnation === core.incarnation && !theirs.down);
-  if (!stale) refute(core, theirs.incarnation, from);
+  if (!stale) refuteSuspicion(core, theirs.incarnation, from);
 }
 
 /**
  * Refutes a suspicion with a higher incarnation. It is persisted before it is gossiped (rule 24), unless the disk is
  * full.
  */
-export function refute(core: Core, suspected: number, heardFrom: NodeId): void {
+export function refuteSuspicion(core: Core, suspected: number, heardFrom: NodeId): void {
   if (core.refuting || suspected < core.incarnation) {
     probe(core.refuting ? 'refuting-already' : 'stale-suspicion');
     return;
@@ -132,7 +132,7 @@ export function refute(core: Core, suspected: number, heardFrom: NodeId): void {
   const incarnation = suspected + 1;
   const record = { key: INCARNATION_KEY, value: encodeNumber(incarnation) };
   const emitRefuted = (): void => trace(core, { kind: 'SuspicionRefuted', incarnation, heardFrom });
-  const announce = (): void => {
+  const announceIncarnation = (): void => {
     core.refuting = false;
     core.incarnation = Math.max(core.incarnation, incarnation);
     incrementHeartbeat(core);
@@ -140,7 +140,7 @@ export function refute(core: Core, suspected: number, heardFrom: NodeId): void {
     send(core, heardFrom, buildGossip(core));
   };
   if (!isDiskFull(core)) {
-    write(core, [record], emitRefuted, announce);
+    write(core, [record], emitRefuted, announceIncarnation);
     return;
   }
   // With a full disk, refute without persisting, or the node would stay marked down until it has space. The lab records
@@ -148,7 +148,7 @@ export function refute(core: Core, suspected: number, heardFrom: NodeId): void {
   probe('refuted-on-full-disk');
   deferWrite(core, record);
   emitRefuted();
-  announce();
+  announceIncarnation();
 }
 
 export function startGossip(core: Core): void {

@@ -85,7 +85,7 @@ export class Members {
   }
 
   /** Returns the peers whose heartbeats this node monitors. */
-  watched(now: LabTime): readonly MembershipRow[] {
+  watchedRows(now: LabTime): readonly MembershipRow[] {
     if (!this.isLarge) return [...this.#rows.values()];
     this.#watched ??= this.#findWatched(now);
     return this.#watched;
@@ -107,7 +107,7 @@ export class Members {
   }
 
   /** Large clusters: picks up to `count` random gossip partners that are up. */
-  partners(random: RandomStream, count: number): readonly NodeId[] {
+  gossipPartners(random: RandomStream, count: number): readonly NodeId[] {
     const { circle, places, strides } = this.#membership;
     const place = places.get(this.#self) ?? 0;
     const found: NodeId[] = [];

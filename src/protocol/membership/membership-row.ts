@@ -3,7 +3,7 @@ import type { LabTime, NodeId } from '../../base/ids';
 
 export interface MembershipRow {
   readonly node: NodeId;
-  /** 0 until the first heartbeat arrives. */
+  /** The peer's incarnation; 0 until its first heartbeat arrives. */
   incarnation: number;
   heartbeat: number;
   /** When this node last saw (incarnation, heartbeat) advance. */

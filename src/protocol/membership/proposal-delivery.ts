@@ -31,7 +31,7 @@ const fallbackAfterMs = ({ settings }: Core): number => FALLBACK_AFTER_PERIODS *
 export function sendProposals(core: Core): void {
   const { self, ringState } = core;
   const { configuration, seed } = ringState;
-  if (isDiskFull(core) && !isMember(core)) return; // it could not store its ranges and would block the change
+  if (isDiskFull(core) && !isMember(core)) return; // a joining node with a full disk could not store its ranges
   tryOtherContacts(core);
   const proposals = pendingProposals(ringState);
   if (proposals.length === 0) return;
@@ -96,7 +96,7 @@ export function tickRingRequests(core: Core): void {
   for (const request of ringState.requests) {
     const { change, abandons } = request;
     request.missingMs = includesChange(configuration, change) ? 0 : request.missingMs + settings.gossipIntervalMs;
-    if (backupsFor(core, change)[0] !== core.self) continue;
+    if (backupReceiversFor(core, change)[0] !== core.self) continue;
     if (abandons !== undefined) requestAmendment(core, { abandon: abandons });
     if (request.missingMs < fallbackAfterMs(core)) continue;
     propose(core, change, () => {
@@ -107,7 +107,7 @@ export function tickRingRequests(core: Core): void {
 }
 
 // Returns the healthy members that stay in the ring, or none if this node is not a backup or cannot reach a quorum.
-function backupsFor(core: Core, change: RingChange): readonly NodeId[] {
+function backupReceiversFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];
   if (!hasQuorum(core, nodes, (node) => isHealthy(core, node))) return [];
@@ -118,5 +118,5 @@ function backupsFor(core: Core, change: RingChange): readonly NodeId[] {
 export const hasMissingRequests = (core: Core): boolean =>
   core.ringState.requests.some(
     ({ change }) =>
-      !includesChange(core.ringState.configuration, change) && backupsFor(core, change).includes(core.self),
+      !includesChange(core.ringState.configuration, change) && backupReceiversFor(core, change).includes(core.self),
   );

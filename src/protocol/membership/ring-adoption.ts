@@ -20,7 +20,7 @@ import type { AdoptRing } from './ring-messages';
 export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: NodeId): void {
   const { ringState } = core;
   if (isDiskFull(core) || !mayAdopt(core, ring)) return; // with a full disk, keep the persisted ring
-  adopt(core, ring);
+  installRing(core, ring);
   saveRing(
     core,
     () => traceRing(core),
@@ -48,7 +48,7 @@ export function writeRing(
     () => {},
     () => {
       if (ringState.writing !== ring) return; // this node has since promised a higher term
-      adopt(core, ring);
+      installRing(core, ring);
       beforeBroadcast();
       traceRing(core);
       for (const node of otherMembers(core)) send(core, node, { kind: 'AdoptRing', ring });
@@ -62,7 +62,7 @@ export function writeRing(
 const mayAdopt = ({ ringState: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
   (!voting || ring.term >= promised) && isNewerRing(ring, configuration);
 
-function adopt(core: Core, ring: RingConfiguration): void {
+function installRing(core: Core, ring: RingConfiguration): void {
   const { ringState } = core;
   if (ring.joint?.since !== ringState.configuration.joint?.since) ringState.received.clear();
   ringState.configuration = ring;

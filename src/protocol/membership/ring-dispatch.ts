@@ -8,16 +8,21 @@ import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { Message } from '../messages';
 import { isExpired, isInitialRing, leavingNodeOf, type RingChange } from '../ring/configuration';
-import { handOffUnownedKeys, hasNothingLeft, onAcknowledgeHandOff, onHandOffKey } from '../transfer/ownership-handoff';
+import {
+  handOffUnownedKeys,
+  hasNothingToHandOff,
+  onAcknowledgeHandOff,
+  onHandOffKey,
+} from '../transfer/ownership-handoff';
 import { beginRangeTransfer, onSendRange, tickRangeStreams, transferBlockedReason } from '../transfer/range-receiver';
 import { onStreamRange } from '../transfer/range-sender';
 import type { TransferMessage } from '../transfer/transfer-messages';
 import { beginUnownedScan, hasNoUnownedKeys } from '../transfer/unowned-keys';
 import {
   advanceRing,
-  hasChanges,
+  emitLeave,
+  hasPendingChanges,
   isClaimant,
-  leave,
   onAcknowledgeRing,
   onAmendRing,
   onProposeRingChange,
@@ -121,7 +126,7 @@ export function tickRing(core: Core): void {
   if (isExpired(core.ringState.configuration, core.self)) {
     probe('expired-node-ignored');
     trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(reasonFor('removal-expired')) });
-    leave(core);
+    emitLeave(core);
     return;
   }
   requestRingFromContact(core);
@@ -134,10 +139,10 @@ export function tickRing(core: Core): void {
   traceRingChangeBlocked(core, transferBlockedReason(core));
   tickRangeStreams(core);
   handOffUnownedKeys(core);
-  if (isLeaving(core) && isRingCommitted(core) && hasNothingLeft(core)) {
+  if (isLeaving(core) && isRingCommitted(core) && hasNothingToHandOff(core)) {
     const { unreadable } = core.unownedKeys;
     if (unreadable !== undefined) trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(unreadable) });
-    leave(core);
+    emitLeave(core);
   }
 }
 
@@ -156,7 +161,7 @@ export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): bo
   return true;
 }
 
-/** An expired node needs these to learn the ring. */
+/** Messages that an expired node may still send, because it needs them to learn the ring. */
 const ELECTION_MESSAGES: ReadonlySet<Message['kind']> = new Set([
   'AdoptRing',
   'AcknowledgeRing',
@@ -175,7 +180,7 @@ const isLeaving = (core: Core): boolean =>
 export const isRingBusy = (core: Core): boolean => !isDiskFull(core) && hasRingWork(core);
 
 const hasRingWork = (core: Core): boolean =>
-  hasChanges(core) ||
+  hasPendingChanges(core) ||
   hasMissingRequests(core) ||
   !hasNoUnownedKeys(core) ||
   !isMember(core) ||

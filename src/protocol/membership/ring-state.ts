@@ -57,7 +57,7 @@ export interface NodeRingState {
    * False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins a term of its own.
    */
   voting: boolean;
-  /** See `RingBootSpec`. Such a node neither votes nor starts elections. */
+  /** True if the user has abandoned this node (see `RingBootSpec`). It then neither votes nor starts elections. */
   readonly isAbandoned: boolean;
   /**
    * Changes proposed through this node, persisted until they complete or are rejected. Bounded. They stay here even
@@ -79,7 +79,7 @@ export interface NodeRingState {
   requests: readonly (RingRequest & { missingMs: number })[];
   /** The members once all requested changes are complete. */
   finalMembers: readonly NodeId[];
-  /** For how long the current configuration has had none of `finalMembers`. */
+  /** How long the current configuration has contained none of `finalMembers`. */
   outdatedMs: number;
   /** Claimant: amendments for the next epoch. Their senders repeat them, so they are not persisted. */
   amendment: Amendment | undefined;
@@ -117,7 +117,7 @@ export interface RingRequest {
   readonly highestTerm?: number;
 }
 
-/** Beyond this limit, user requests are rejected and peers have to retry. */
+/** Limits a node's pending proposals. Beyond it, user requests are rejected and peers have to retry. */
 export const MAX_PROPOSALS = 32;
 
 /** The JSON of the record m/ring, whose field names cannot change. */

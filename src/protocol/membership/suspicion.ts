@@ -5,7 +5,7 @@
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
-import { applyHeartbeat, gossip, refute, setStatus } from './gossip';
+import { applyHeartbeat, gossip, refuteSuspicion, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
@@ -28,7 +28,7 @@ export function detectFailures(core: Core): void {
     core.isIsolated = true;
     trace(core, { kind: 'SelfDoubted', lastHeardAt: core.lastHeardAt });
   }
-  for (const row of core.members.watched(core.now)) {
+  for (const row of core.members.watchedRows(core.now)) {
     if (row.status === 'up' && isSilent(core, row)) {
       trace(core, { kind: 'NodeSuspected', of: row.node, lastRoseAt: row.lastHeartbeatAt });
       setStatus(core, row, 'suspected');
@@ -47,7 +47,7 @@ const hasReliableView = (core: Core): boolean =>
 /**
  * Returns the peers that can confirm a suspicion: all live ones or, in a large cluster, the suspect's other watchers.
  */
-function witnesses({ self, members }: Core, suspect: NodeId): readonly NodeId[] {
+function witnessesFor({ self, members }: Core, suspect: NodeId): readonly NodeId[] {
   const all = members.isLarge ? members.watchersOf(suspect) : members.others();
   return all.filter((node) => node !== self && members.isUp(node));
 }
@@ -60,7 +60,7 @@ function requestConfirmations(core: Core, row: MembershipRow): void {
     incarnation: row.incarnation,
     heartbeat: row.heartbeat,
   };
-  for (const other of witnesses(core, row.node)) send(core, other, request);
+  for (const other of witnessesFor(core, row.node)) send(core, other, request);
   send(core, row.node, request);
 }
 
@@ -68,7 +68,7 @@ export function onAskSuspicion(core: Core, from: NodeId, request: AskSuspicion):
   if (!core.members.has(from)) return;
   if (request.suspect === core.self) {
     probe('asked-about-itself');
-    refute(core, request.incarnation, from);
+    refuteSuspicion(core, request.incarnation, from);
     return;
   }
   const row = core.members.get(request.suspect);
@@ -107,7 +107,7 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     if (!isLong) return;
     probe('stale-confirmation-counted');
   }
-  const needed = Math.max(1, Math.min(core.settings.confirmations, witnesses(core, row.node).length));
+  const needed = Math.max(1, Math.min(core.settings.confirmations, witnessesFor(core, row.node).length));
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
     // Since the first confirmation, another witness may have failed, or this node's isolation may have ended.

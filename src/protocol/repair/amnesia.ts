@@ -7,7 +7,7 @@ import { type Core, trace } from '../core';
 import { rangesOf } from '../ring/ranges';
 import type { Settings } from '../settings';
 import type { DataLossCause, RebuildState, RebuildStream } from './rebuilding-state';
-import { requestTailUs } from './tombstone';
+import { maxRequestLifetimeUs } from './tombstone';
 
 /** Only `cp` mode needs rebuilding, and with N = 1 there is no replica to rebuild from. */
 export const mustRebuild = ({ consistency, n }: Settings): boolean => consistency === 'cp' && n > 1;
@@ -34,7 +34,7 @@ export const rangesFingerprint = ({ ring, self, settings }: Core): string =>
 
 /** Starts a rebuild and discards earlier progress. Called whenever data loss is detected, at start-up or later. */
 export function beginRebuilding(core: Core, because: DataLossCause): void {
-  const startsAt = core.now + requestTailUs(core.settings);
+  const startsAt = core.now + maxRequestLifetimeUs(core.settings);
   if (core.rebuilding !== undefined && core.now < core.rebuilding.startsAt) {
     core.rebuilding.startsAt = startsAt;
     return;

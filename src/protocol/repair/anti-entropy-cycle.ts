@@ -17,11 +17,11 @@ export function startAntiEntropy(core: Core, hasLostData: boolean): void {
   if (core.merkleIndex === undefined) return;
   const intervalUs = usFromMs(core.settings.antiEntropyIntervalMs);
   const part = Number(BigInt.asUintN(64, murmur3Token(utf8(core.self))) % BigInt(intervalUs));
-  setTick(core, 1 + (hasLostData ? 0 : part));
-  if (hasLostData) core.antiEntropy.urgentPairs = cycleOf(core.self, rangesOfSelf(core));
+  scheduleTick(core, 1 + (hasLostData ? 0 : part));
+  if (hasLostData) core.antiEntropy.urgentPairs = cyclePairs(core.self, ownRanges(core));
 }
 
-function setTick(core: Core, afterUs: number): void {
+function scheduleTick(core: Core, afterUs: number): void {
   core.antiEntropy.tick += 1;
   setTimer(core, afterUs, { kind: 'AntiEntropyTick', number: core.antiEntropy.tick });
 }
@@ -30,7 +30,7 @@ function setTick(core: Core, afterUs: number): void {
  * Schedules the next round relative to the start of this one. `compared`: the round completed. `found`: it repaired
  * something.
  */
-export function setNextTick(core: Core, { range, peer, beganAt }: Round, compared: boolean, found: boolean): void {
+export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, compared: boolean, found: boolean): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = found ? cycleLength(state.ranges) : Math.max(0, state.fastRoundsLeft - 1);
   const done = state.urgentPairs.find((pair) => pair.range === range && pair.peer === peer);
@@ -38,31 +38,31 @@ export function setNextTick(core: Core, { range, peer, beganAt }: Round, compare
     const others = state.urgentPairs.filter((pair) => pair !== done);
     state.urgentPairs = compared ? others : [...others, done];
   }
-  setTickAfter(core, beganAt, compared && nextUrgentPair(core) !== undefined ? 0 : intervalFraction(core));
+  scheduleTickAfter(core, beganAt, compared && nextUrgentPair(core) !== undefined ? 0 : intervalFraction(core));
 }
 
 /** Schedules the next attempt when no round could start. */
 export function waitForPeers(core: Core): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = Math.max(0, state.fastRoundsLeft - 1);
-  setTickAfter(core, core.now, intervalFraction(core));
+  scheduleTickAfter(core, core.now, intervalFraction(core));
 }
 
 const intervalFraction = (core: Core): number =>
   core.antiEntropy.fastRoundsLeft > 0 || nextUrgentPair(core) !== undefined ? FAST_INTERVAL_FRACTION : 1;
 
-function setTickAfter(core: Core, from: LabTime, part: number): void {
+function scheduleTickAfter(core: Core, from: LabTime, part: number): void {
   const gapUs = Math.round(usFromMs(core.settings.antiEntropyIntervalMs) * part);
-  setTick(core, Math.max(1, from + gapUs - core.now));
+  scheduleTick(core, Math.max(1, from + gapUs - core.now));
 }
 
-/** The next pair whose peer is healthy. */
+/** Returns the next (range, peer) pair whose peer is healthy. */
 export function nextPair(core: Core): RangePeerPair | undefined {
   const { antiEntropy: state } = core;
   if (state.ring !== core.ring) {
     state.ring = core.ring;
-    state.ranges = rangesOfSelf(core);
-    if (state.urgentPairs.length > 0) state.urgentPairs = cycleOf(core.self, state.ranges);
+    state.ranges = ownRanges(core);
+    if (state.urgentPairs.length > 0) state.urgentPairs = cyclePairs(core.self, state.ranges);
   }
   const urgent = nextUrgentPair(core);
   if (urgent !== undefined) return urgent;
@@ -78,7 +78,7 @@ export function nextPair(core: Core): RangePeerPair | undefined {
 const nextUrgentPair = (core: Core): RangePeerPair | undefined =>
   core.antiEntropy.urgentPairs.find(({ peer }) => isHealthy(core, peer));
 
-const rangesOfSelf = ({ ring, settings, self }: Core): readonly KeyRange[] => rangesOf(ring, settings.n).ofNode(self);
+const ownRanges = ({ ring, settings, self }: Core): readonly KeyRange[] => rangesOf(ring, settings.n).ofNode(self);
 
 /** Counts the (range, peer) pairs. All ranges have the same number of home replicas. */
 const cycleLength = (ranges: readonly KeyRange[]): number =>
@@ -92,5 +92,5 @@ function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): Range
   return { range, peer };
 }
 
-const cycleOf = (self: NodeId, ranges: readonly KeyRange[]): readonly RangePeerPair[] =>
+const cyclePairs = (self: NodeId, ranges: readonly KeyRange[]): readonly RangePeerPair[] =>
   Array.from({ length: cycleLength(ranges) }, (_, place) => pairAt(self, ranges, place));

@@ -13,7 +13,7 @@ import { readReplicaBatch, splitBatch } from './replica-batch';
 
 export function onCompareMerkle(core: Core, from: NodeId, request: CompareMerkle): void {
   const { round, step, level, nodes } = request;
-  const found = sameRange(core, request);
+  const found = treeIfLayoutMatches(core, request);
   const differing = found && nodes.filter(({ index, hash }) => !sameHash(found.tree.hash(level, index), hash));
   send(core, from, {
     kind: 'AnswerMerkle',
@@ -26,23 +26,23 @@ export function onCompareMerkle(core: Core, from: NodeId, request: CompareMerkle
 
 export function onListBucket(core: Core, from: NodeId, request: ListBucket): void {
   const { round, step, bucket, after, entries } = request;
-  const tree = sameRange(core, request)?.tree;
+  const tree = treeIfLayoutMatches(core, request)?.tree;
   if (tree === undefined) {
     send(core, from, { kind: 'AnswerBucket', round, step, upTo: undefined, differing: undefined, listed: 0 });
     return;
   }
-  const isWithin = (key: string, upTo: string | undefined): boolean =>
+  const isInPage = (key: string, upTo: string | undefined): boolean =>
     key > after && (upTo === undefined || key <= upTo);
-  const all = tree.list(bucket).filter(({ key }) => isWithin(key, request.upTo));
+  const all = tree.listBucket(bucket).filter(({ key }) => isInPage(key, request.upTo));
   const own = all.slice(0, MAX_KEYS_PER_LISTING);
   const upTo = own.length < all.length ? own.at(-1)?.key : request.upTo;
-  const theirs = entries.filter(({ key }) => isWithin(key, upTo));
+  const theirs = entries.filter(({ key }) => isInPage(key, upTo));
   send(core, from, {
     kind: 'AnswerBucket',
     round,
     step,
     upTo,
-    differing: differencesOf(theirs, own),
+    differing: findDifferingKeys(theirs, own),
     listed: own.length,
   });
 }
@@ -50,7 +50,7 @@ export function onListBucket(core: Core, from: NodeId, request: ListBucket): voi
 type KeyDigests = readonly { readonly key: string; readonly digest: Uint8Array }[];
 
 /** `theirs` is the initiator's list. The result is from the initiator's point of view. */
-function differencesOf(theirs: KeyDigests, own: KeyDigests): readonly DifferingKey[] {
+function findDifferingKeys(theirs: KeyDigests, own: KeyDigests): readonly DifferingKey[] {
   const ownDigests = new Map(own.map(({ key, digest }) => [key, digest]));
   const initiatorKeys = new Set(theirs.map(({ key }) => key));
   const differing: DifferingKey[] = [];
@@ -64,7 +64,7 @@ function differencesOf(theirs: KeyDigests, own: KeyDigests): readonly DifferingK
 }
 
 // Returns undefined if this node's ring lacks the range or gives it different boundaries.
-function sameRange(
+function treeIfLayoutMatches(
   core: Core,
   { range: name, layout }: CompareMerkle | ListBucket,
 ): { readonly tree: MerkleTree; readonly sizeBytes: number } | undefined {
@@ -79,7 +79,7 @@ export function onExchangeCopies(core: Core, from: NodeId, { round, step, entrie
   const responses = new Map<string, ReplicaEntry>();
   let repaired = 0;
   let outstanding = entries.length;
-  const done = (): void => {
+  const onKeyDone = (): void => {
     outstanding -= 1;
     if (outstanding > 0) return;
     const { fitting, rest } = splitBatch(entries.flatMap(({ key }) => responses.get(key) ?? []));
@@ -90,21 +90,21 @@ export function onExchangeCopies(core: Core, from: NodeId, { round, step, entrie
     if (set === undefined) {
       readReplicaBatch(core, [{ key, read: true }], ([entry]) => {
         if (entry?.set !== undefined) responses.set(key, entry);
-        done();
+        onKeyDone();
       });
       continue;
     }
     mergeIntoReplica(core, key, set, 'anti-entropy', {
-      durable(merged, changed) {
+      onDurable(merged, changed) {
         if (changed) repaired += 1;
         if (!sameSets(merged, set)) responses.set(key, { key, set: merged });
-        done();
+        onKeyDone();
       },
       // A node with a full disk can still return its own versions.
-      full(own) {
+      onNotStored(own) {
         if (!isDiskFull(core)) return;
         if (own !== undefined) responses.set(key, { key, set: own });
-        done();
+        onKeyDone();
       },
     });
   }

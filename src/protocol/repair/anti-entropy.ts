@@ -10,7 +10,7 @@ import { type NodeId, usFromMs } from '../../base/ids';
 import { type Core, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { mergeIntoReplica } from '../replica/replica';
-import { nextPair, setNextTick, waitForPeers } from './anti-entropy-cycle';
+import { nextPair, scheduleNextTick, waitForPeers } from './anti-entropy-cycle';
 import type { RangePeerPair, Round, RoundRequest } from './anti-entropy-state';
 import type { DifferingKey, MerkleNode } from './comparison';
 import type { MerkleIndex } from './merkle-index';
@@ -63,11 +63,11 @@ function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: Range
   };
   core.antiEntropy.round = round;
   const buckets = core.settings.merkleBuckets;
-  trace(core, { kind: 'AntiEntropyStarted', ...nameOf(round), keys: tree.keys, buckets });
-  compare(core, round, 0, [{ index: 0, hash: tree.hash(0, 0) }]);
+  trace(core, { kind: 'AntiEntropyStarted', ...roundFields(round), keys: tree.keys, buckets });
+  requestHashComparison(core, round, 0, [{ index: 0, hash: tree.hash(0, 0) }]);
 }
 
-const nameOf = ({ round, peer, range }: Round): { round: string; peer: NodeId; range: string } => ({
+const roundFields = ({ round, peer, range }: Round): { round: string; peer: NodeId; range: string } => ({
   round,
   peer,
   range: range.name,
@@ -76,7 +76,7 @@ const nameOf = ({ round, peer, range }: Round): { round: string; peer: NodeId; r
 const treeOf = (core: Core, round: Round): MerkleTree | undefined =>
   core.merkleIndex?.treeFor(round.ring, round.range).tree;
 
-function compare(core: Core, round: Round, level: number, nodes: readonly MerkleNode[]): void {
+function requestHashComparison(core: Core, round: Round, level: number, nodes: readonly MerkleNode[]): void {
   round.nodes = nodes;
   round.hashes += nodes.length;
   const { name, layout } = round.range;
@@ -127,10 +127,10 @@ export function onRoundResponse(core: Core, from: NodeId, response: AnswerMerkle
   }
   switch (response.kind) {
     case 'AnswerMerkle':
-      if (pendingRequest.kind === 'CompareMerkle') onHashes(core, round, pendingRequest.level, response);
+      if (pendingRequest.kind === 'CompareMerkle') onMerkleResponse(core, round, pendingRequest.level, response);
       return;
     case 'AnswerBucket':
-      if (pendingRequest.kind === 'ListBucket') onList(core, round, pendingRequest.entries, response);
+      if (pendingRequest.kind === 'ListBucket') onBucketResponse(core, round, pendingRequest.entries, response);
       return;
     case 'ReturnCopies':
       onReturnedVersions(core, round, response);
@@ -140,7 +140,7 @@ export function onRoundResponse(core: Core, from: NodeId, response: AnswerMerkle
   }
 }
 
-function onHashes(core: Core, round: Round, level: number, { differing, rangeBytes }: AnswerMerkle): void {
+function onMerkleResponse(core: Core, round: Round, level: number, { differing, rangeBytes }: AnswerMerkle): void {
   round.fullCopyBytes = Math.max(round.fullCopyBytes, rangeBytes);
   const tree = treeOf(core, round);
   if (differing === undefined || tree === undefined) {
@@ -152,7 +152,7 @@ function onHashes(core: Core, round: Round, level: number, { differing, rangeByt
     const mine = hashText(hash);
     return { index, mine, theirs: theirs.has(index) ? hashText(theirs.get(index)) : mine };
   });
-  trace(core, { kind: 'MerkleLevelCompared', ...nameOf(round), level, nodes });
+  trace(core, { kind: 'MerkleLevelCompared', ...roundFields(round), level, nodes });
   const next =
     core.overrides?.merkleDiff?.(nodes, level) ??
     differing.flatMap(({ index }) => (level === tree.depth ? index : [2 * index, 2 * index + 1]));
@@ -162,10 +162,10 @@ function onHashes(core: Core, round: Round, level: number, { differing, rangeByt
   }
   if (level === tree.depth) {
     round.buckets = next;
-    listNext(core, round);
+    listNextBucket(core, round);
     return;
   }
-  compare(
+  requestHashComparison(
     core,
     round,
     level + 1,
@@ -173,14 +173,14 @@ function onHashes(core: Core, round: Round, level: number, { differing, rangeByt
   );
 }
 
-function listNext(core: Core, round: Round): void {
+function listNextBucket(core: Core, round: Round): void {
   const [bucket] = round.buckets;
   const tree = treeOf(core, round);
   if (bucket === undefined || tree === undefined) {
     endRound(core, round, 'exchanged');
     return;
   }
-  const all = tree.list(bucket).filter(({ key }) => key > round.after);
+  const all = tree.listBucket(bucket).filter(({ key }) => key > round.after);
   const entries = all.slice(0, MAX_KEYS_PER_LISTING);
   const upTo = entries.length < all.length ? entries.at(-1)?.key : undefined;
   const { name, layout } = round.range;
@@ -197,7 +197,7 @@ function listNext(core: Core, round: Round): void {
   });
 }
 
-function onList(
+function onBucketResponse(
   core: Core,
   round: Round,
   mine: readonly { readonly key: string }[],
@@ -211,16 +211,16 @@ function onList(
   round.keys += keys;
   round.upTo = upTo;
   round.differing = differing;
-  trace(core, { kind: 'BucketsExchanged', ...nameOf(round), buckets: round.buckets.slice(0, 1), keys, differing });
-  exchangeNext(core, round);
+  trace(core, { kind: 'BucketsExchanged', ...roundFields(round), buckets: round.buckets.slice(0, 1), keys, differing });
+  exchangeNextBatch(core, round);
 }
 
 /** Sends the local versions of the next differing keys, or requests the next listing if none are left. */
-function exchangeNext(core: Core, round: Round): void {
+function exchangeNextBatch(core: Core, round: Round): void {
   if (round.differing.length === 0) {
     if (round.upTo === undefined) round.buckets = round.buckets.slice(1);
     round.after = round.upTo ?? '';
-    listNext(core, round);
+    listNextBucket(core, round);
     return;
   }
   const next = round.differing.slice(0, MAX_KEYS_PER_EXCHANGE);
@@ -239,21 +239,21 @@ function onReturnedVersions(core: Core, round: Round, { entries, repaired, left 
   const theirs = entries.filter((entry): entry is ReplicaEntry & Required<ReplicaEntry> => entry.set !== undefined);
   let outstanding = theirs.length;
   if (outstanding === 0) {
-    exchangeNext(core, round);
+    exchangeNextBatch(core, round);
     return;
   }
-  const done = (): void => {
+  const onKeyDone = (): void => {
     outstanding -= 1;
-    if (outstanding === 0 && core.antiEntropy.round === round) exchangeNext(core, round);
+    if (outstanding === 0 && core.antiEntropy.round === round) exchangeNextBatch(core, round);
   };
   for (const { key, set } of theirs) {
     if (set === undefined) continue;
     mergeIntoReplica(core, key, set, 'anti-entropy', {
-      durable(_, changed) {
+      onDurable(_, changed) {
         if (changed) round.repairedHere += 1;
-        done();
+        onKeyDone();
       },
-      full: done, // a later round retries the key
+      onNotStored: onKeyDone, // a later round retries the key
     });
   }
 }
@@ -262,7 +262,7 @@ function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 's
   const { hashes, keys, repairedHere, repairedThere, sentBytes, fullCopyBytes } = round;
   trace(core, {
     kind: 'AntiEntropyEnded',
-    ...nameOf(round),
+    ...roundFields(round),
     outcome,
     repairedHere,
     repairedThere,
@@ -272,5 +272,5 @@ function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 's
     fullCopyBytes,
   });
   core.antiEntropy.round = undefined;
-  setNextTick(core, round, outcome === 'agreed' || outcome === 'exchanged', repairedHere + repairedThere > 0);
+  scheduleNextTick(core, round, outcome === 'agreed' || outcome === 'exchanged', repairedHere + repairedThere > 0);
 }

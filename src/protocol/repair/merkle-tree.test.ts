@@ -97,7 +97,7 @@ describe('rule 29: a Merkle tree', () => {
   it('lists a bucket in the order of its keys', () => {
     const tree = new MerkleTree(4);
     for (const key of ['b', 'a', 'c']) tree.put(2, key, replicaDigest(key, { clock: EMPTY_CLOCK, siblings: [] }));
-    expect(tree.list(2).map(({ key }) => key)).toEqual(['a', 'b', 'c']);
-    expect(tree.list(1)).toEqual([]);
+    expect(tree.listBucket(2).map(({ key }) => key)).toEqual(['a', 'b', 'c']);
+    expect(tree.listBucket(1)).toEqual([]);
   });
 });

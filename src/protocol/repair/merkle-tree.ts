@@ -103,7 +103,7 @@ export class MerkleTree {
   }
 
   /** A bucket's keys with their digests, in the order of the keys. */
-  list(bucket: number): readonly { readonly key: string; readonly digest: Uint8Array }[] {
+  listBucket(bucket: number): readonly { readonly key: string; readonly digest: Uint8Array }[] {
     const digests = this.#buckets.get(bucket)?.digests ?? [];
     return [...digests]
       .map(([key, digest]) => ({ key, digest: digest.slice() }))
@@ -115,13 +115,13 @@ export class MerkleTree {
     if (known !== undefined) return known;
     const hash =
       node >= this.#width
-        ? this.#leaf(node - this.#width)
-        : parentOf(this.#hashAt(2 * node), this.#hashAt(2 * node + 1));
+        ? this.#leafHash(node - this.#width)
+        : parentHash(this.#hashAt(2 * node), this.#hashAt(2 * node + 1));
     this.#hashes[node] = hash;
     return hash;
   }
 
-  #leaf(bucket: number): Uint8Array {
+  #leafHash(bucket: number): Uint8Array {
     const at = this.#buckets.get(bucket);
     return at === undefined ? EMPTY : sha256Of(at.sum);
   }
@@ -133,7 +133,7 @@ export class MerkleTree {
   }
 }
 
-const parentOf = (left: Uint8Array, right: Uint8Array): Uint8Array =>
+const parentHash = (left: Uint8Array, right: Uint8Array): Uint8Array =>
   left === EMPTY && right === EMPTY ? EMPTY : sha256Of(left, right);
 
 function xorInto(sum: Uint8Array, digest: Uint8Array): void {

@@ -20,13 +20,13 @@ export function sizeOfMessage(message: RoundMessage): number {
     case 'AnswerMerkle':
       return HEADER_BYTES + (message.differing ?? []).length * (INDEX_BYTES + HASH_BYTES);
     case 'ListBucket':
-      return HEADER_BYTES + total(message.entries, ({ key }) => keyBytes(key) + HASH_BYTES);
+      return HEADER_BYTES + sumSizes(message.entries, ({ key }) => keyBytes(key) + HASH_BYTES);
     case 'AnswerBucket':
-      return HEADER_BYTES + total(message.differing ?? [], ({ key }) => keyBytes(key) + 1);
+      return HEADER_BYTES + sumSizes(message.differing ?? [], ({ key }) => keyBytes(key) + 1);
     case 'ExchangeCopies':
-      return HEADER_BYTES + total(message.entries, entryBytes);
+      return HEADER_BYTES + sumSizes(message.entries, entryBytes);
     case 'ReturnCopies':
-      return HEADER_BYTES + total(message.entries, entryBytes) + total(message.left, keyBytes);
+      return HEADER_BYTES + sumSizes(message.entries, entryBytes) + sumSizes(message.left, keyBytes);
   }
 }
 
@@ -36,5 +36,5 @@ export const entryBytes = ({ key, set }: Extract<Message, { kind: 'ExchangeCopie
 
 const keyBytes = (key: string): number => utf8(key).length + 1;
 
-const total = <T>(items: readonly T[], size: (item: T) => number): number =>
+const sumSizes = <T>(items: readonly T[], size: (item: T) => number): number =>
   items.reduce((sum, item) => sum + size(item), 0);

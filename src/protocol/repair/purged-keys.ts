@@ -21,9 +21,9 @@ const preventsResurrection = ({ tombstoneReap }: Settings): boolean => tombstone
 
 /** Remembers a purged tombstone. Returns the records to write in the same batch as the purge. */
 export const rememberPurged = (core: Core, key: string, tombstone: VersionSet): readonly WriteEntry[] =>
-  remember(core, key, { tombstone, at: core.now, changes: core.ringState.configuration.changes.length });
+  recordPurge(core, key, { tombstone, at: core.now, changes: core.ringState.configuration.changes.length });
 
-function remember(core: Core, key: string, purge: PurgedKey): readonly WriteEntry[] {
+function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteEntry[] {
   const { purgedKeys } = core;
   const known = purgedKeys.get(key);
   const tombstone = known === undefined ? purge.tombstone : core.versioning.merge(known.tombstone, purge.tombstone);
@@ -77,7 +77,7 @@ export function purgesToPassOn(core: Core): (readonly [key: string, purge: Purge
 /** Adds the entries of a previous owner. Returns the records to write. */
 export function inheritPurges(core: Core, purges: readonly (readonly [string, PurgedKey])[]): readonly WriteEntry[] {
   if (purges.length > 0) probe('purges-inherited');
-  return purges.flatMap(([key, purge]) => remember(core, key, purge));
+  return purges.flatMap(([key, purge]) => recordPurge(core, key, purge));
 }
 
 /** Restores the list from recovered records, oldest first. */
@@ -117,7 +117,7 @@ export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): Ve
  * Removes the versions that a purged tombstone had deleted, and merges in its clock. If none remain, restores the
  * tombstone, unless `existing` holds other versions of the key, which have replaced it.
  */
-export function withoutDeleted(
+export function withoutDeletedSiblings(
   core: Core,
   tombstone: VersionSet | undefined,
   set: VersionSet,

@@ -6,7 +6,7 @@ import { type Core, send, trace } from '../core';
 import { mergeIntoReplica } from '../replica/replica';
 import { sameSets, type VersionSet } from '../versions/version-set';
 
-const staleness = (found: VersionSet | undefined) => (found === undefined ? 'nothing' : 'older');
+const stalenessOf = (found: VersionSet | undefined) => (found === undefined ? 'nothing' : 'older');
 
 /** Sends the untruncated clock; each replica truncates it when storing (rule 14). */
 export function repairReplicas(core: Core, request: CoordinatedRequest, merged: VersionSet): void {
@@ -18,7 +18,7 @@ export function repairReplicas(core: Core, request: CoordinatedRequest, merged: 
     const isStale =
       state === 'acknowledged' && isOwner(request, slot) && (found === undefined || !sameSets(found, stored));
     if (!(custom?.includes(node) ?? isStale)) continue;
-    const had = isStale ? staleness(found) : undefined;
+    const had = isStale ? stalenessOf(found) : undefined;
     trace(core, { kind: 'ReadRepairSent', request: request.request, key: request.key, to: node, had });
     if (node === core.self) mergeIntoReplica(core, request.key, merged, 'read-repair', {});
     else send(core, node, { kind: 'RepairReplica', key: request.key, set: merged });

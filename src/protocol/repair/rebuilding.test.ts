@@ -62,7 +62,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
     };
     expect(answerAfter([])).toBe(1);
     const removed = { kind: 'remove', node: nodeId('n1') } as const;
-    expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 1 } }])).toBe(1); // same members
+    expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 1 } }])).toBe(1); // a new epoch with the same members
     expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 2, changes: [removed] } }])).toBe(0);
   });
 

@@ -55,7 +55,7 @@ export function onSendCopies(core: Core, from: NodeId, batch: SendCopies): void 
   stream.storing = true;
   if (batch.isIncomplete) stream.isIncomplete = true;
   let left = batch.records.length + 1;
-  const durable = (): void => {
+  const onDurable = (): void => {
     left -= 1;
     if (left > 0 || core.rebuilding !== rebuilding) return;
     Object.assign(stream, { storing: false, requestedAt: undefined, after: batch.next ?? stream.after });
@@ -65,13 +65,13 @@ export function onSendCopies(core: Core, from: NodeId, batch: SendCopies): void 
     else requestBatch(core, rebuilding, from, stream);
   };
   // If a key cannot be stored, the batch does not complete and is requested again.
-  const full = (): void => {
+  const onNotStored = (): void => {
     stream.storing = false;
   };
-  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'rebuilt', { durable, full });
+  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'rebuilt', { onDurable, onNotStored });
   const floor = adoptFloor(core, batch.counterFloor);
-  if (floor.length === 0) durable();
-  else write(core, floor, () => {}, durable);
+  if (floor.length === 0) onDurable();
+  else write(core, floor, () => {}, onDurable);
 }
 
 function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
@@ -80,7 +80,7 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
   rebuilding.hasOwned = rangesOf(ring, settings.n)
     .ofNode(self)
     .every(({ homeReplicas }) =>
-      hasEnough(
+      hasEnoughSources(
         core,
         rebuilding,
         homeReplicas.filter((node) => node !== self),
@@ -115,7 +115,11 @@ function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings 
   return !hasAllSources || movesBetween(ring, nextRing, settings.n).maxNewOwners >= Math.min(settings.r, settings.w);
 }
 
-function hasEnough({ settings, ringState }: Core, { streams }: RebuildState, owners: readonly NodeId[]): boolean {
+function hasEnoughSources(
+  { settings, ringState }: Core,
+  { streams }: RebuildState,
+  owners: readonly NodeId[],
+): boolean {
   const { n, r, w } = settings;
   const others = owners.filter(
     (node) => streams.get(node)?.ended || !ringState.configuration.abandoned?.includes(node),

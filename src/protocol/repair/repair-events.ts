@@ -20,7 +20,7 @@ export type RepairEvent =
       readonly round: string;
       readonly peer: NodeId;
       readonly range: string;
-      /** 0 is the root; the last level's nodes are the buckets. */
+      /** The tree level: 0 is the root, and the last level's nodes are the buckets. */
       readonly level: number;
       readonly nodes: readonly ComparedNode[];
     }
@@ -46,9 +46,9 @@ export type RepairEvent =
       readonly outcome: 'agreed' | 'exchanged' | 'silent' | 'other-ring';
       readonly repairedHere: number;
       readonly repairedThere: number;
-      /** Tree nodes compared. */
+      /** The number of tree nodes compared. */
       readonly hashes: number;
-      /** Keys listed. */
+      /** The number of keys listed. */
       readonly keys: number;
       /** The estimated bytes sent by both sides. */
       readonly sentBytes: number;

@@ -64,7 +64,7 @@ export interface AnswerBucket extends RoundStep {
   readonly kind: 'AnswerBucket';
   /** The last key compared, at most the requested `upTo`; undefined at the end of the bucket. */
   readonly upTo: string | undefined;
-  /** From the initiator's point of view; undefined if the responder has a different ring. */
+  /** The differing keys, from the initiator's point of view; undefined if the responder has a different ring. */
   readonly differing: readonly DifferingKey[] | undefined;
   /** The number of the responder's keys in the compared interval. */
   readonly listed: number;
@@ -107,11 +107,11 @@ export interface SendCopies {
   readonly rebuilding: string;
   readonly after: string;
   readonly records: readonly { readonly key: string; readonly set: VersionSet }[];
-  /** See `SendRange.next`. */
+  /** The cursor for the next batch; undefined at the end. */
   readonly next: string | undefined;
   /** True if the sender has also lost data. */
   readonly isIncomplete: boolean;
-  /** See `SendRange.counterFloor`. */
+  /** The sender's counter floor (counter-floor.ts). */
   readonly counterFloor: number;
 }
 

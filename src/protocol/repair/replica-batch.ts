@@ -16,7 +16,7 @@ export function readReplicaBatch(
 ): void {
   const entries: ReplicaEntry[] = wanted.map(({ key }) => ({ key, set: undefined }));
   let outstanding = 1;
-  const done = (): void => {
+  const onReadDone = (): void => {
     outstanding -= 1;
     if (outstanding === 0) then(entries);
   };
@@ -30,10 +30,10 @@ export function readReplicaBatch(
       } else {
         treatAsAbsent(core, key, result);
       }
-      done();
+      onReadDone();
     });
   });
-  done();
+  onReadDone();
 }
 
 /** Splits off as many entries as fit in one message, and at least one. */

@@ -21,7 +21,7 @@ export class TombstoneIndex {
   #queue = new TinyQueue<ScheduledPurge>([], byTime);
   #notBefore = 0;
 
-  /** Makes no tombstone ready before `time`. A restarted node does not know how long it has held each one. */
+  /** Prevents all purges before `time`, because a restarted node does not know how long it has held each tombstone. */
   holdUntil(time: number): void {
     this.#notBefore = time;
   }

@@ -60,15 +60,15 @@ export function purgeTombstones(core: Core): void {
 function purgeUnconfirmed(core: Core, key: string): void {
   if (mustHandOff(core, key)) {
     probe('purge-awaits-handoff');
-    postpone(core, key);
+    postponePurge(core, key);
     return;
   }
   purgeLocally(core, key, undefined, 'grace-only', (gone) => {
-    if (!gone) postpone(core, key);
+    if (!gone) postponePurge(core, key);
   });
 }
 
-const postpone = (core: Core, key: string): void =>
+const postponePurge = (core: Core, key: string): void =>
   core.tombstones.postpone(key, core.now + usFromMs(core.settings.suspectAfterMs));
 
 // Only the first home replica leads, so purges of a key never overlap. Another replica that still has the tombstone
@@ -80,7 +80,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
   const readyFor = core.now - (core.tombstones.readyAt(key) ?? Number.POSITIVE_INFINITY);
   const [first] = homeReplicas;
   const delayUs = first === core.self ? 0 : NON_LEADER_WAIT_PERIODS * usFromMs(core.settings.suspectAfterMs);
-  postpone(core, key);
+  postponePurge(core, key);
   if (core.ringState.configuration.joint !== undefined || readyFor < delayUs) return;
   if (!homeReplicas.includes(core.self) || !participants.every((node) => isHealthy(core, node))) return;
   read(core, [dataKey(key)], (result) => {
@@ -90,8 +90,8 @@ function tryConfirmedPurge(core: Core, key: string): void {
     }
     const [bytes] = result.values;
     const set = bytes === undefined ? undefined : decodeSet(bytes);
-    if (set === undefined || !isTombstone(set) || core.purges.inProgress.has(key) || keepsHint(core, key)) return;
-    const layout = layoutOf(core, key);
+    if (set === undefined || !isTombstone(set) || core.purges.inProgress.has(key) || holdsHintFor(core, key)) return;
+    const layout = rangeLayoutOf(core, key);
     if (first === core.self) leadPurge(core, key, set, layout, participants);
     else if (first !== undefined) send(core, first, { kind: 'ConfirmTombstone', key, number: 0, layout, set });
   });
@@ -148,31 +148,31 @@ export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layo
   }
   if (!isHomeReplica(core, key)) {
     read(core, [dataKey(key)], (result) =>
-      respond(result.kind === 'Read' && result.values[0] === undefined && !keepsHint(core, key)),
+      respond(result.kind === 'Read' && result.values[0] === undefined && !holdsHintFor(core, key)),
     );
     return;
   }
   const wasReady = (core.tombstones.readyAt(key) ?? Number.POSITIVE_INFINITY) <= core.now;
   mergeIntoReplica(core, key, set, 'reaping', {
-    durable(merged, changed) {
-      respond(wasReady && !changed && sameSets(merged, set) && !keepsHint(core, key));
+    onDurable(merged, changed) {
+      respond(wasReady && !changed && sameSets(merged, set) && !holdsHintFor(core, key));
     },
   });
 }
 
-const keepsHint = ({ hints }: Core, key: string): boolean => hints.ownersOf(key).length > 0;
+const holdsHintFor = ({ hints }: Core, key: string): boolean => hints.ownersOf(key).length > 0;
 
 /**
  * Returns a fingerprint of the key's range and the membership. The number of completed changes identifies the
  * membership. It includes `expired`, so that a node evicts an entry only when all members ignore the expired nodes.
  */
-function layoutOf({ ring, ringState, settings }: Core, key: string): string {
+function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string {
   const { changes, expired = 0 } = ringState.configuration;
   return `${changes.length} ${expired} ${rangesOf(ring, settings.n).rangeOf(ring.tokenOf(key)).layout}`;
 }
 
 const isSameRange = (core: Core, key: string, layout: string): boolean =>
-  core.ringState.configuration.joint === undefined && layoutOf(core, key) === layout;
+  core.ringState.configuration.joint === undefined && rangeLayoutOf(core, key) === layout;
 
 const isHomeReplica = (core: Core, key: string): boolean =>
   core.ring.preference(core.ring.tokenOf(key), core.settings.n).includes(core.self);
@@ -231,7 +231,7 @@ function purgeLocally(
   because: 'confirmed' | 'grace-only',
   then: (gone: boolean) => void,
 ): void {
-  const remove = (lock: LockedKey): void => {
+  const purgeUnderLock = (lock: LockedKey): void => {
     const finish = (gone: boolean): void => lock.whenFree(() => then(gone));
     lock.read([dataKey(key)], (result) => {
       if (result.kind !== 'Read') {
@@ -259,5 +259,5 @@ function purgeLocally(
       finish(true);
     });
   };
-  withKeyLock(core, key, remove, () => then(false));
+  withKeyLock(core, key, purgeUnderLock, () => then(false));
 }

@@ -10,7 +10,7 @@ export const isTombstone = ({ siblings }: VersionSet): boolean =>
  * How long a request's data can stay in flight: the request timeout plus its final messages and hints. Links slower
  * than the timeouts can exceed this.
  */
-export const requestTailUs = ({ requestTimeoutMs, replicaTimeoutMs }: Core['settings']): number =>
+export const maxRequestLifetimeUs = ({ requestTimeoutMs, replicaTimeoutMs }: Core['settings']): number =>
   usFromMs(requestTimeoutMs + 2 * replicaTimeoutMs);
 
 /** Returns the earliest purge time of a tombstone that is stored or recovered now. */
@@ -22,6 +22,6 @@ export function earliestPurgeTime(core: Core, { clock, siblings }: VersionSet): 
   );
   const graceOver = usFromMs(deletedMs + core.settings.tombstoneGraceMs);
   if (core.settings.tombstoneReap === 'grace-only') return graceOver;
-  const tail = requestTailUs(core.settings);
+  const tail = maxRequestLifetimeUs(core.settings);
   return Math.max(graceOver, core.now) + tail;
 }

@@ -53,11 +53,11 @@ export function treatAsAbsent(core: Core, key: string, result: StorageResult): v
   if (!mustRebuild(core.settings)) return;
   persistDataLoss(core, recordDataLoss(core, [reasonOf(result)]));
   if (isDiskFull(core)) return;
-  const discard = (lock: LockedKey): void =>
+  const discardIfStillUnreadable = (lock: LockedKey): void =>
     lock.read([dataKey(key)], (again) => {
       if (again.kind !== 'Read') discardUnreadable(lock, 'copy', again);
     });
-  withKeyLock(core, key, discard, () => {}); // queued work on the key will hit the same error
+  withKeyLock(core, key, discardIfStillUnreadable, () => {}); // queued work on the key will hit the same error
 }
 
 type Scanned = Extract<StorageResult, { readonly kind: 'Scanned' }>;

@@ -21,11 +21,11 @@ export function writeReplica(
   const { core, key } = lock;
   if (set !== undefined) trackIfUnowned(core, key);
   const entry = { key: dataKey(key), value: set === undefined ? undefined : encodeSet(set) };
-  const emit = (): void => {
+  const emitWritten = (): void => {
     release();
     if (set !== undefined) traceResurrection(core, key, set);
   };
-  lock.write([entry, ...also], emit, () => {
+  lock.write([entry, ...also], emitWritten, () => {
     core.unreadableKeys.delete(key);
     if (set === undefined) core.merkleIndex?.delete(key);
     else core.merkleIndex?.put(key, set, entry.value?.length ?? 0);

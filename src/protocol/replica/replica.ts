@@ -11,7 +11,7 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { isOutdated, isOutdatedWrite } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAmnesiac } from '../repair/amnesia';
-import { purgedTombstone, withoutDeleted } from '../repair/purged-keys';
+import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadable, traceUnreadable, treatAsAbsent } from '../repair/unreadable-records';
 import { raiseFloor } from '../versions/counter-floor';
@@ -22,12 +22,13 @@ import { reindexReplica, writeReplica } from './replica-store';
 
 export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, set, hintFor }: ReplicatePut): void {
   const acknowledge = (): void => send(core, from, { kind: 'AcknowledgePut', request, key });
-  const refused = (): boolean => rejectIf(isOutdatedWrite(core, ring), core, from, request);
+  const shouldCancel = (): boolean => rejectIfOutdated(isOutdatedWrite(core, ring), core, from, request);
   const rejectWrite = (): void => send(core, from, { kind: 'RefuseWrite', request });
-  const full = (): void => {
+  const onNotStored = (): void => {
     if (isDiskFull(core)) rejectWrite();
   };
-  if (hintFor === undefined) mergeIntoReplica(core, key, set, 'replicated', { release: acknowledge, refused, full });
+  if (hintFor === undefined)
+    mergeIntoReplica(core, key, set, 'replicated', { release: acknowledge, shouldCancel, onNotStored });
   else if (isDiskFull(core)) rejectWrite();
   else
     mergeIntoHint(core, hintFor, key, set, {
@@ -48,7 +49,7 @@ export function onDeliverHint(core: Core, from: NodeId, { key, set }: DeliverHin
 
 export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: ReadReplica): void {
   readReplicaAndHints(core, key, (set) => {
-    if (rejectIf(isOutdated(core, ring), core, from, request)) return;
+    if (rejectIfOutdated(isOutdated(core, ring), core, from, request)) return;
     if (isAmnesiac(core)) send(core, from, { kind: 'RefuseRead', request });
     else send(core, from, { kind: 'ReturnReplica', request, key, set, purged: purgedTombstone(core, key) });
   });
@@ -56,7 +57,7 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
 
 // Checked just before responding or writing, so that an outdated coordinator is rejected even if the ring changed
 // during a disk read.
-function rejectIf(outdated: boolean, core: Core, from: NodeId, request: RequestId): boolean {
+function rejectIfOutdated(outdated: boolean, core: Core, from: NodeId, request: RequestId): boolean {
   if (!outdated) return false;
   send(core, from, { kind: 'RefuseOutdated', request, ring: core.ringState.configuration });
   return true;
@@ -64,18 +65,18 @@ function rejectIf(outdated: boolean, core: Core, from: NodeId, request: RequestI
 
 /**
  * Callbacks of `mergeIntoReplica`. `release` receives the untruncated clock, and its outputs are held until the merge
- * is durable. `durable` runs after that. If the merge changes nothing, neither waits for a write.
+ * is durable. `onDurable` runs after that. If the merge changes nothing, neither waits for a write.
  */
 export interface MergeCallbacks {
   readonly release?: (seen: VersionSet['clock']) => void;
-  readonly durable?: (merged: VersionSet, changed: boolean) => void;
+  readonly onDurable?: (merged: VersionSet, changed: boolean) => void;
   /** Called just before the write. Returning true cancels the merge and skips the other callbacks. */
-  readonly refused?: () => boolean;
+  readonly shouldCancel?: () => boolean;
   /**
-   * Called instead of `release` and `durable` if the key's lock queue or the disk is full. With a full disk it receives
+   * Called instead of `release` and `onDurable` if the key's lock queue or the disk is full. With a full disk it receives
    * the stored versions. If omitted, the sender retries or times out.
    */
-  readonly full?: (own: VersionSet | undefined) => void;
+  readonly onNotStored?: (own: VersionSet | undefined) => void;
 }
 
 export function mergeIntoReplica(
@@ -83,26 +84,26 @@ export function mergeIntoReplica(
   key: string,
   set: VersionSet,
   cause: StoreCause,
-  { release, durable, refused, full }: MergeCallbacks,
+  { release, onDurable, shouldCancel, onNotStored }: MergeCallbacks,
 ): void {
-  const mergeIn = (lock: LockedKey): void =>
-    readOwn(lock, (own) => {
-      if (refused?.() === true) return;
+  const mergeUnderLock = (lock: LockedKey): void =>
+    readOwnReplica(lock, (own) => {
+      if (shouldCancel?.() === true) return;
       const untruncated = core.versioning.merge(
         own ?? EMPTY_SET,
-        withoutDeleted(core, purgedTombstone(core, key), set, own),
+        withoutDeletedSiblings(core, purgedTombstone(core, key), set, own),
       );
       const { set: merged, emitTruncation } = truncateForStorage(core, key, untruncated);
       if (own !== undefined && sameSets(own, merged) && !core.unreadableKeys.has(key)) {
         probe('nothing-new');
         reindexReplica(core, key, own);
         release?.(untruncated.clock);
-        lock.whenFree(() => durable?.(merged, false));
+        lock.whenFree(() => onDurable?.(merged, false));
         return;
       }
       if (isDiskFull(core)) {
         probe('not-stored-on-full-disk');
-        lock.whenFree(() => full?.(own));
+        lock.whenFree(() => onNotStored?.(own));
         return;
       }
       const overruled = core.versioning.overruled(own ?? EMPTY_SET, set);
@@ -120,9 +121,9 @@ export function mergeIntoReplica(
         release?.(untruncated.clock);
       };
       writeReplica(lock, merged, emitStored, raiseFloor(core, untruncated.clock, merged.clock));
-      lock.whenFree(() => durable?.(merged, true));
+      lock.whenFree(() => onDurable?.(merged, true));
     });
-  withKeyLock(core, key, mergeIn, () => full?.(undefined));
+  withKeyLock(core, key, mergeUnderLock, () => onNotStored?.(undefined));
 }
 
 /** Stores versions as a hint for `owner`, unless the hint limit is reached. */
@@ -133,7 +134,7 @@ export function mergeIntoHint(
   set: VersionSet,
   { stored, refused }: { readonly stored: () => void; readonly refused: () => void },
 ): void {
-  const keep = (lock: LockedKey): void => {
+  const mergeUnderLock = (lock: LockedKey): void => {
     lock.read([hintKey(owner, key)], (result) => {
       if (result.kind !== 'Read') {
         discardUnreadable(lock, 'hint', result, () => storeHint(EMPTY_SET));
@@ -154,15 +155,15 @@ export function mergeIntoHint(
       const kept = core.versioning.merge(held, set);
       const overruled = core.versioning.overruled(held, set);
       const { value, event } = hintToStore(core, owner, key, held, kept);
-      const release = (): void => {
+      const emitHintStored = (): void => {
         trace(core, event());
         traceOverruled(core, key, overruled);
         stored();
       };
-      lock.write([{ key: hintKey(owner, key), value }], release);
+      lock.write([{ key: hintKey(owner, key), value }], emitHintStored);
     }
   };
-  withKeyLock(core, key, keep, refused);
+  withKeyLock(core, key, mergeUnderLock, refused);
 }
 
 /** Reads and merges the local replica and all hints for a key. Yields undefined if there are none. */
@@ -172,7 +173,7 @@ export function readReplicaAndHints(core: Core, key: string, then: (set: Version
   const mergeRecords = (values: readonly (Uint8Array | undefined)[]): void => {
     const [own, ...hints] = values;
     if (hints.length === 0) {
-      then(own === undefined ? undefined : decodeSet(own)); // the common case
+      then(own === undefined ? undefined : decodeSet(own)); // the common case: the key has no hints
       return;
     }
     if (own !== undefined && hints.some((bytes) => bytes !== undefined)) probe('own-copy-and-hint');
@@ -182,12 +183,12 @@ export function readReplicaAndHints(core: Core, key: string, then: (set: Version
   };
   read(core, keys, (result) => {
     if (result.kind === 'Read') mergeRecords(result.values);
-    else readEach(core, key, keys, mergeRecords);
+    else readEachRecord(core, key, keys, mergeRecords);
   });
 }
 
 // Rereads the records one by one after a failed batch read, so that only the damaged one is treated as absent.
-function readEach(
+function readEachRecord(
   core: Core,
   key: string,
   records: readonly string[],
@@ -199,14 +200,14 @@ function readEach(
     read(core, [record], (result) => {
       if (result.kind === 'Read') values[i] = result.values[0];
       else if (i === 0) treatAsAbsent(core, key, result);
-      else traceUnreadable(core, key, 'hint', result); // the next delivery attempt drops it
+      else traceUnreadable(core, key, 'hint', result); // the next delivery attempt drops the unreadable hint
       left -= 1;
       if (left === 0) then(values);
     });
   });
 }
 
-function readOwn(lock: LockedKey, then: (own: VersionSet | undefined) => void): void {
+function readOwnReplica(lock: LockedKey, then: (own: VersionSet | undefined) => void): void {
   const { core, key } = lock;
   lock.read([dataKey(key)], (result) => {
     if (result.kind !== 'Read') {

@@ -17,7 +17,7 @@ export type RingChange =
   /** The new node inherits a member's ring positions. With equal capacity it takes over exactly the same ranges. */
   | { readonly kind: 'replace'; readonly node: NodeId; readonly member: NodeSettings };
 
-/** Ordered by term, then by epoch. */
+/** The version of a ring configuration, ordered by term and then by epoch. */
 export interface RingVersion {
   readonly term: number;
   readonly epoch: number;
@@ -49,13 +49,14 @@ export interface RingConfiguration extends RingVersion {
 }
 
 /**
- * A ring member. Its tokens are hashed from `seat`, which is its own name or is inherited from the node it replaced.
+ * A ring member. Its tokens are hashed from `tokenSeed`, which is its own name or is inherited from the node it
+ * replaced.
  */
 export interface RingMember extends NodeSettings {
   readonly tokenSeed: NodeId;
 }
 
-/** Further changes are rejected, because every node stores the whole list. */
+/** Limits the number of ring changes, because every node stores the whole list. */
 const MAX_CHANGES = 1000;
 const MAX_QUEUED_CHANGES = 32;
 
@@ -74,13 +75,16 @@ export interface RequestRing extends RingVersion {
   readonly layout: string;
 }
 
-const layoutOf = ({ changes, joint }: RingConfiguration): string => `${changes.length} ${joint?.since ?? ''}`;
+const layoutIdOf = ({ changes, joint }: RingConfiguration): string => `${changes.length} ${joint?.since ?? ''}`;
 
-export const requestRingOf = (ring: RingConfiguration): RequestRing => ({ ...versionOf(ring), layout: layoutOf(ring) });
+export const requestRingOf = (ring: RingConfiguration): RequestRing => ({
+  ...versionOf(ring),
+  layout: layoutIdOf(ring),
+});
 
 /** True if the configuration is newer than the request's ring and may give the key different home replicas. */
 export const supersedesRequestRing = (configuration: RingConfiguration, ring: RequestRing): boolean =>
-  isNewerRing(configuration, ring) && layoutOf(configuration) !== ring.layout;
+  isNewerRing(configuration, ring) && layoutIdOf(configuration) !== ring.layout;
 
 /** A summary of the newest ring, which the lab passes to a starting node. */
 export interface RingOutline extends RingVersion {
@@ -160,7 +164,7 @@ export function ringChangeError(
   if (leavingNode !== undefined && !members.some(({ id }) => id === leavingNode)) {
     return reasonFor('not-removable', leavingNode);
   }
-  if (joiningNode !== undefined && namesUsed(settings, known).includes(joiningNode.id)) {
+  if (joiningNode !== undefined && usedNodeNames(settings, known).includes(joiningNode.id)) {
     return reasonFor('name-used', joiningNode.id);
   }
   if (known.length >= MAX_CHANGES) {
@@ -199,18 +203,18 @@ const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
  */
 export function isPremature(settings: Settings, known: readonly RingChange[], change: RingChange): boolean {
   const leavingNode = leavingNodeOf(change);
-  if (leavingNode !== undefined && !namesUsed(settings, known).includes(leavingNode)) return true;
+  if (leavingNode !== undefined && !usedNodeNames(settings, known).includes(leavingNode)) return true;
   return CAPACITY_ERRORS.has(ringChangeError(settings, known, change)?.code ?? '');
 }
 
-const namesUsed = (settings: Settings, known: readonly RingChange[]): readonly NodeId[] => [
+const usedNodeNames = (settings: Settings, known: readonly RingChange[]): readonly NodeId[] => [
   ...settings.nodes.map(({ id }) => id),
   ...known.flatMap((change) => joiningNodeOf(change)?.id ?? []),
 ];
 
 export const queueIsFull = (ring: RingConfiguration): boolean => ring.queue.length >= MAX_QUEUED_CHANGES;
 
-/** With more slots, computing the data movement of a `modulo` change is too expensive. */
+/** Limits the slots of a `modulo` ring that changes, because computing the data movement of more is too expensive. */
 const MAX_MODULO_SLOTS = 1024;
 
 function placementError(settings: Settings, members: readonly RingMember[]): Reason | undefined {

@@ -1,4 +1,4 @@
-// Placement `consistent-hash`: one token per node, hashed from its `seat` name. Ranges are uneven and ignore capacity,
+// Placement `consistent-hash`: one token per node, hashed from its `tokenSeed`. Ranges are uneven and ignore capacity,
 // which is why Dynamo uses virtual nodes (DeCandia et al., SOSP 2007, section 4.2).
 import { utf8 } from '../../base/bytes';
 import type { RingMember } from './configuration';

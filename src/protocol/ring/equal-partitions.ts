@@ -17,7 +17,7 @@ export const equalPartitionsPlacement = (
   changes: readonly RingChange[],
   partitions: number,
 ): Placement => ({
-  tokens: equalRanges(ownersOf(nodes, changes, partitions)),
+  tokens: equalRanges(assignPartitions(nodes, changes, partitions)),
   placeOf: (token) => token,
 });
 
@@ -31,7 +31,7 @@ interface Unit {
 
 interface Assignment {
   readonly units: Unit[];
-  /** The unit of each partition, by index. */
+  /** For each partition, the index of the unit that owns it. */
   readonly owners: number[];
   /** One shuffled order shared by all units, so that a fixed stride creates no pattern on the ring. */
   readonly shuffled: readonly number[];
@@ -43,7 +43,11 @@ interface Order {
 }
 
 /** The owner of each partition; every unit of capacity has ⌊Q/units⌋ or ⌈Q/units⌉ of them. */
-function ownersOf(nodes: readonly NodeSettings[], changes: readonly RingChange[], partitions: number): NodeId[] {
+function assignPartitions(
+  nodes: readonly NodeSettings[],
+  changes: readonly RingChange[],
+  partitions: number,
+): NodeId[] {
   const owners = new Array<number>(partitions).fill(0);
   const shuffled = randomStream(0, `${partitions} partitions`).sample([...owners.keys()], partitions);
   const assignment: Assignment = { units: [], owners, shuffled };
@@ -60,14 +64,14 @@ function addUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from:
   for (let i = from; i < to; i++) {
     const name = `${tokenSeed}#${i}`;
     if (assignment.units.length === 0) assignment.units.push({ node, name, load: assignment.owners.length });
-    else join(assignment, node, name);
+    else addUnit(assignment, node, name);
   }
 }
 
 /** Removes all of the node's units except the first `keep`. */
 function removeUnits(assignment: Assignment, node: NodeId, keep: number): void {
   const indexes = [...assignment.units.keys()].filter((i) => assignment.units[i]?.node === node);
-  for (const index of indexes.slice(keep)) leave(assignment, index);
+  for (const index of indexes.slice(keep)) removeUnit(assignment, index);
 }
 
 // The new node inherits the old node's units, then adds or removes units to match its own capacity.
@@ -82,8 +86,8 @@ function replaceUnits(assignment: Assignment, old: NodeId, { id, capacity }: Nod
  * Adds a unit. It takes partitions first from units above the fair share rounded up, then from those above it rounded
  * down.
  */
-function join({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
-  const { start, stride } = orderOf(name, owners.length);
+function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
+  const { start, stride } = partitionOrderFor(name, owners.length);
   const newUnit = units.length;
   const present = units.filter(({ load }) => load !== undefined);
   const share = owners.length / (present.length + 1);
@@ -107,7 +111,7 @@ function join({ units, owners, shuffled }: Assignment, node: NodeId, name: strin
 /**
  * Gives each of a unit's partitions to the least loaded unit, the earliest on a tie. REQUIRES: another unit remains.
  */
-function leave({ units, owners, shuffled }: Assignment, leavingUnit: number): void {
+function removeUnit({ units, owners, shuffled }: Assignment, leavingUnit: number): void {
   const gone = units[leavingUnit] as Unit;
   gone.load = undefined;
   for (const partition of shuffled) {
@@ -123,7 +127,7 @@ function leave({ units, owners, shuffled }: Assignment, leavingUnit: number): vo
 }
 
 /** Returns a traversal order seeded by `name`. A stride coprime with the partition count visits each partition once. */
-function orderOf(name: string, partitions: number): Order {
+function partitionOrderFor(name: string, partitions: number): Order {
   const random = randomStream(0, name);
   const start = random.integer(0, partitions - 1);
   let stride = random.integer(1, partitions);

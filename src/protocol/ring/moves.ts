@@ -20,7 +20,7 @@ export interface Moves {
   readonly share: number;
   /** The most new owners that any one range gets. */
   readonly maxNewOwners: number;
-  /** In the order of the new ring. */
+  /** What each node gains, in the order of the new ring. */
   readonly gains: ReadonlyMap<NodeId, Gain>;
 }
 

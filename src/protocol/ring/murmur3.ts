@@ -25,41 +25,41 @@ const k: Word = { high: 0, low: 0 };
 export function murmur3Token(bytes: Uint8Array): bigint {
   const { length } = bytes;
   const tail = length - (length % BLOCK_BYTES);
-  set(h1, 0, 0);
-  set(h2, 0, 0);
+  setWord(h1, 0, 0);
+  setWord(h2, 0, 0);
   for (let at = 0; at < tail; at += BLOCK_BYTES) {
-    set(k, wordAt(bytes, at + 4), wordAt(bytes, at));
+    setWord(k, wordAt(bytes, at + 4), wordAt(bytes, at));
     mixInto(h1, C1, 31, C2);
     rotateLeft(h1, 27);
-    add(h1, h2);
+    addInto(h1, h2);
     timesFivePlus(h1, 0x52dce729);
-    set(k, wordAt(bytes, at + 12), wordAt(bytes, at + 8));
+    setWord(k, wordAt(bytes, at + 12), wordAt(bytes, at + 8));
     mixInto(h2, C2, 33, C1);
     rotateLeft(h2, 31);
-    add(h2, h1);
+    addInto(h2, h1);
     timesFivePlus(h2, 0x38495ab5);
   }
   if (length - tail > 8) {
-    takeTail(bytes, tail + 8, length);
+    loadTailBytes(bytes, tail + 8, length);
     mixInto(h2, C2, 33, C1);
   }
   if (length > tail) {
-    takeTail(bytes, tail, Math.min(tail + 8, length));
+    loadTailBytes(bytes, tail, Math.min(tail + 8, length));
     mixInto(h1, C1, 31, C2);
   }
   h1.low ^= length;
   h2.low ^= length;
-  add(h1, h2);
-  add(h2, h1);
-  finish(h1);
-  finish(h2);
-  add(h1, h2);
+  addInto(h1, h2);
+  addInto(h2, h1);
+  finalMix(h1);
+  finalMix(h2);
+  addInto(h1, h2);
   result.setInt32(0, h1.high);
   result.setInt32(4, h1.low);
   return result.getBigInt64(0);
 }
 
-function set(word: Word, high: number, low: number): void {
+function setWord(word: Word, high: number, low: number): void {
   word.high = high;
   word.low = low;
 }
@@ -71,8 +71,8 @@ const wordAt = (bytes: Uint8Array, at: number): number =>
   ((bytes[at + 3] as number) << 24);
 
 // Combines up to eight tail bytes. Each is sign-extended, shifted and XORed in, as in Cassandra.
-function takeTail(bytes: Uint8Array, from: number, to: number): void {
-  set(k, 0, 0);
+function loadTailBytes(bytes: Uint8Array, from: number, to: number): void {
+  setWord(k, 0, 0);
   for (let at = from; at < to; at++) {
     const signed = ((bytes[at] as number) << 24) >> 24;
     const shift = 8 * (at - from);
@@ -92,7 +92,7 @@ function mixInto(hash: Word, first: Word, bits: number, second: Word): void {
   hash.low ^= k.low;
 }
 
-function finish(hash: Word): void {
+function finalMix(hash: Word): void {
   hash.low ^= hash.high >>> 1;
   multiply(hash, F1);
   hash.low ^= hash.high >>> 1;
@@ -100,7 +100,7 @@ function finish(hash: Word): void {
   hash.low ^= hash.high >>> 1;
 }
 
-function add(word: Word, { high, low }: Word): void {
+function addInto(word: Word, { high, low }: Word): void {
   const sum = (word.low >>> 0) + (low >>> 0);
   word.high = (word.high + high + (sum > 0xffffffff ? 1 : 0)) | 0;
   word.low = sum | 0;

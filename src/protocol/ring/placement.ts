@@ -9,7 +9,7 @@ export interface RingToken {
 }
 
 export interface Placement {
-  /** Ascending; every node has at least one. */
+  /** The ring's tokens in ascending order; every node has at least one. */
   readonly tokens: readonly RingToken[];
   /** Maps a key's token to a ring position. This is the identity function except for `modulo`. */
   placeOf(token: bigint): bigint;

@@ -23,7 +23,7 @@ export interface RequestPlan {
   readonly quorums: readonly (readonly NodeId[])[];
   /** Unhealthy home replicas, each with its fallback if one is available. */
   readonly skipped: readonly { readonly node: NodeId; readonly fallback: NodeId | undefined }[];
-  /** A read waits for every target, and not only for its quorum. */
+  /** Set for a read that waits for every target instead of a quorum. */
   readonly all?: true;
 }
 

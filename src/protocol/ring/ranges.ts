@@ -97,7 +97,7 @@ class ArcsOfRange implements KeyRange {
     return Number((place * BigInt(buckets)) / this.#size);
   }
 
-  // Exclusive: the token before the arc.
+  // Returns the arc's exclusive start, which is the previous token.
   #startOf(arc: number): bigint {
     const { tokens } = this.ring;
     return tokens[(arc + tokens.length - 1) % tokens.length]?.token ?? 0n;

@@ -32,7 +32,7 @@ describe('rule 4: the preference list', () => {
     for (const token of tokens) ring.walk(token);
     const again = tokens.slice(0, 5).map((token) => ring.walk(token));
     expect(again).toEqual(first);
-    expect(again[0]).not.toBe(first[0]); // evicted from the cache
+    expect(again[0]).not.toBe(first[0]); // the ring was evicted from the cache
   });
 
   it('lists distinct nodes and extends to every fallback', () => {

@@ -17,7 +17,7 @@ import { virtualNodesPlacement } from './virtual-nodes';
 
 export interface Ring extends Placement {
   readonly nodes: readonly NodeId[];
-  /** Includes former members. */
+  /** Each node's datacenter, including those of former members. */
   readonly datacenters: Datacenters;
   tokenOf(key: string): bigint;
   /** Returns the first node in the token's preference list. */
@@ -47,7 +47,7 @@ export function tokenOf(key: string): bigint {
   return HASH_LITERAL.test(key) ? BigInt.asIntN(64, BigInt(key)) : murmur3Token(utf8(key));
 }
 
-/** The ring of the settings' nodes after these changes. */
+/** Builds the ring of the configured nodes after these changes. */
 export function createRing(settings: RingSettings, changes: readonly RingChange[] = []): Ring {
   const members = membersAfter(settings.nodes, changes);
   const placement = placementOf(settings, members, changes);

@@ -20,7 +20,7 @@ import { counterOf, descends } from '../versions/clock';
 import type { VersionSet } from '../versions/version-set';
 import type { AcknowledgeHandOff, HandOffKey } from './transfer-messages';
 import type { UnownedKey } from './unowned-key-state';
-import { hasNoUnownedKeys, owns, scanForUnowned, unownedKeyId } from './unowned-keys';
+import { hasNoUnownedKeys, ownsKey, scanForUnowned, unownedKeyId } from './unowned-keys';
 
 const MAX_CONCURRENT_HANDOFFS = 16;
 
@@ -48,7 +48,7 @@ function stopTracking(core: Core, { key, hintFor }: UnownedKey): void {
 }
 
 const belongsHere = (core: Core, { key, hintFor }: UnownedKey): boolean =>
-  hintFor === undefined ? owns(core, key) : core.members.has(hintFor) && core.ring.nodes.includes(core.self);
+  hintFor === undefined ? ownsKey(core, key) : core.members.has(hintFor) && core.ring.nodes.includes(core.self);
 
 function handOff(core: Core, unowned: UnownedKey): void {
   const { key, hintFor } = unowned;
@@ -57,7 +57,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
     return;
   }
   unowned.inFlight = true;
-  read(core, [recordOf(unowned)], (result) => {
+  read(core, [recordKeyOf(unowned)], (result) => {
     const set = decodeUnowned(core, unowned, result);
     if (set === undefined || core.nextRing !== undefined) {
       unowned.inFlight = false;
@@ -67,7 +67,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
     const { term, epoch } = core.ringState.configuration;
     for (const owner of ownersOf(core, key)) {
       if (hasAcknowledged(core, unowned, owner, set)) continue;
-      if (owner === core.self) keepHere(core, unowned, set);
+      if (owner === core.self) mergeIntoOwnReplica(core, unowned, set);
       else send(core, owner, { kind: 'HandOffKey', ring: { term, epoch }, key, set });
     }
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), {
@@ -78,10 +78,10 @@ function handOff(core: Core, unowned: UnownedKey): void {
 }
 
 // Merges a hint for a removed node into the local replica, because this node owns the key.
-function keepHere(core: Core, unowned: UnownedKey, set: VersionSet): void {
+function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): void {
   const { configuration: ring } = core.ringState;
   const { key } = unowned;
-  const durable = (): void =>
+  const onDurable = (): void =>
     recordAcknowledgement(core, core.self, {
       kind: 'AcknowledgeHandOff',
       ring,
@@ -89,10 +89,10 @@ function keepHere(core: Core, unowned: UnownedKey, set: VersionSet): void {
       clock: set.clock,
       incarnation: core.incarnation,
     });
-  mergeIntoReplica(core, key, set, 'handed-off', { durable });
+  mergeIntoReplica(core, key, set, 'handed-off', { onDurable });
 }
 
-const recordOf = ({ key, hintFor }: UnownedKey): string =>
+const recordKeyOf = ({ key, hintFor }: UnownedKey): string =>
   hintFor === undefined ? dataKey(key) : hintKey(hintFor, key);
 
 // Decodes a read result. An unreadable record is abandoned, which is reported when the node leaves.
@@ -114,15 +114,15 @@ export function onHandOffTimeout(core: Core, name: string): void {
 }
 
 export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandOffKey): void {
-  if (!compareRings(core, from, ring) || core.nextRing !== undefined || !owns(core, key)) return;
-  const release = (): void =>
+  if (!compareRings(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
+  const acknowledge = (): void =>
     send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
   if (isPurged(core, key, set)) {
     probe('handed-off-purged');
-    release();
+    acknowledge();
     return;
   }
-  mergeIntoReplica(core, key, set, 'handed-off', { release });
+  mergeIntoReplica(core, key, set, 'handed-off', { release: acknowledge });
 }
 
 export function onAcknowledgeHandOff(core: Core, from: NodeId, message: AcknowledgeHandOff): void {
@@ -154,8 +154,8 @@ function recordAcknowledgement(core: Core, owner: NodeId, { ring, key, clock, in
 function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
   const { key, hintFor } = unowned;
   const { configuration: ring } = core.ringState;
-  const remove = (lock: LockedKey): void =>
-    lock.read([recordOf(unowned)], (result) => {
+  const deleteIfAllAcknowledged = (lock: LockedKey): void =>
+    lock.read([recordKeyOf(unowned)], (result) => {
       const set = decodeUnowned(core, unowned, result);
       const isUnowned = isSameRing(ring, core.ringState.configuration) && !belongsHere(core, unowned);
       const isSafe =
@@ -169,7 +169,7 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
       deleteRecord(lock, set);
       lock.whenFree(() => handOffUnownedKeys(core));
     });
-  withKeyLock(core, key, remove, () => {
+  withKeyLock(core, key, deleteIfAllAcknowledged, () => {
     unowned.inFlight = false;
   });
 
@@ -195,5 +195,5 @@ function renewIdentity(lock: LockedKey, set: VersionSet, then: () => void): void
 }
 
 /** True once a leaving node has handed off all its data. */
-export const hasNothingLeft = (core: Core): boolean =>
+export const hasNothingToHandOff = (core: Core): boolean =>
   hasNoUnownedKeys(core) && core.hints.held === 0 && core.storageWaiters.size === 0 && core.coordinated.size === 0;

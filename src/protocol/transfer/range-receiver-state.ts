@@ -24,7 +24,7 @@ export interface RangeTransfer {
   /** Identifies the ring change by the version at which it began. */
   readonly since: string;
   readonly gain: Gain;
-  /** A transfer that began before this node lost data (amnesia.ts) must restart. */
+  /** When the transfer began. One that began before this node lost data (amnesia.ts) must restart. */
   readonly begunAt: LabTime;
   readonly streams: ReadonlyMap<NodeId, RangeStream>;
   /** True once this node has enough data for the ring change to complete. */

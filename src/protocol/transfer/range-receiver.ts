@@ -98,7 +98,7 @@ export function tickRangeStreams(core: Core): void {
   if (rangeTransfer === undefined || isDiskFull(core) || !isCurrent(core, rangeTransfer)) return;
   for (const stream of rangeTransfer.streams.values()) requestBatch(core, rangeTransfer, stream);
   finishIfComplete(core, rangeTransfer);
-  if (rangeTransfer.received) report(core, rangeTransfer);
+  if (rangeTransfer.received) reportRangesReceived(core, rangeTransfer);
 }
 
 function requestBatch(core: Core, { since, gain }: RangeTransfer, stream: RangeStream): void {
@@ -134,12 +134,12 @@ export function onSendRange(core: Core, from: NodeId, batch: SendRange): void {
     return;
   }
   let left = batch.records.length;
-  const durable = (): void => {
+  const onDurable = (): void => {
     left -= 1;
     if (left <= 0) onBatchStored(core, rangeTransfer, stream, batch);
   };
-  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'streamed', { durable });
-  if (batch.records.length === 0) durable();
+  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'streamed', { onDurable });
+  if (batch.records.length === 0) onDurable();
 }
 
 // Called when a batch is durable: persists the cursor, then requests the next batch. Ignores duplicates.
@@ -184,7 +184,7 @@ function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
   if (!rangeTransfer.gain.from.every((owners) => hasEnoughSources(core, owners, complete))) return;
   rangeTransfer.received = true;
   trace(core, { kind: 'RangesReceived', sources: complete.map(({ source }) => source) });
-  report(core, rangeTransfer);
+  reportRangesReceived(core, rangeTransfer);
 }
 
 /**
@@ -201,10 +201,10 @@ function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: reado
   let withoutDead: boolean;
   if (settings.consistency === 'cp') {
     if (intact > owners.length / 2 || (!mustRebuild(settings) && owners.every(isReceivedFrom))) return true;
-    const isGivenUp = (node: NodeId): boolean => abandoned.includes(node);
+    const isAbandonedNode = (node: NodeId): boolean => abandoned.includes(node);
     withoutDead =
-      owners.some(isGivenUp) &&
-      owners.every((node) => isReceivedFrom(node) || isGivenUp(node) || isUnfilled(core, node));
+      owners.some(isAbandonedNode) &&
+      owners.every((node) => isReceivedFrom(node) || isAbandonedNode(node) || isUnfilled(core, node));
     withoutDead ||=
       owners.some((node) => isDeadAndLeaving(core, node) || isUnfilled(core, node)) &&
       overlapsEveryQuorum(settings, intact);
@@ -245,7 +245,7 @@ export function transferBlockedReason(core: Core): Reason | undefined {
   return amnesiac.length === 0 ? undefined : reasonFor('awaiting-rebuild', self, amnesiac);
 }
 
-function report(core: Core, { since }: RangeTransfer): void {
+function reportRangesReceived(core: Core, { since }: RangeTransfer): void {
   const { claimant } = core.ringState.configuration;
   const received = { since, incarnation: core.incarnation };
   if (claimant !== core.self) send(core, claimant, { kind: 'ReportRangesReceived', ...received });

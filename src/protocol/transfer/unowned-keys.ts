@@ -10,11 +10,11 @@ const SCAN_BYTES = 256 * 1024;
 
 export const unownedKeyId = (key: string, hintFor: NodeId | undefined): string => `${hintFor ?? ''}/${key}`;
 
-const hasChanged = ({ ringState: { configuration } }: Core): boolean =>
+const hasRingEverChanged = ({ ringState: { configuration } }: Core): boolean =>
   configuration.changes.length > 0 || configuration.joint !== undefined;
 
 /** True if this node is a home replica of the key in the current or the pending ring. */
-export function owns({ ring, nextRing, settings, self }: Core, key: string): boolean {
+export function ownsKey({ ring, nextRing, settings, self }: Core, key: string): boolean {
   const token = ring.tokenOf(key);
   return (
     ring.preference(token, settings.n).includes(self) || nextRing?.preference(token, settings.n).includes(self) === true
@@ -24,12 +24,12 @@ export function owns({ ring, nextRing, settings, self }: Core, key: string): boo
 /** True if the key has moved, or is moving, away from this node. */
 export function mustHandOff(core: Core, key: string): boolean {
   const ring = core.nextRing ?? core.ring;
-  return hasChanged(core) && !ring.preference(ring.tokenOf(key), core.settings.n).includes(core.self);
+  return hasRingEverChanged(core) && !ring.preference(ring.tokenOf(key), core.settings.n).includes(core.self);
 }
 
 /** Called for each stored key. If the ring has never changed, every stored key is owned. */
 export function trackIfUnowned(core: Core, key: string): void {
-  if (hasChanged(core) && !owns(core, key)) trackUnowned(core, key, undefined);
+  if (hasRingEverChanged(core) && !ownsKey(core, key)) trackUnowned(core, key, undefined);
 }
 
 function trackUnowned({ unownedKeys, limits }: Core, key: string, hintFor: NodeId | undefined): void {
@@ -65,7 +65,7 @@ export function scanForUnowned(core: Core): void {
       for (const record of records) {
         if (unownedKeys.table.size >= core.limits.unownedKeys) return;
         unownedKeys.sweepFrom = keyOfDataRecord(record.key);
-        if (!owns(core, unownedKeys.sweepFrom)) trackUnowned(core, unownedKeys.sweepFrom, undefined);
+        if (!ownsKey(core, unownedKeys.sweepFrom)) trackUnowned(core, unownedKeys.sweepFrom, undefined);
       }
       unownedKeys.sweepFrom = next === undefined ? undefined : keyOfDataRecord(next);
       scanForUnowned(core);
@@ -74,7 +74,7 @@ export function scanForUnowned(core: Core): void {
 }
 
 function trackOrphanedHints(core: Core): void {
-  if (!hasChanged(core)) return;
+  if (!hasRingEverChanged(core)) return;
   const isLeaving = !core.ring.nodes.includes(core.self);
   for (const owner of core.hints.owners()) {
     if (!isLeaving && (owner === core.self || core.members.has(owner))) continue;

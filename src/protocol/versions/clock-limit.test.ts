@@ -63,7 +63,7 @@ describe('rule 14: vector clock truncation', () => {
           dots.push(`${minted.dot.actor}:${minted.dot.counter}`);
           store(at, minted.set);
         });
-        expect(new Set(dots).size).toBe(dots.length); // rule 15
+        expect(new Set(dots).size).toBe(dots.length); // no dot is reused (rule 15)
         for (let round = 0; round < 6; round++) {
           for (const [at, from] of [
             [0, 1],

@@ -91,7 +91,7 @@ export function mergeClocks(a: Clock, b: Clock): Clock {
 }
 
 /** True if merging `b` into `a` would leave `a` unchanged. */
-export function isMergeOf(a: Clock, b: Clock): boolean {
+export function subsumesClock(a: Clock, b: Clock): boolean {
   let i = 0;
   for (const pair of b) {
     while (i < a.length && (a[i] as ClockPair).actor !== pair.actor && (a[i] as ClockPair).actor < pair.actor) i++;

@@ -15,7 +15,7 @@ import {
 export function createLwwVersion(stored: VersionSet, write: Write): VersionCreation {
   const { set, dot, past } = createVersion(stored, write);
   const created = set.siblings.filter((one) => sameDot(one.dot, dot));
-  const winner = latest([...stored.siblings, ...created]);
+  const winner = latestVersion([...stored.siblings, ...created]);
   assert(winner !== undefined, 'last-write-wins needs at least one version');
   const wins = sameDot(winner.dot, dot);
   const losers = wins ? stored.siblings.filter((one) => !covers(write.context, one.dot)) : created;
@@ -29,7 +29,7 @@ export function createLwwVersion(stored: VersionSet, write: Write): VersionCreat
 }
 
 export function mergeLww(a: VersionSet, b: VersionSet): VersionSet {
-  const winner = latest([...a.siblings, ...b.siblings]);
+  const winner = latestVersion([...a.siblings, ...b.siblings]);
   return { clock: mergeClocks(a.clock, b.clock), siblings: winner === undefined ? [] : [winner] };
 }
 
@@ -38,17 +38,17 @@ export function mergeLww(a: VersionSet, b: VersionSet): VersionSet {
  * which were already replaced or reported.
  */
 export function overruledBetween(a: VersionSet, b: VersionSet): OverruledWrites | undefined {
-  const winner = latest([...a.siblings, ...b.siblings]);
+  const winner = latestVersion([...a.siblings, ...b.siblings]);
   if (winner === undefined) return undefined;
   const uncoveredSiblings = (from: VersionSet, by: VersionSet): Sibling[] =>
-    from.siblings.filter((one) => !isSame(one, winner) && !covers(by.clock, one.dot));
+    from.siblings.filter((one) => !isSameVersion(one, winner) && !covers(by.clock, one.dot));
   const losers = [...uncoveredSiblings(a, b), ...uncoveredSiblings(b, a)];
   return losers.length === 0 ? undefined : { winner, losers };
 }
 
-const isSame = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
+const isSameVersion = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
-const latest = (versions: readonly Sibling[]): Sibling | undefined =>
+const latestVersion = (versions: readonly Sibling[]): Sibling | undefined =>
   versions.reduce<Sibling | undefined>(
     (best, one) => (best === undefined || isLater(one, best) ? one : best),
     undefined,

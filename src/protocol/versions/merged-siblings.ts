@@ -4,7 +4,7 @@
 //
 // Several best common ancestors are first merged into a virtual one, as in git's recursive strategy.
 import { messageFields, reasonFor } from '../../base/reasons';
-import { digestOf, encodedParts, MAX_VALUE_BYTES, summarise, type Value } from '../value';
+import { digestOf, encodeParts, MAX_VALUE_BYTES, summarise, type Value } from '../value';
 import type { Dot } from './clock';
 import type { CustomMerge, MergeError } from './custom-merge';
 import {
@@ -67,14 +67,14 @@ export function mergeSiblings(
   clockLimit: number,
   customMerge?: CustomMerge,
 ): SiblingMerge | undefined {
-  const combine = customMerge === undefined ? mergeContents : combineBy(customMerge);
+  const combine = customMerge === undefined ? mergeContents : customCombiner(customMerge);
   if (siblings.length < 2) return undefined;
   if (siblings.length > MAX_MERGED_SIBLINGS) return { outcome: 'too-many', ancestors: [] };
   const untruncated = siblings.filter(hasLineage).filter(({ lineage }) => lineage.past.length < clockLimit);
   if (untruncated.length < siblings.length) return { outcome: 'no-ancestor', ancestors: [] };
   const kept = [...untruncated, ...superseded.filter(hasLineage)];
   const used = new Set<VersionWithLineage>();
-  const [first, ...rest] = withoutDuplicateWrites(untruncated).map((one) => mergeOf(one, kept));
+  const [first, ...rest] = withoutDuplicateWrites(untruncated).map((one) => toMergeInput(one, kept));
   if (first === undefined) return undefined;
   let merged = first;
   for (const next of rest) {
@@ -98,7 +98,7 @@ const hasLineage = (one: Sibling): one is VersionWithLineage => one.lineage !== 
 const withoutDuplicateWrites = (versions: readonly VersionWithLineage[]): readonly VersionWithLineage[] =>
   versions.filter((one, i) => !versions.slice(0, i).some((earlier) => isDuplicateWrite(earlier, one)));
 
-const mergeOf = (one: VersionWithLineage, kept: readonly VersionWithLineage[]): Merge => ({
+const toMergeInput = (one: VersionWithLineage, kept: readonly VersionWithLineage[]): Merge => ({
   value: contentOf(one.value),
   ancestry: ancestryOf(one, kept),
 });
@@ -110,7 +110,7 @@ function virtualBase(
   combine: Combine,
   depth = 0,
 ): Content | undefined {
-  const [first, ...rest] = withoutDuplicateWrites(bases).map((one) => mergeOf(one, kept));
+  const [first, ...rest] = withoutDuplicateWrites(bases).map((one) => toMergeInput(one, kept));
   if (first === undefined) return ABSENT;
   let merged = first;
   for (const next of rest) {
@@ -124,17 +124,23 @@ function virtualBase(
 }
 
 /** Adapts a custom merge function. Byte values bypass it and are compared as a whole. */
-const combineBy =
+const customCombiner =
   (customMerge: CustomMerge): Combine =>
   (base, ours, theirs) => {
-    if (base.kind === 'undecided') return failed(NO_BASE);
+    if (base.kind === 'undecided') return failedResult(NO_BASE);
     if (base.kind !== 'json' || ours.kind !== 'json' || theirs.kind !== 'json')
       return mergeContents(base, ours, theirs);
     const result = customMerge(base.part, [ours.part, theirs.part]);
-    return result.ok ? { content: { kind: 'json', part: result.value }, disagreements: [] } : failed(result.error);
+    return result.ok
+      ? { content: { kind: 'json', part: result.value }, disagreements: [] }
+      : failedResult(result.error);
   };
 
-const failed = (error: MergeError): CombineResult => ({ content: { kind: 'undecided' }, disagreements: [], error });
+const failedResult = (error: MergeError): CombineResult => ({
+  content: { kind: 'undecided' },
+  disagreements: [],
+  error,
+});
 
 const NO_BASE: MergeError = { ...messageFields(reasonFor('merge-ancestors')), line: undefined };
 
@@ -180,7 +186,7 @@ function previewOf(content: Content): OptionalJson {
 // Reports a result above the value size limit as a conflict, because the client could not write it back.
 function checkResultSize(content: Content, ancestors: readonly Dot[]): SiblingMerge {
   const value = storedValue(content);
-  const size = value === undefined ? 0 : encodedParts(value).payloadBytes;
+  const size = value === undefined ? 0 : encodeParts(value).payloadBytes;
   if (size <= MAX_VALUE_BYTES) return { outcome: 'merged', ancestors, value };
   const text = `all of it, ${size} bytes`;
   return { outcome: 'conflict', ancestors, disagreements: [{ path: '', ours: text, theirs: text }] };

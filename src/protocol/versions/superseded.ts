@@ -1,7 +1,7 @@
 // `conflicts: merge` retains superseded versions as common ancestors for future merges. Their number and size are
 // limited per key. Replicas keep the newest of the union, so the result is independent of merge order. Siblings whose
 // ancestor was evicted are not merged.
-import { encodedParts } from '../value';
+import { encodeParts } from '../value';
 import { counterOf, mergeClocks, sameDot } from './clock';
 import {
   createVersion,
@@ -14,7 +14,7 @@ import {
 } from './version-set';
 
 const MAX_SUPERSEDED = 16;
-/** Larger values are not retained, which limits a key's ancestors to 64 KiB. */
+/** The size limit of a retained value, which limits a key's ancestors to 64 KiB. */
 const MAX_ANCESTOR_BYTES = 4096;
 
 export function createVersionWithAncestors(stored: VersionSet, write: Write): VersionCreation {
@@ -38,15 +38,15 @@ export function mergeWithAncestors(a: VersionSet, b: VersionSet): VersionSet {
 function retainAncestors(set: VersionSet, candidates: readonly Sibling[]): VersionSet {
   const kept: Sibling[] = [];
   for (const one of candidates) {
-    if (one.lineage === undefined || set.siblings.some((other) => isSame(one, other))) continue;
-    if (kept.some((other) => isSame(one, other))) continue;
-    if (one.value === undefined || encodedParts(one.value).payloadBytes <= MAX_ANCESTOR_BYTES) kept.push(one);
+    if (one.lineage === undefined || set.siblings.some((other) => isSameVersion(one, other))) continue;
+    if (kept.some((other) => isSameVersion(one, other))) continue;
+    if (one.value === undefined || encodeParts(one.value).payloadBytes <= MAX_ANCESTOR_BYTES) kept.push(one);
   }
   kept.sort(newestFirst);
   return { ...set, superseded: kept.slice(0, MAX_SUPERSEDED) };
 }
 
-const isSame = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
+const isSameVersion = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
 function newestFirst(a: Sibling, b: Sibling): number {
   const age = (b.lineage?.timeMs ?? 0) - (a.lineage?.timeMs ?? 0);

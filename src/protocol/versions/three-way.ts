@@ -8,14 +8,14 @@ import type { Json } from '../value';
 export type OptionalJson = Json | undefined;
 
 export interface PathConflict {
-  /** `address.city`, `cart[sku=pen].qty`; empty for the whole value. */
+  /** The path, such as `address.city` or `cart[sku=pen].qty`; empty for the whole value. */
   readonly path: string;
   readonly ours: OptionalJson;
   readonly theirs: OptionalJson;
 }
 
 export interface ThreeWayResult {
-  /** Contains the UNDECIDED marker at conflicting paths. */
+  /** The merged value, with the UNDECIDED marker at conflicting paths. */
   readonly value: OptionalJson;
   readonly disagreements: readonly PathConflict[];
 }
@@ -85,7 +85,7 @@ function mergeArrays(base: Items, ours: Items, theirs: Items, path: string, disa
   const field = findIdentityField([base, ours, theirs]);
   if (field !== undefined) return mergeById(field, base, ours, theirs, path, disagreements);
   if (equalParts(ours, theirs)) return ours;
-  if (!mayHideAnEdit(base, ours, theirs)) return mergeSetsOf(base, ours, theirs);
+  if (!mayHideAnEdit(base, ours, theirs)) return mergeAsSets(base, ours, theirs);
   disagreements.push({ path, ours, theirs });
   return UNDECIDED;
 }
@@ -102,8 +102,9 @@ function mergeById(
   path: string,
   disagreements: PathConflict[],
 ): Json {
-  const byName = (items: Items): Map<string, Json> => new Map(items.map((item) => [itemIdentity(item, field), item]));
-  const [known, here, there] = [byName(base), byName(ours), byName(theirs)];
+  const indexById = (items: Items): Map<string, Json> =>
+    new Map(items.map((item) => [itemIdentity(item, field), item]));
+  const [known, here, there] = [indexById(base), indexById(ours), indexById(theirs)];
   const [ourNames, theirNames] = [[...here.keys()], [...there.keys()]];
   const added = [...new Set([...ourNames, ...theirNames])].filter((name) => !known.has(name)).sort();
   const names = equalParts(ourNames, theirNames) ? ourNames : [...known.keys(), ...added];
@@ -119,8 +120,8 @@ function mergeById(
  * which a set merge would turn into two objects.
  */
 function mayHideAnEdit(base: Items, ours: Items, theirs: Items): boolean {
-  const textsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));
-  const [known, here, there] = [textsOf(base), textsOf(ours), textsOf(theirs)];
+  const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));
+  const [known, here, there] = [canonicalTextsOf(base), canonicalTextsOf(ours), canonicalTextsOf(theirs)];
   const isGone = [...known].some((text) => !here.has(text) && !there.has(text));
   return isGone && [...here, ...there].some((text) => !known.has(text) && !(here.has(text) && there.has(text)));
 }
@@ -128,15 +129,15 @@ function mayHideAnEdit(base: Items, ours: Items, theirs: Items): boolean {
 const isStructured = (item: Json): boolean => typeof item === 'object' && item !== null;
 
 /** Returns the base items that both sides kept, in base order, followed by all additions, sorted. */
-function mergeSetsOf(base: Items, ours: Items, theirs: Items): Json {
-  const [known, here, there] = [byText(base), byText(ours), byText(theirs)];
+function mergeAsSets(base: Items, ours: Items, theirs: Items): Json {
+  const [known, here, there] = [indexByText(base), indexByText(ours), indexByText(theirs)];
   const kept = [...known].filter(([text]) => here.has(text) && there.has(text));
   const added = [...new Map([...here, ...there])].filter(([text]) => !known.has(text));
   added.sort(([a], [b]) => (a < b ? -1 : 1));
   return [...kept, ...added].map(([, item]) => item);
 }
 
-const byText = (items: Items): Map<string, Json> => new Map(items.map((item) => [canonicalText(item), item]));
+const indexByText = (items: Items): Map<string, Json> => new Map(items.map((item) => [canonicalText(item), item]));
 
 const ownField = (object: JsonObject, field: string): OptionalJson =>
   Object.hasOwn(object, field) ? object[field] : undefined;

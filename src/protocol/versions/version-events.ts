@@ -32,7 +32,7 @@ export interface TimedDot {
 
 /** A path that two sides changed differently, with JSON previews (undefined if absent). */
 export interface MergeConflict {
-  /** `items.pen`; empty for the whole value. */
+  /** The path, such as `items.pen`; empty for the whole value. */
   readonly path: string;
   readonly ours: string | undefined;
   readonly theirs: string | undefined;
@@ -57,7 +57,7 @@ export type VersionEvent =
       readonly context: Clock;
       /** The context plus the version's own dot, for display. */
       readonly clock: Clock;
-      /** Undefined is a tombstone. */
+      /** The written value; undefined for a tombstone. */
       readonly value: ValueSummary | undefined;
       /** The coordinator's timestamp, in ms with three decimals. Used by last-write-wins. */
       readonly writtenMs: number;
@@ -95,9 +95,9 @@ export type VersionEvent =
       readonly outcome: MergeOutcome;
       /** The best common ancestors; empty if there are none. */
       readonly ancestor: readonly Dot[];
-      /** The siblings. */
+      /** The dots of the siblings being merged. */
       readonly merged: readonly Dot[];
-      /** Undefined if the merge did not succeed or its result is a deletion. */
+      /** The merged value; undefined if the merge did not succeed or its result is a deletion. */
       readonly value: ValueSummary | undefined;
       /** At most the first 20 conflicts. */
       readonly conflicts: readonly MergeConflict[];

@@ -9,20 +9,20 @@ import {
   type Dot,
   descends,
   EMPTY_CLOCK,
-  isMergeOf,
   mergeClocks,
   sameDot,
+  subsumesClock,
 } from './clock';
 
 export interface Sibling {
   readonly dot: Dot;
-  /** Undefined is a tombstone. */
+  /** The value; undefined for a tombstone. */
   readonly value: Value | undefined;
   /** Distinguishes two values with the same dot (rule 13); `''` for a tombstone. */
   readonly digest: string;
   /** The coordinator's possibly skewed timestamp, in whole µs. Used by last-write-wins. */
   readonly writtenUs: number;
-  /** Present only with `conflicts: merge`. */
+  /** The version's ancestry; present only with `conflicts: merge`. */
   readonly lineage?: Lineage;
 }
 
@@ -41,7 +41,7 @@ export interface Lineage {
 export interface VersionSet {
   /** Everything this replica knows of the key; covers every sibling's dot. */
   readonly clock: Clock;
-  /** Sorted by dot and digest; none is covered by another's context. */
+  /** The concurrent versions, sorted by dot and digest. None is covered by another's context. */
   readonly siblings: readonly Sibling[];
   /** Replaced versions retained as merge ancestors (conflicts: merge), newest first. Bounded (superseded.ts). */
   readonly superseded?: readonly Sibling[];
@@ -50,7 +50,7 @@ export interface VersionSet {
 /** A sibling as it appears in trace events. */
 export interface SiblingSummary {
   readonly dot: Dot;
-  /** Undefined is a tombstone. */
+  /** A summary of the value; undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
 }
 
@@ -58,7 +58,7 @@ export const EMPTY_SET: VersionSet = { clock: EMPTY_CLOCK, siblings: [] };
 
 export interface VersionCreation {
   readonly set: VersionSet;
-  /** Covers exactly the new version's ancestors. */
+  /** A clock that covers exactly the new version's ancestors. */
   readonly past: Clock;
   readonly dot: Dot;
   readonly dropped: readonly Sibling[];
@@ -74,14 +74,14 @@ export interface OverruledWrites {
 
 export interface Write {
   readonly context: Clock;
-  /** Undefined for a delete. */
+  /** The value to write; undefined for a delete. */
   readonly value: Value | undefined;
   /** REQUIRES: `stored` or the context has seen every earlier write of this actor. */
   readonly actor: string;
   /** The node's counter floor, which the new counter must exceed. */
   readonly above?: number;
   readonly request?: RequestId;
-  /** Lab time. */
+  /** The lab time of the write. */
   readonly timeMs: number;
   /** The time on the coordinator's local clock. */
   readonly writtenUs: number;
@@ -98,10 +98,10 @@ export function createVersion(stored: VersionSet, write: Write): VersionCreation
   const clock = mergeClocks(seen, [{ ...dot, timeMs }]);
   const kept = stored.siblings.filter((sibling) => !covers(context, sibling.dot));
   const dropped = stored.siblings.filter((sibling) => covers(context, sibling.dot));
-  return { set: { clock, siblings: sortVersions([...kept, versionOf(write, dot)]) }, past: context, dot, dropped };
+  return { set: { clock, siblings: sortVersions([...kept, newSibling(write, dot)]) }, past: context, dot, dropped };
 }
 
-const versionOf = ({ value, writtenUs }: Write, dot: Dot): Sibling => ({
+const newSibling = ({ value, writtenUs }: Write, dot: Dot): Sibling => ({
   dot,
   value,
   digest: value === undefined ? '' : digestOf(value),
@@ -115,29 +115,32 @@ const versionOf = ({ value, writtenUs }: Write, dot: Dot): Sibling => ({
 export function mergeSets(a: VersionSet, b: VersionSet): VersionSet {
   if (a === b || isEmptySet(b)) return a;
   if (isEmptySet(a)) return b;
-  if (includes(a, b)) return a;
-  if (includes(b, a) && !a.siblings.some((sibling) => holds(b, sibling))) return b;
-  const siblings = [...survivors(a, b), ...survivors(b, a).filter((sibling) => !holds(a, sibling))];
+  if (subsumesSet(a, b)) return a;
+  if (subsumesSet(b, a) && !a.siblings.some((sibling) => holdsSibling(b, sibling))) return b;
+  const siblings = [
+    ...survivingSiblings(a, b),
+    ...survivingSiblings(b, a).filter((sibling) => !holdsSibling(a, sibling)),
+  ];
   return { clock: mergeClocks(a.clock, b.clock), siblings: sortVersions(siblings) };
 }
 
 // True if merging `b` would not change `a`. This is the fast path: most merges are between equal or successive sets.
-function includes(a: VersionSet, b: VersionSet): boolean {
-  if (!isMergeOf(a.clock, b.clock)) return false;
+function subsumesSet(a: VersionSet, b: VersionSet): boolean {
+  if (!subsumesClock(a.clock, b.clock)) return false;
   for (const sibling of a.siblings) if (!isKeptBy(sibling, b)) return false;
-  for (const sibling of b.siblings) if (!holds(a, sibling) && isKeptBy(sibling, a)) return false;
+  for (const sibling of b.siblings) if (!holdsSibling(a, sibling) && isKeptBy(sibling, a)) return false;
   return true;
 }
 
 const isEmptySet = (set: VersionSet): boolean => set.clock.length === 0 && set.siblings.length === 0;
 
-const survivors = (from: VersionSet, other: VersionSet): readonly Sibling[] =>
+const survivingSiblings = (from: VersionSet, other: VersionSet): readonly Sibling[] =>
   from.siblings.filter((sibling) => isKeptBy(sibling, other));
 
 const isKeptBy = (sibling: Sibling, other: VersionSet): boolean =>
   !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot);
 
-function holds(set: VersionSet, sibling: Sibling): boolean {
+function holdsSibling(set: VersionSet, sibling: Sibling): boolean {
   for (const one of set.siblings) if (sameSibling(one, sibling)) return true;
   return false;
 }
@@ -150,9 +153,9 @@ function holdsDot(set: VersionSet, dot: Dot): boolean {
 const sameSibling = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
 /** Keeps only the newest version, ordered by counter and then by actor (rule 18, ABD timestamps). */
-export const mergeRegisters = (a: VersionSet, b: VersionSet): VersionSet => newestOnly(mergeSets(a, b));
+export const mergeRegisters = (a: VersionSet, b: VersionSet): VersionSet => keepNewestSibling(mergeSets(a, b));
 
-function newestOnly(set: VersionSet): VersionSet {
+function keepNewestSibling(set: VersionSet): VersionSet {
   const newest = set.siblings.reduce<Sibling | undefined>(
     (best, one) => (best === undefined || isLater(one.dot, best.dot) ? one : best),
     undefined,
@@ -169,7 +172,7 @@ export function createRegisterVersion(stored: VersionSet, write: Write): Version
   const highest = seen.reduce((max, pair) => Math.max(max, pair.counter), above);
   const dot: Dot = { actor, counter: highest + 1 };
   const clock = mergeClocks(seen, [{ ...dot, timeMs }]);
-  return { set: { clock, siblings: [versionOf(write, dot)] }, past: seen, dot, dropped: stored.siblings };
+  return { set: { clock, siblings: [newSibling(write, dot)] }, past: seen, dot, dropped: stored.siblings };
 }
 
 /** True if both sets have the same counters, siblings and retained ancestors, so that no repair is needed. */
@@ -179,7 +182,7 @@ export function sameSets(a: VersionSet, b: VersionSet): boolean {
     a.siblings.length === b.siblings.length &&
     descends(a.clock, b.clock) &&
     descends(b.clock, a.clock) &&
-    a.siblings.every((sibling) => holds(b, sibling)) &&
+    a.siblings.every((sibling) => holdsSibling(b, sibling)) &&
     sameSuperseded(a, b)
   );
 }

@@ -10,7 +10,7 @@ import { EVERY_KEY } from '../format/key-range';
 import type { TableMeta } from '../format/version-edit';
 import { type EntrySource, tablesSource } from '../iterators/entry-source';
 import { MergingIterator } from '../iterators/merging-iterator';
-import { type Levels, tablesWith } from '../persistence/levels';
+import { type Levels, tablesCoveringKey } from '../persistence/levels';
 import type { Manifest } from '../persistence/manifest';
 import type { TableStore } from '../persistence/table-store';
 import { TableBuilder } from '../sstable/table-builder';
@@ -25,7 +25,7 @@ interface JobContext {
   manifest: Manifest;
   tables: TableStore;
   compression: Compression;
-  /** An output is closed when it is this large. */
+  /** The size at which an output table is closed. */
   tableBytes: number;
   /** A version shadowed at this sequence number is invisible to every reader. */
   oldestSnapshot: number;
@@ -79,14 +79,14 @@ export class CompactionJob {
         break;
       }
       handled += entry.key.length + entry.value.length;
-      if (this.isNeeded(entry.key)) this.write(entry.key, entry.value);
+      if (this.mustKeepEntry(entry.key)) this.writeEntry(entry.key, entry.value);
       const more = this.merge.advance();
       if (more) yield* more;
     }
     return handled;
   }
 
-  private isNeeded(key: Uint8Array): boolean {
+  private mustKeepEntry(key: Uint8Array): boolean {
     const { oldestSnapshot } = this.context;
     const newer = this.last && sameUserKey(this.last.key, key) ? this.last.sequence : undefined;
     const sequence = sequenceOf(key);
@@ -95,15 +95,15 @@ export class CompactionJob {
     const isHidden = newer !== undefined && newer <= oldestSnapshot;
     // Any older version among the inputs is shadowed by this tombstone and is dropped too.
     const isObsoleteTombstone =
-      isTombstone && sequence <= oldestSnapshot && tablesWith(this.deeper, userKeyOf(key)).length === 0;
+      isTombstone && sequence <= oldestSnapshot && tablesCoveringKey(this.deeper, userKeyOf(key)).length === 0;
     if (!isHidden && !isObsoleteTombstone) return true;
     this.dropped.versions++;
     if (isTombstone) this.dropped.tombstones++;
     return false;
   }
 
-  private write(key: Uint8Array, value: Uint8Array): void {
-    if (this.builder && this.isFull(this.builder, key)) this.closeOutput();
+  private writeEntry(key: Uint8Array, value: Uint8Array): void {
+    if (this.builder && this.isOutputFull(this.builder, key)) this.closeOutput();
     if (!this.builder) {
       this.builder = new TableBuilder(this.context.compression, 0, TABLE_CHUNK_BYTES);
       if (this.level0Number === undefined) this.advanceGrandparents(key);
@@ -113,7 +113,7 @@ export class CompactionJob {
   }
 
   // An output never ends between two versions of a key.
-  private isFull(builder: TableBuilder, next: Uint8Array): boolean {
+  private isOutputFull(builder: TableBuilder, next: Uint8Array): boolean {
     if (this.level0Number !== undefined) return false;
     if (builder.largestKey && sameUserKey(builder.largestKey, next)) return false;
     this.advanceGrandparents(next);

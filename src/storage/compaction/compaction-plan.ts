@@ -26,8 +26,8 @@ export interface CompactionPlan {
   level: number;
   outputLevel: number;
   /**
-   * In level order. Older overlapping data exists only below `outputLevel` or, if that is level 0, also in the rest of
-   * level 0.
+   * The input tables, in level order. Older overlapping data exists only below `outputLevel` or, if that is level 0,
+   * also in the rest of level 0.
    */
   inputs: readonly TableMeta[];
   /** A trivial move: the single input changes level without being rewritten. */
@@ -62,8 +62,8 @@ function planLevelled(levels: Levels, limits: PlanLimits): CompactionPlan | unde
   const overfull = [...fullness.keys()].filter((level) => level < LEVELS - 1 && (fullness[level] ?? 0) >= 1);
   for (const level of overfull.sort((a, b) => (fullness[b] ?? 0) - (fullness[a] ?? 0))) {
     const tables = levels[level] ?? [];
-    for (const first of level === 0 ? tables.toReversed() : roundRobin(tables, limits.pointers.get(level))) {
-      const plan = planDown(levels, level, first, limits.tableBytes);
+    for (const first of level === 0 ? tables.toReversed() : roundRobinOrder(tables, limits.pointers.get(level))) {
+      const plan = planMergeIntoNextLevel(levels, level, first, limits.tableBytes);
       if (!isDamaged(plan.inputs, limits)) return plan;
     }
   }
@@ -71,7 +71,7 @@ function planLevelled(levels: Levels, limits: PlanLimits): CompactionPlan | unde
 }
 
 // Plans the compaction of `first` into the next level, together with all overlapping tables.
-function planDown(levels: Levels, level: number, first: TableMeta, tableBytes: number): CompactionPlan {
+function planMergeIntoNextLevel(levels: Levels, level: number, first: TableMeta, tableBytes: number): CompactionPlan {
   const upper = expandToOverlaps(levels[level] ?? [], [first]);
   const below = levels[level + 1] ?? [];
   const lower = expandToOverlaps(below, overlappingTables(below, upper));
@@ -125,7 +125,7 @@ const isDamaged = (tables: readonly TableMeta[], { damaged }: PlanLimits): boole
   damaged.size > 0 && tables.some(({ table }) => damaged.has(table));
 
 // Rotates a level's tables to start after its last compaction.
-function roundRobin(tables: readonly TableMeta[], pointer: Uint8Array | undefined): readonly TableMeta[] {
+function roundRobinOrder(tables: readonly TableMeta[], pointer: Uint8Array | undefined): readonly TableMeta[] {
   const next = tables.findIndex(({ largest }) => pointer === undefined || compareInternalKeys(largest, pointer) > 0);
   return next <= 0 ? tables : [...tables.slice(next), ...tables.slice(0, next)];
 }

@@ -299,7 +299,7 @@ describe('rule 36: the limits of level 0', () => {
     const times = (wanted: 'slowed' | 'stopped'): number =>
       only('WritesHeld').filter(({ how }) => how === wanted).length;
     expect(times('stopped')).toBeGreaterThan(0);
-    expect(times('stopped')).toBeLessThan(times('slowed') / 4); // slowing down is usually enough
+    expect(times('stopped')).toBeLessThan(times('slowed') / 4); // slowed writes rarely escalate to a full stall
   });
 
   it.each(STYLES)('reports corrupt tables, leaves them in place and compacts the rest (%s)', (style) => {

@@ -60,7 +60,7 @@ export class Compactor {
 
   /** Does the compaction work for an append of `bytes`. */
   afterAppend(bytes: number): MaybePromise<void> {
-    this.noteLevel0();
+    this.updateLevel0Count();
     // Fast path: most appends find nothing to compact.
     const isIdle = !this.job && this.settledLevels === this.parts.manifest.levels && this.level0 < LEVEL_0_STOP;
     if (!isIdle) return runSteps(this.catchUp(bytes));
@@ -69,7 +69,7 @@ export class Compactor {
   private *catchUp(bytes: number): Steps<void> {
     const share = STEP_BYTES + STEP_FACTOR * bytes;
     yield* this.merge(this.level0 < LEVEL_0_SLOW ? share : SLOW_FACTOR * share);
-    for (let merged = 0; this.level0Tables() >= LEVEL_0_STOP; merged += share) {
+    for (let merged = 0; this.countLevel0Tables() >= LEVEL_0_STOP; merged += share) {
       if (this.damaged.size > 0 && merged >= MAX_STALL_BYTES_WITH_CORRUPTION) return;
       if (!(this.job ?? this.startNext())) return;
       yield* this.merge(share);
@@ -113,10 +113,10 @@ export class Compactor {
         return undefined;
       }
       if (plan.isMove) {
-        this.move(plan);
+        this.moveTable(plan);
         continue;
       }
-      const oldestSnapshot = this.snapshots.oldest(manifest.lastSequence);
+      const oldestSnapshot = this.snapshots.oldestSequence(manifest.lastSequence);
       this.job = new CompactionJob(plan, { manifest, tables, compression, tableBytes, oldestSnapshot });
       const { because, level, outputLevel, inputs } = plan;
       const places = inputs.map(({ table, level: from }) => ({ table, level: from }));
@@ -151,7 +151,7 @@ export class Compactor {
     });
   }
 
-  private move(plan: CompactionPlan): void {
+  private moveTable(plan: CompactionPlan): void {
     const [only] = plan.inputs;
     if (!only) return;
     this.logChange(plan, [{ ...only, level: plan.outputLevel }]);
@@ -183,8 +183,8 @@ export class Compactor {
     this.onEvent({ kind: 'CompactionAbandoned', inputs, because: error.where });
   }
 
-  private noteLevel0(): void {
-    const [before, tables] = [this.level0, this.level0Tables()];
+  private updateLevel0Count(): void {
+    const [before, tables] = [this.level0, this.countLevel0Tables()];
     if (tables === before) return;
     this.level0 = tables;
     for (const [how, limit] of [
@@ -195,7 +195,7 @@ export class Compactor {
     }
   }
 
-  private level0Tables(): number {
+  private countLevel0Tables(): number {
     return this.parts.manifest.levels[0]?.length ?? 0;
   }
 

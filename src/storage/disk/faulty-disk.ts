@@ -169,7 +169,7 @@ class FaultState {
     return this.#damaged.get(chunkKey(name));
   }
 
-  numbersOf(store: FileStore, file: number, first: number, last: number): number[] {
+  chunkNumbersOf(store: FileStore, file: number, first: number, last: number): number[] {
     const numbers: number[] = [];
     for (const name of this.#chunks.values()) {
       if (name.store === store && name.file === file && name.chunk >= first && name.chunk <= last) {
@@ -282,7 +282,7 @@ class FaultySession implements DiskSession {
 
   *#readDamaged(store: FileStore, file: number, first: number, last: number): Steps<Uint8Array[]> {
     const chunks = yield* wait(this.#session.readChunks(store, file, first, last));
-    const numbers = this.#state.numbersOf(store, file, first, last);
+    const numbers = this.#state.chunkNumbersOf(store, file, first, last);
     const found: Uint8Array[] = [];
     for (const [i, bytes] of chunks.entries()) {
       const damage = this.#state.damageOf({ store, file, chunk: numbers[i] ?? first + i });
@@ -313,7 +313,7 @@ class FaultySession implements DiskSession {
     const files = yield* wait(this.#session.listFiles(store));
     return files.flatMap(({ file, nextChunk }) => {
       const present = this.#state
-        .numbersOf(store, file, 0, nextChunk)
+        .chunkNumbersOf(store, file, 0, nextChunk)
         .filter((chunk) => this.#state.damageOf({ store, file, chunk })?.how !== 'missing');
       const last = present.at(-1);
       return last === undefined ? [] : [{ file, chunks: present.length, nextChunk: last + 1 }];

@@ -27,7 +27,7 @@ const emptyContents = (): Contents => ({
 });
 
 // Chunks are immutable, so the copy can share them.
-const copyOf = ({ meta, files }: Contents): Contents => {
+const copyContents = ({ meta, files }: Contents): Contents => {
   const copyStore = (store: FileStore): Map<number, Chunks> =>
     new Map(Array.from(files[store], ([file, chunks]) => [file, new Map(chunks)]));
   return {
@@ -48,7 +48,7 @@ export function copyableDisk(first = emptyContents()): CopyableDisk {
   let contents = first;
   let liveSession: DiskSession | undefined;
   return {
-    copy: () => copyableDisk(copyOf(contents)),
+    copy: () => copyableDisk(copyContents(contents)),
     open() {
       const session: DiskSession = new MemorySession(contents, () => liveSession === session);
       liveSession = session;
@@ -98,7 +98,7 @@ class MemorySession implements DiskSession {
   commit(writes: readonly DiskWrite[]): void {
     this.assertLive();
     assertChunkSizes(writes);
-    for (const write of writes) apply(this.contents, write);
+    for (const write of writes) applyWrite(this.contents, write);
   }
 
   close(): void {
@@ -112,7 +112,7 @@ class MemorySession implements DiskSession {
   }
 }
 
-function apply({ meta, files }: Contents, write: DiskWrite): void {
+function applyWrite({ meta, files }: Contents, write: DiskWrite): void {
   switch (write.kind) {
     case 'PutMeta':
       meta.set(write.name, standaloneBytes(write.value));

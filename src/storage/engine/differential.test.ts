@@ -1,4 +1,4 @@
-// A sample of what `npm run differential` does with a million operations.
+// A short run of the differential test. `npm run differential` runs a million operations.
 import { describe, expect, it } from 'vitest';
 import { compareWithLevel } from '../testing/differential';
 

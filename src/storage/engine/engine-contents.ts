@@ -11,7 +11,7 @@ import type { TableMeta } from '../format/version-edit';
 import { readLog } from '../log/log-reader';
 import { decodeBatch } from '../log/write-batch';
 import type { Memtable, MemtableKey } from '../memtable/memtable';
-import { tablesWith } from '../persistence/levels';
+import { tablesCoveringKey } from '../persistence/levels';
 import { BlockCache } from '../sstable/block-cache';
 import type { BlockEntry } from '../sstable/block-reader';
 import { bloomProbes } from '../sstable/bloom-filter';
@@ -71,13 +71,13 @@ class Inspection<Value> {
   *contents(): Steps<EngineContents<Value>> {
     const { parts, immutable } = this.path;
     const all = parts.manifest.tables;
-    const covering = tablesWith(parts.manifest.levels, this.query.key);
+    const covering = tablesCoveringKey(parts.manifest.levels, this.query.key);
     const searches = new Map<TableMeta, TableSearch | Unlisted>();
-    for (const meta of covering) searches.set(meta, yield* orUnlisted(this.search(meta)));
-    const logs = yield* orUnlisted(this.inspectLogs());
+    for (const meta of covering) searches.set(meta, yield* catchUnlisted(this.searchTable(meta)));
+    const logs = yield* catchUnlisted(this.inspectLogs());
     const listings = new Map<TableMeta, Listing<Value> | Unlisted>();
     for (const meta of [...new Set([...covering, ...all])].slice(0, MAX_LISTED_TABLES)) {
-      listings.set(meta, yield* orUnlisted(this.listTable(meta)));
+      listings.set(meta, yield* catchUnlisted(this.listTable(meta)));
     }
     const staged = parts.tables.uncommittedTables();
     const tables = all.map(
@@ -119,7 +119,7 @@ class Inspection<Value> {
     const logs: LogContents<Value>[] = [];
     const newest = new Map<string, number>();
     for (const { file, nextChunk } of (yield* wait(parts.tables.session.listFiles('wal'))).toReversed()) {
-      const bytes = concatBytes(yield* this.read('wal', file, 0, nextChunk - 1));
+      const bytes = concatBytes(yield* this.readCachedChunks('wal', file, 0, nextChunk - 1));
       logs.push({ file, bytes: bytes.length, listing: this.listLog(file, bytes, newest) });
     }
     return logs;
@@ -157,11 +157,11 @@ class Inspection<Value> {
     return { entries: listed, total: hasEarlier || hasLater ? undefined : listed.length, hasEarlier, hasLater };
   }
 
-  private *search(meta: TableMeta): Steps<TableSearch> {
+  private *searchTable(meta: TableMeta): Steps<TableSearch> {
     const reader = yield* this.openReader(meta);
     const { key } = this.query;
     const { block, blocks, filter } = reader.filterFor(key);
-    const bloom = filter && { bits: bitsOf(filter), probes: bloomProbes(filter, key) };
+    const bloom = filter && { bits: filterBitString(filter), probes: bloomProbes(filter, key) };
     const { probe } = yield* wait(reader.get(key));
     const outcome = probe.found ? 'found' : probe.bloom === 'no' ? 'filtered' : 'absent';
     return { outcome, block, blocks, bloom };
@@ -176,9 +176,9 @@ class Inspection<Value> {
   private *isShadowed(entry: RawEntry, own: TableMeta): Steps<boolean | undefined> {
     if (this.isShadowedInMemory(entry)) return true;
     let isKnown = true;
-    for (const meta of tablesWith(this.path.parts.manifest.levels, entry.key)) {
+    for (const meta of tablesCoveringKey(this.path.parts.manifest.levels, entry.key)) {
       if (meta === own) break;
-      const found = yield* orUnlisted(this.tableHoldsKey(meta, entry.key));
+      const found = yield* catchUnlisted(this.tableHoldsKey(meta, entry.key));
       if (found === true) return true;
       if (found !== false) isKnown = false;
     }
@@ -197,13 +197,20 @@ class Inspection<Value> {
   private *openReader(meta: TableMeta): Steps<TableReader> {
     const known = this.readers.get(meta.table);
     if (known) return known;
-    const read = this.path.parts.tables.bytesOf(meta, (first, last) => this.read('sst', meta.table, first, last));
+    const read = this.path.parts.tables.byteReaderFor(meta, (first, last) =>
+      this.readCachedChunks('sst', meta.table, first, last),
+    );
     const reader = yield* TableReader.open(meta, read, this.cache);
     this.readers.set(meta.table, reader);
     return reader;
   }
 
-  private *read(store: 'wal' | 'sst', file: number, first: number, last: number): Steps<readonly Uint8Array[]> {
+  private *readCachedChunks(
+    store: 'wal' | 'sst',
+    file: number,
+    first: number,
+    last: number,
+  ): Steps<readonly Uint8Array[]> {
     const name = `${store} ${file} ${first} ${last}`;
     const known = this.chunks.get(name);
     if (known) return known;
@@ -215,7 +222,7 @@ class Inspection<Value> {
   }
 }
 
-function* orUnlisted<T>(steps: Steps<T>): Steps<T | Unlisted> {
+function* catchUnlisted<T>(steps: Steps<T>): Steps<T | Unlisted> {
   try {
     return yield* steps;
   } catch (thrown) {
@@ -248,5 +255,5 @@ function nearestEntries(before: readonly RawEntry[], after: readonly RawEntry[])
 }
 
 // The filter's last byte is its probe count.
-const bitsOf = (filter: Uint8Array): string =>
+const filterBitString = (filter: Uint8Array): string =>
   Array.from(filter.subarray(0, -1), (byte) => [...byte.toString(2).padStart(8, '0')].reverse().join('')).join('');

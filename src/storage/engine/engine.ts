@@ -120,7 +120,7 @@ function* runOpen(disk: Disk, options: EngineOptions): Steps<Engine> {
     const snapshots = new SnapshotList();
     const compactor = new Compactor(parts, snapshots, { style, tableBytes: memtableBytes }, onEvent);
     const path = new WritePath(parts, snapshots, compactor, memtableBytes, onEvent);
-    const commits = new CommitQueue(session, parts.staging, parts.tables, (bytes) => path.workAhead(bytes));
+    const commits = new CommitQueue(session, parts.staging, parts.tables, (bytes) => path.advanceTableDraft(bytes));
     const { tracesReads = () => true } = options;
     const engine = new LsmEngine({ session, path, snapshots, commits, onEvent, tracesReads });
     if (options.commitsRecovery !== 'by-caller') yield* commitUnlessFull(engine);
@@ -298,7 +298,7 @@ interface EngineStats {
   /** Bytes appended but not yet sent to the disk. */
   uncommittedBytes: number;
   lastSequence: number;
-  /** In read order. Keys are printable text. */
+  /** The live tables, in the order that reads check them. Keys are printable text. */
   tables: TableSummary[];
   /** Write and compaction totals since the engine was opened. */
   written: { logBytes: number; flushBytes: number; compactionBytes: number; compactions: number; moves: number };
@@ -327,9 +327,9 @@ function statsOf({ parts, immutable, memtableLimitBytes, compactor, totals }: Wr
     tables,
     written: { logBytes, flushBytes, compactionBytes, compactions, moves },
     cache: parts.tables.cache.stats,
-    writeAmplification: ratio(logBytes + flushBytes + compactionBytes, logBytes),
+    writeAmplification: ratioOrOne(logBytes + flushBytes + compactionBytes, logBytes),
     spaceAmplification: spaceAmplification(tables),
   };
 }
 
-const ratio = (whole: number, part: number): number => (part === 0 ? 1 : whole / part);
+const ratioOrOne = (whole: number, part: number): number => (part === 0 ? 1 : whole / part);

@@ -11,9 +11,9 @@ import type { StorageEvent } from '../storage-event';
 import type { WritePath } from './write-path';
 
 export interface RangeOptions extends RangeBounds {
-  /** From the last key to the first. */
+  /** Iterates from the last key to the first. */
   reverse?: boolean | undefined;
-  /** At most this many entries. */
+  /** The maximum number of entries to return. */
   limit?: number | undefined;
   /** The snapshot to read from. Defaults to the state at the time of the call. */
   snapshot?: Snapshot | undefined;
@@ -34,7 +34,7 @@ export function openRange(
   const views = [memtable, ...(path.immutable ? [path.immutable.memtable] : [])].map((each) => each.view());
   const levels = manifest.levels.map((level) => tablesIn(level, range));
   const direction: Direction = options.reverse ? 'down' : 'up';
-  const skip = (error: CorruptionError): void => {
+  const reportDamage = (error: CorruptionError): void => {
     onEvent(error.toEvent());
     options.onDamage?.(error);
   };
@@ -43,7 +43,9 @@ export function openRange(
     ...levels.flatMap((level, i) => {
       const wanted = tablesIn(level, part);
       const runs = i === 0 ? wanted.map((table) => [table]) : [wanted];
-      return runs.map((run) => tablesSource(run, tables, part, direction, { onDamage: options.onDamage && skip }));
+      return runs.map((run) =>
+        tablesSource(run, tables, part, direction, { onDamage: options.onDamage && reportDamage }),
+      );
     }),
   ];
   return new RangeIterator({

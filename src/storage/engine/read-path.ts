@@ -2,7 +2,7 @@
 // filters, until one contains the key.
 import { isPromise, type MaybePromise } from '../../base/maybe-promise';
 import type { TableMeta } from '../format/version-edit';
-import { tablesWith } from '../persistence/levels';
+import { tablesCoveringKey } from '../persistence/levels';
 import type { TableStore } from '../persistence/table-store';
 import type { TableLookup } from '../sstable/table-reader';
 import { type MemtableLookup, printableKey, type StorageEvent, type TableProbe } from '../storage-event';
@@ -45,9 +45,9 @@ export function readMemory(
   sequence?: number,
 ): ReadResult | undefined {
   const newest = parts.memtable.get(key, sequence);
-  if (newest) return new ReadResult(key, newest, stateOf(newest), 'absent', NO_TABLES);
+  if (newest) return new ReadResult(key, newest, lookupOutcomeOf(newest), 'absent', NO_TABLES);
   const frozen = immutable?.memtable.get(key, sequence);
-  return frozen && new ReadResult(key, frozen, 'miss', stateOf(frozen), NO_TABLES);
+  return frozen && new ReadResult(key, frozen, 'miss', lookupOutcomeOf(frozen), NO_TABLES);
 }
 
 /**
@@ -60,10 +60,10 @@ export function readTables(
   sequence?: number,
 ): MaybePromise<ReadResult> {
   const probes: TableProbe[] = [];
-  const found = searchTables(parts.tables, tablesWith(parts.manifest.levels, key), { key, sequence, probes });
-  const readResult = (entry: Found | undefined): ReadResult =>
+  const found = searchTables(parts.tables, tablesCoveringKey(parts.manifest.levels, key), { key, sequence, probes });
+  const toReadResult = (entry: Found | undefined): ReadResult =>
     new ReadResult(key, entry, 'miss', immutable ? 'miss' : 'absent', probes);
-  return isPromise(found) ? found.then(readResult) : readResult(found);
+  return isPromise(found) ? found.then(toReadResult) : toReadResult(found);
 }
 
 interface Lookup {
@@ -95,4 +95,4 @@ function searchTables(
   return undefined;
 }
 
-const stateOf = ({ value }: Found): MemtableLookup => (value === undefined ? 'tombstone' : 'hit');
+const lookupOutcomeOf = ({ value }: Found): MemtableLookup => (value === undefined ? 'tombstone' : 'hit');

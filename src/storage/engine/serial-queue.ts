@@ -3,7 +3,7 @@
 import { isPromise, type MaybePromise } from '../../base/maybe-promise';
 
 export class SerialQueue {
-  /** Resolves when the last queued call has finished; undefined when the queue is idle. */
+  /** A promise that resolves when the last queued call has finished; undefined when the queue is idle. */
   private last: PromiseLike<void> | undefined;
 
   /** Queues a call and makes later calls wait for it. If the queue is idle, it runs (and throws) synchronously. */

@@ -29,7 +29,7 @@ interface Immutable {
 }
 
 export class WritePath {
-  /** Set from a memtable's rotation until its flush. */
+  /** The full memtable, from its rotation until its flush. */
   immutable: Immutable | undefined;
   /** Bytes written to the log and by flushes since the engine was opened. */
   readonly totals = { logBytes: 0, flushBytes: 0 };
@@ -51,7 +51,7 @@ export class WritePath {
     if (this.parts.memtable.bytes >= this.memtableLimitBytes) this.rotateMemtable();
     const { log, memtable, manifest, staging } = this.parts;
     const bytes = staging.append('wal', log.file, encodeBatch(manifest.lastSequence + 1, batch), log.writer);
-    const newestSnapshot = this.snapshots.newest();
+    const newestSnapshot = this.snapshots.newestSequence();
     for (const { key, value } of batch) memtable.put(++manifest.lastSequence, key, value, newestSnapshot);
     this.onEvent({
       kind: 'LogAppended',
@@ -67,7 +67,7 @@ export class WritePath {
   }
 
   /** Builds part of the pending table while the disk writes `bytes` bytes. Has no observable effect. */
-  workAhead(bytes: number): void {
+  advanceTableDraft(bytes: number): void {
     this.immutable?.draft.advance(DRAFT_FACTOR * bytes);
   }
 

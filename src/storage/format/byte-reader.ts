@@ -52,7 +52,7 @@ export class ByteReader {
     return this.requireSafeInteger(value);
   }
 
-  /** A view, not a copy. */
+  /** Reads `length` bytes as a view, without copying them. */
   raw(length: number): Uint8Array {
     if (length > this.remaining) throw this.truncationError();
     this.offset += length;

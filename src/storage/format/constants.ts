@@ -13,13 +13,13 @@ export const RECORD_LAST = 4;
 /** Added to the rotated CRC, because the CRC of data with embedded CRCs would otherwise be weak. */
 export const CRC_MASK_DELTA = 0xa282ead8;
 
-// Write batches and internal keys.
+// Entry types in write batches and internal keys.
 export const TYPE_DELETION = 0;
 export const TYPE_VALUE = 1;
 /** Sequence number (7) and type (1), appended to each user key. */
 export const KEY_TRAILER_BYTES = 8;
 
-// Tables.
+// The SSTable format.
 /** A data block is closed at the first entry that makes it this long. */
 export const BLOCK_BYTES = 4096;
 export const DATA_RESTART_INTERVAL = 16;
@@ -38,7 +38,7 @@ export const TABLE_MAGIC_HIGH = 0xdb477524;
 export const FILTER_BLOCK_NAME = 'filter.leveldb.BuiltinBloomFilter2';
 export const FILTER_BASE_LOG = 11;
 export const BLOOM_BITS_PER_KEY = 10;
-/** bits per key × ln 2, rounded down: the number of probes with the fewest false positives. */
+/** The number of probes with the fewest false positives: bits per key × ln 2, rounded down. */
 export const BLOOM_PROBES = 6;
 export const BLOOM_MIN_BITS = 64;
 export const BLOOM_SEED = 0xbc9f1d34;

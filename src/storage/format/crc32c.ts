@@ -4,7 +4,7 @@ import { CRC_MASK_DELTA } from './constants';
 
 const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
-const TABLES = slicedTables();
+const TABLES = buildSlicingTables();
 
 /** Returns the CRC of `bytes`. `before` is the CRC of any preceding bytes. */
 export function crc32c(bytes: Uint8Array, before = 0): number {
@@ -30,7 +30,7 @@ const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] as num
 const tableEntry = (number: number, byte: number): number => TABLES[256 * number + byte] as number;
 
 /** Builds the concatenated lookup tables. Table k holds the CRC of each byte followed by k zero bytes. */
-function slicedTables(): Int32Array {
+function buildSlicingTables(): Int32Array {
   const tables = new Int32Array(256 * SLICES);
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte;

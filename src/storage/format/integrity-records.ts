@@ -29,28 +29,28 @@ export interface ManifestSum {
 /** Placeholder on a disk whose files were imported. */
 export const UNKNOWN_END = new Uint8Array(0);
 
-export const encodeLogEnd = ({ file, bytes }: LogEnd): Uint8Array => encodeChecked(file, bytes);
-export const encodeManifestSum = ({ file, crc }: ManifestSum): Uint8Array => encodeChecked(file, crc);
+export const encodeLogEnd = ({ file, bytes }: LogEnd): Uint8Array => encodeWithChecksum(file, bytes);
+export const encodeManifestSum = ({ file, crc }: ManifestSum): Uint8Array => encodeWithChecksum(file, crc);
 
 /** Returns undefined if the log's end is unknown. Throws a LabError if the record is corrupt. */
 export function decodeLogEnd(stored: Uint8Array | undefined): LogEnd | undefined {
-  const numbers = decodeChecked(stored, LOG_END);
+  const numbers = decodeWithChecksum(stored, LOG_END);
   return numbers && { file: numbers[0], bytes: numbers[1] };
 }
 
 /** Returns undefined if the checksum is unknown. Throws a LabError if the record is corrupt. */
 export function decodeManifestSum(stored: Uint8Array | undefined): ManifestSum | undefined {
-  const numbers = decodeChecked(stored, MANIFEST_SUM);
+  const numbers = decodeWithChecksum(stored, MANIFEST_SUM);
   return numbers && { file: numbers[0], crc: numbers[1] };
 }
 
 // Encodes two numbers with a checksum. Without it, a length corrupted to a smaller value would go unnoticed.
-function encodeChecked(first: number, second: number): Uint8Array {
+function encodeWithChecksum(first: number, second: number): Uint8Array {
   const writer = new ByteWriter(20).varint(first).varint(second);
   return writer.fixed32(maskedCrc(writer.take())).take();
 }
 
-function decodeChecked(stored: Uint8Array | undefined, name: string): readonly [number, number] | undefined {
+function decodeWithChecksum(stored: Uint8Array | undefined, name: string): readonly [number, number] | undefined {
   if (stored === undefined || stored.length === 0) return undefined;
   const reader = new ByteReader(stored, name);
   const numbers = [reader.varint(), reader.varint()] as const;

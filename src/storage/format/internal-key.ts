@@ -32,7 +32,7 @@ export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
   return key;
 }
 
-/** REQUIRES: an internal key. A view, not a copy. */
+/** Returns the user key as a view, without copying. REQUIRES: an internal key. */
 export const userKeyOf = (key: Uint8Array): Uint8Array => key.subarray(0, key.length - KEY_TRAILER_BYTES);
 
 /** Throws a LabError when the bytes are too short for an internal key or have no known type. */
@@ -45,7 +45,7 @@ export function typeAt(bytes: Uint8Array, length: number): ValueType {
   throw corrupt('a stored key', 'key-type', type);
 }
 
-/** REQUIRES: an internal key. */
+/** Returns the key's sequence number. REQUIRES: an internal key. */
 export function sequenceOf(key: Uint8Array): number {
   let sequence = 0;
   for (let i = key.length - 1; i > key.length - KEY_TRAILER_BYTES; i--) sequence = sequence * 256 + (key[i] ?? 0);

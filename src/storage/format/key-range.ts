@@ -24,7 +24,7 @@ export function rangeOf({ gt, gte, lt, lte }: RangeBounds): KeyRange {
   return intersect(range, { start: gt && keyAfter(gt), end: lte && keyAfter(lte) });
 }
 
-/** All keys that begin with a prefix. */
+/** Returns bounds that cover all keys with this prefix. */
 export function prefixBounds(prefix: Uint8Array): RangeBounds {
   const raised = prefix.findLastIndex((byte) => byte !== 0xff);
   if (raised < 0) return { gte: prefix };

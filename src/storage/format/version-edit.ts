@@ -22,7 +22,7 @@ export interface TableMeta {
   table: number;
   level: number;
   bytes: number;
-  /** Internal keys. */
+  /** The table's key range, as internal keys. */
   smallest: Uint8Array;
   largest: Uint8Array;
 }

@@ -85,10 +85,10 @@ async function rotateChromiumLog(): Promise<void> {
 
 function holdUntilWorkerExit(name: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const holdLock = (): Promise<never> => {
+    const holdLockForever = (): Promise<never> => {
       resolve();
       return new Promise(() => undefined);
     };
-    navigator.locks.request(name, { mode: 'shared' }, holdLock).catch(reject);
+    navigator.locks.request(name, { mode: 'shared' }, holdLockForever).catch(reject);
   });
 }

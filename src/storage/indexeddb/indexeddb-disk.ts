@@ -24,7 +24,7 @@ const LOCK_TIMEOUT_MS = 10_000;
 /** Timeout for a hung browser. Generous, because a busy machine can be ten times slower. */
 const BROWSER_TIMEOUT_MS = 60_000;
 
-/** Nothing is opened before `open`. */
+/** Creates a disk. Its database is not touched until `open` is called. */
 export function indexedDbDisk(options: IndexedDbOptions): Disk {
   let session: IndexedDbSession | undefined;
   return {

@@ -14,7 +14,7 @@ import { MergingIterator } from './merging-iterator';
 
 export type KeyValue = [key: Uint8Array, value: Uint8Array];
 
-/** REQUIRES: one call at a time. */
+/** An iterator over a key range. REQUIRES: one call at a time. */
 export interface EngineIterator {
   /** Returns up to `count` entries in order, or none at the end. Fails with LabError 'corrupt' at a corrupt block. */
   next(count: number): MaybePromise<KeyValue[]>;

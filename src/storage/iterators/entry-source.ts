@@ -46,7 +46,7 @@ export function* tablesSource(
     let source: EntrySource | undefined;
     const openSource = function* (): Steps<readonly BlockEntry[]> {
       try {
-        source = (yield* tables.reader(meta)).source(range, direction, options);
+        source = (yield* tables.openReader(meta)).source(range, direction, options);
       } catch (thrown) {
         if (!(thrown instanceof CorruptionError) || !options.onDamage) throw thrown;
         options.onDamage(thrown);

@@ -33,7 +33,7 @@ export class MergingIterator {
       const entries = yield* nextEntries(source);
       if (entries?.[0]) merge.heads.push({ source, entries, place: 0, entry: entries[0] });
     }
-    merge.choose();
+    merge.selectFirstTwoHeads();
     return merge;
   }
 
@@ -49,7 +49,7 @@ export class MergingIterator {
     const entry = head.entries[++head.place];
     if (!entry) return this.refill(head);
     head.entry = entry;
-    if (this.second && this.compare(this.second, head) < 0) this.choose();
+    if (this.second && this.compare(this.second, head) < 0) this.selectFirstTwoHeads();
     return undefined;
   }
 
@@ -57,10 +57,10 @@ export class MergingIterator {
     const entries = yield* nextEntries(head.source);
     if (entries?.[0]) Object.assign(head, { entries, place: 0, entry: entries[0] });
     else this.heads.splice(this.heads.indexOf(head), 1);
-    this.choose();
+    this.selectFirstTwoHeads();
   }
 
-  private choose(): void {
+  private selectFirstTwoHeads(): void {
     this.first = undefined;
     this.second = undefined;
     for (const head of this.heads) {

@@ -14,7 +14,7 @@ export interface Snapshot {
 }
 
 export class SnapshotList {
-  /** Oldest first, because sequence numbers only rise. */
+  /** The open snapshots, oldest first, because sequence numbers only rise. */
   private readonly held: Snapshot[] = [];
 
   get count(): number {
@@ -22,12 +22,12 @@ export class SnapshotList {
   }
 
   /** The oldest snapshot's sequence number, or `fallback` if there is none. */
-  oldest(fallback: number): number {
+  oldestSequence(fallback: number): number {
     return this.held[0]?.sequence ?? fallback;
   }
 
   /** The newest snapshot's sequence number, or 0 if there is none. */
-  newest(): number {
+  newestSequence(): number {
     return this.held.at(-1)?.sequence ?? 0;
   }
 

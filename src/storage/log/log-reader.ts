@@ -37,18 +37,18 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
     if (parts.length === 0) recordStart = offset;
     if (offset >= bytes.length) break;
     const fragment = readFragment(bytes, offset);
-    if (fragment === 'torn' || isZero(bytes, offset)) break;
+    if (fragment === 'torn' || isAllZeroFrom(bytes, offset)) break;
     if ('code' in fragment) return corruptResult(fragment);
     const opens = fragment.type === RECORD_FULL || fragment.type === RECORD_FIRST;
     if (opens !== (parts.length === 0)) return corruptResult(reasonFor('fragment-order'));
     parts.push(fragment.payload);
     offset = fragment.next;
     if (fragment.type === RECORD_FULL || fragment.type === RECORD_LAST) {
-      records.push(concatOne(parts));
+      records.push(joinFragments(parts));
       parts = [];
     }
   }
-  if (recordStart < durableBytes && holdsFragment(bytes, offset + 1)) {
+  if (recordStart < durableBytes && containsValidFragment(bytes, offset + 1)) {
     return corruptResult(reasonFor('fragment-torn'));
   }
   return { records, tornBytes: Math.max(0, bytes.length - recordStart) };
@@ -78,14 +78,14 @@ function readFragment(bytes: Uint8Array, offset: number): Fragment | 'torn' | Re
 }
 
 // Detects a tail of zeros, left when a file was extended but not written before a power cut.
-function isZero(bytes: Uint8Array, from: number): boolean {
+function isAllZeroFrom(bytes: Uint8Array, from: number): boolean {
   let offset = from;
   while (bytes[offset] === 0) offset++;
   return offset >= bytes.length;
 }
 
 // Whether a valid fragment starts at or after `from`. Called only for a torn tail, which lies within one block.
-function holdsFragment(bytes: Uint8Array, from: number): boolean {
+function containsValidFragment(bytes: Uint8Array, from: number): boolean {
   for (let offset = from; offset + LOG_HEADER_BYTES <= bytes.length; offset++) {
     const type = bytes[offset + LOG_HEADER_BYTES - 1] ?? 0;
     if (type < RECORD_FULL || type > RECORD_LAST) continue;
@@ -95,7 +95,7 @@ function holdsFragment(bytes: Uint8Array, from: number): boolean {
   return false;
 }
 
-const concatOne = (parts: readonly Uint8Array[]): Uint8Array => {
+const joinFragments = (parts: readonly Uint8Array[]): Uint8Array => {
   const only = parts.length === 1 ? parts[0] : undefined;
   return only ?? concatBytes(parts);
 };

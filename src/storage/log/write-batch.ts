@@ -1,4 +1,4 @@
-// The payload of a commit log record: entries that become visible together (leveldb db/write_batch.cc).
+// The payload of a commit log record: a batch of entries that become visible together (leveldb db/write_batch.cc).
 
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from '../format/byte-reader';
@@ -20,7 +20,7 @@ export interface WriteBatch {
 /** Reusable encoding buffer; the log writer copies from it. */
 const scratch = new ByteWriter();
 
-/** Valid until the next call. */
+/** Encodes a batch into a shared buffer. The result is valid until the next call. */
 export function encodeBatch(sequence: number, entries: readonly BatchEntry[]): Uint8Array {
   const out = scratch.restart().fixed64(sequence).fixed32(entries.length);
   for (const { key, value } of entries) {

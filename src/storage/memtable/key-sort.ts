@@ -7,7 +7,7 @@ export interface Keyed {
   readonly key: Uint8Array;
 }
 
-/** Fewer than this are sorted by insertion. */
+/** Segments with fewer items than this use insertion sort. */
 const INSERTION_SORT_THRESHOLD = 12;
 
 /** Items in [from, to) whose keys share their first `depth` bytes. */

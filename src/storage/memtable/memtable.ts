@@ -10,7 +10,7 @@ import { sortByKey } from './key-sort';
 /** One version of a key. */
 export interface MemtableEntry {
   readonly sequence: number;
-  /** `undefined` is a tombstone. */
+  /** The value; `undefined` for a tombstone. */
   readonly value: Uint8Array | undefined;
   /** The next older version that is kept. */
   readonly older: MemtableEntry | undefined;

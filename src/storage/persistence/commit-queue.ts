@@ -6,7 +6,7 @@ import { type DiskSession, type DiskWrite, isDiskFull, MAX_CHUNK_BYTES, sizeOf }
 import type { Staging } from './staging';
 import type { TableStore } from './table-store';
 
-/** The engine numbers its files from 1. */
+/** The number of the scratch file. It is unused, because the engine numbers its files from 1. */
 const SCRATCH_FILE = { store: 'wal', file: 0 } as const;
 
 export class CommitQueue {

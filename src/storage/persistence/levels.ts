@@ -8,7 +8,7 @@ import type { TableMeta } from '../format/version-edit';
 export type Levels = readonly (readonly TableMeta[])[];
 
 /** The tables whose key range covers a user key, in read order. */
-export function tablesWith(levels: Levels, userKey: Uint8Array): TableMeta[] {
+export function tablesCoveringKey(levels: Levels, userKey: Uint8Array): TableMeta[] {
   const found: TableMeta[] = [];
   for (const tables of levels) {
     if (tables.length === 0) continue;
@@ -17,7 +17,8 @@ export function tablesWith(levels: Levels, userKey: Uint8Array): TableMeta[] {
     }
     // LevelDB itself can leave versions of one key in two neighbouring tables, the newer ones in the first.
     else
-      for (let i = firstReaching(tables, userKey); covers(tables[i], userKey); i++) found.push(tables[i] as TableMeta);
+      for (let i = firstTableReaching(tables, userKey); covers(tables[i], userKey); i++)
+        found.push(tables[i] as TableMeta);
   }
   return found;
 }
@@ -36,5 +37,5 @@ const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
 // The first table of a deeper level whose largest key is not below a user key.
-const firstReaching = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
+const firstTableReaching = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
   countWhile(tables, ({ largest }) => compareUserKey(userKey, largest) > 0);

@@ -32,7 +32,7 @@ export interface VersionChange {
 }
 
 export class Manifest {
-  /** Immutable; every change replaces it. */
+  /** The live tables by level. The list is immutable; every change replaces it. */
   levels: Levels = Array.from({ length: LEVELS }, () => []);
   /** The largest internal key of each level's last compaction. The next one starts after it. */
   readonly pointers = new Map<number, Uint8Array>();
@@ -98,7 +98,7 @@ export class Manifest {
   log(change: VersionChange): void {
     const { writer, snapshotBytes } = this.written;
     if (writer.bytes > Math.max(MANIFEST_LIMIT_BYTES, 2 * snapshotBytes)) this.rewrite();
-    const edit: VersionEdit = { deleted: [], added: [], ...this.counters(), ...change };
+    const edit: VersionEdit = { deleted: [], added: [], ...this.counterFields(), ...change };
     this.apply(edit);
     this.write(edit);
   }
@@ -116,7 +116,7 @@ export class Manifest {
     return this.levels.flat();
   }
 
-  private counters(): { logNumber: number; nextFile: number; lastSequence: number } {
+  private counterFields(): { logNumber: number; nextFile: number; lastSequence: number } {
     return { logNumber: this.logNumber, nextFile: this.nextFile, lastSequence: this.lastSequence };
   }
 
@@ -127,7 +127,7 @@ export class Manifest {
 
   private logSnapshot(): void {
     const pointers = Array.from(this.pointers, ([level, key]) => ({ level, key }));
-    this.write({ comparator: COMPARATOR_NAME, ...this.counters(), pointers, deleted: [], added: this.tables });
+    this.write({ comparator: COMPARATOR_NAME, ...this.counterFields(), pointers, deleted: [], added: this.tables });
     this.written.snapshotBytes = this.written.writer.bytes;
   }
 

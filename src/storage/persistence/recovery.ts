@@ -41,7 +41,7 @@ export interface EngineParts extends FlushTarget {
   log: OpenLog;
 }
 
-/** There are no readers during recovery. */
+/** Recovery has no readers, so it keeps no versions for snapshots. */
 const NO_SNAPSHOT = 0;
 
 export interface RecoveryOptions {
@@ -72,7 +72,7 @@ export function* recover(
   onEvent: (event: StorageEvent) => void,
 ): Steps<EngineParts> {
   const staging = new Staging();
-  const files = yield* listAll(session);
+  const files = yield* listAllFiles(session);
   const end = decodeOrReport(decodeLogEnd, yield* wait(session.readMeta(LOG_END)), onEvent);
   const sum = decodeOrReport(decodeManifestSum, yield* wait(session.readMeta(MANIFEST_SUM)), onEvent);
   const current = yield* wait(session.readMeta(CURRENT));
@@ -159,7 +159,7 @@ function durableBytesOf(end: KnownEnd, file: number): number {
 
 type Files = Record<FileStore, readonly StoredFile[]>;
 
-function* listAll(session: DiskSession): Steps<Files> {
+function* listAllFiles(session: DiskSession): Steps<Files> {
   return {
     manifest: yield* wait(session.listFiles('manifest')),
     wal: yield* wait(session.listFiles('wal')),

@@ -32,7 +32,7 @@ export class Staging {
   private staged = 0;
   /** The staged bytes that belong to logs and the MANIFEST. */
   private appended = 0;
-  /** Written with the next non-empty transaction. */
+  /** The caller's commit mark, written with the next non-empty transaction. */
   mark: Uint8Array | undefined;
 
   /** Size of the next transaction. */
@@ -70,7 +70,7 @@ export class Staging {
 
   /** Stages a table in equal-sized chunks, so that readers can compute the chunk for any offset. */
   putTable(table: number, bytes: Uint8Array, chunkBytes: number): void {
-    cut(bytes, chunkBytes).forEach((value, chunk) => {
+    splitIntoChunks(bytes, chunkBytes).forEach((value, chunk) => {
       this.writes.push({ kind: 'PutChunk', store: 'sst', file: table, chunk, value });
     });
     this.staged += bytes.length;
@@ -115,7 +115,7 @@ export class Staging {
   }
 }
 
-function cut(bytes: Uint8Array, size: number): Uint8Array[] {
+function splitIntoChunks(bytes: Uint8Array, size: number): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let offset = 0; offset < bytes.length; offset += size) pieces.push(bytes.subarray(offset, offset + size));
   return pieces;

@@ -70,21 +70,23 @@ export class TableStore {
   }
 
   private *openAndLookUp(meta: TableMeta, key: Uint8Array, sequence?: number): Steps<TableLookup> {
-    const reader = yield* this.reader(meta);
+    const reader = yield* this.openReader(meta);
     return yield* wait(reader.get(key, sequence));
   }
 
-  *reader(meta: TableMeta): Steps<TableReader> {
+  *openReader(meta: TableMeta): Steps<TableReader> {
     const known = this.readers.get(meta.table);
     if (known) return known;
-    const read = this.bytesOf(meta, (first, last) => wait(this.session.readChunks('sst', meta.table, first, last)));
+    const read = this.byteReaderFor(meta, (first, last) =>
+      wait(this.session.readChunks('sst', meta.table, first, last)),
+    );
     const reader = yield* TableReader.open(meta, read, this.cache);
-    if (this.chunks.has(meta.table)) this.readers.set(meta.table, reader); // unless the table was deleted meanwhile
+    if (this.chunks.has(meta.table)) this.readers.set(meta.table, reader); // do not cache the reader of a deleted table
     return reader;
   }
 
   /** Returns a function that reads a table's bytes, through `readChunks` once the table is committed. */
-  bytesOf(meta: TableMeta, readChunks: ReadChunks): ReadTableBytes {
+  byteReaderFor(meta: TableMeta, readChunks: ReadChunks): ReadTableBytes {
     return (offset, length) =>
       this.uncommitted.get(meta.table)?.subarray(offset, offset + length) ??
       runSteps(this.readFromDisk(meta, offset, length, readChunks));

@@ -25,7 +25,7 @@ export class BlockBuilder {
   add(key: Uint8Array, value: Uint8Array): void {
     let shared = 0;
     if (this.sinceRestart < this.restartInterval) {
-      shared = sharedPrefix(this.lastKey, key);
+      shared = sharedPrefixLength(this.lastKey, key);
     } else {
       this.restarts.push(this.out.length);
       this.sinceRestart = 0;
@@ -48,14 +48,14 @@ export class BlockBuilder {
     this.lastKey = NO_KEY;
   }
 
-  /** Valid until `restart`. */
+  /** Returns the finished block as a view that is valid until `restart`. */
   finish(): Uint8Array {
     for (const restart of this.restarts) this.out.fixed32(restart);
     return this.out.fixed32(this.restarts.length).view();
   }
 }
 
-function sharedPrefix(a: Uint8Array, b: Uint8Array): number {
+function sharedPrefixLength(a: Uint8Array, b: Uint8Array): number {
   const maxShared = Math.min(a.length, b.length);
   let shared = 0;
   while (shared < maxShared && a[shared] === b[shared]) shared++;

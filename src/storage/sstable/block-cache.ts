@@ -3,7 +3,7 @@
 import type { BlockReader } from './block-reader';
 
 export class BlockCache {
-  /** Least recently used first. */
+  /** The cached blocks, least recently used first. */
   private readonly blocks = new Map<string, BlockReader>();
   private usedBytes = 0;
   private readonly lookups = { hits: 0, misses: 0 };

@@ -10,7 +10,7 @@ import { crc32c, maskedCrc } from '../format/crc32c';
 
 export interface BlockHandle {
   offset: number;
-  /** Without the trailer. */
+  /** The block's size, excluding its trailer. */
   size: number;
 }
 

@@ -7,7 +7,7 @@ import { compareInternalKeyAt, sameUserKeyAt, typeAt } from '../format/internal-
 
 export interface BlockEntry {
   readonly key: Uint8Array;
-  /** A view into the block. */
+  /** The entry's value, as a view into the block. */
   readonly value: Uint8Array;
 }
 
@@ -40,7 +40,7 @@ export class BlockReader {
 
   /** Returns the first key and the key at the last restart point. Throws a LabError if the block is empty. */
   bounds(): { first: Uint8Array; lastRestart: Uint8Array } {
-    const [first, last] = [this.read(this.readerAt(0)), this.read(this.readerAt(this.restarts.length - 1))];
+    const [first, last] = [this.readEntry(this.readerAt(0)), this.readEntry(this.readerAt(this.restarts.length - 1))];
     if (!first || !last) throw corrupt(this.what, 'block-empty');
     return { first: first.key, lastRestart: last.key };
   }
@@ -49,7 +49,7 @@ export class BlockReader {
    * Finds the newest version of `key`'s user key at or below its sequence number. `value` is a copy, or undefined for a
    * tombstone. REQUIRES: internal keys.
    */
-  versionOf(key: Uint8Array): { value: Uint8Array | undefined } | undefined {
+  findVersion(key: Uint8Array): { value: Uint8Array | undefined } | undefined {
     const reader = this.readerAt(this.findRestartPoint(key));
     let length = 0;
     while (reader.remaining > 0) {
@@ -82,7 +82,7 @@ export class BlockReader {
   entries(): BlockEntry[] {
     const entries: BlockEntry[] = [];
     const reader = this.readerAt(0);
-    for (let entry = this.read(reader); entry; entry = this.read(reader, entry.key)) entries.push(entry);
+    for (let entry = this.readEntry(reader); entry; entry = this.readEntry(reader, entry.key)) entries.push(entry);
     return entries;
   }
 
@@ -91,7 +91,7 @@ export class BlockReader {
   }
 
   // Decodes the next entry. `before` is the previous key, which supplies the shared prefix.
-  private read(reader: ByteReader, before?: Uint8Array): BlockEntry | undefined {
+  private readEntry(reader: ByteReader, before?: Uint8Array): BlockEntry | undefined {
     if (reader.remaining <= 0) return undefined;
     const shared = reader.varint();
     const unshared = reader.varint();

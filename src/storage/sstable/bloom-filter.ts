@@ -8,11 +8,11 @@ export function bloomHash(key: Uint8Array, length = key.length): number {
   let hash = (BLOOM_SEED ^ Math.imul(length, factor)) >>> 0;
   const words = length - (length % 4);
   for (let i = 0; i < words; i += 4) {
-    hash = Math.imul(hash + littleEndian(key, i, i + 4), factor);
+    hash = Math.imul(hash + readLittleEndian(key, i, i + 4), factor);
     hash ^= hash >>> 16;
   }
   if (words < length) {
-    hash = Math.imul(hash + littleEndian(key, words, length), factor);
+    hash = Math.imul(hash + readLittleEndian(key, words, length), factor);
     hash ^= hash >>> 24;
   }
   return hash >>> 0;
@@ -24,7 +24,7 @@ export function buildBloomFilter(hashes: readonly number[]): Uint8Array {
   const filter = new Uint8Array(bytes + 1);
   filter[bytes] = BLOOM_PROBES;
   for (const hash of hashes) {
-    const delta = deltaOf(hash);
+    const delta = probeDelta(hash);
     for (let i = 0, probe = hash; i < BLOOM_PROBES; i++, probe = (probe + delta) >>> 0) {
       const bit = probe % (bytes * 8);
       filter[bit >>> 3] = (filter[bit >>> 3] ?? 0) | (1 << (bit & 7));
@@ -39,7 +39,7 @@ export function bloomMayContain(filter: Uint8Array, hash: number, start = 0, end
   const count = filter[end - 1] ?? 0;
   if (bytes < 1) return false;
   if (count > 30) return true; // reserved by LevelDB for other encodings
-  const delta = deltaOf(hash);
+  const delta = probeDelta(hash);
   for (let i = 0, probe = hash; i < count; i++, probe = (probe + delta) >>> 0) {
     const bit = probe % (bytes * 8);
     if (((filter[start + (bit >>> 3)] ?? 0) & (1 << (bit & 7))) === 0) return false;
@@ -51,13 +51,13 @@ export function bloomMayContain(filter: Uint8Array, hash: number, start = 0, end
 export function bloomProbes(filter: Uint8Array, key: Uint8Array): number[] {
   const hash = bloomHash(key);
   const length = filter.at(-1) ?? 0;
-  return Array.from({ length }, (_, i) => ((hash + i * deltaOf(hash)) >>> 0) % ((filter.length - 1) * 8));
+  return Array.from({ length }, (_, i) => ((hash + i * probeDelta(hash)) >>> 0) % ((filter.length - 1) * 8));
 }
 
 // Double hashing: all probes are derived from one hash and its rotation (Kirsch, Mitzenmacher 2006).
-const deltaOf = (hash: number): number => ((hash >>> 17) | (hash << 15)) >>> 0;
+const probeDelta = (hash: number): number => ((hash >>> 17) | (hash << 15)) >>> 0;
 
-function littleEndian(bytes: Uint8Array, start: number, end: number): number {
+function readLittleEndian(bytes: Uint8Array, start: number, end: number): number {
   let value = 0;
   for (let i = end - 1; i >= start; i--) value = (value << 8) | (bytes[i] ?? 0);
   return value;

@@ -55,7 +55,7 @@ export class FilterBlockReader {
 
   /** False only when the data block at `blockOffset` does not hold the key. */
   mayContain(blockOffset: number, userKey: Uint8Array): boolean {
-    const range = this.rangeOf(blockOffset);
+    const range = this.filterRangeOf(blockOffset);
     if (!range) return true;
     const [start, end] = range;
     return start < end && bloomMayContain(this.bytes, bloomHash(userKey), start, end);
@@ -63,11 +63,11 @@ export class FilterBlockReader {
 
   /** The filter of the data block at `blockOffset`, if it has one with any bits. */
   filterOf(blockOffset: number): Uint8Array | undefined {
-    const range = this.rangeOf(blockOffset);
+    const range = this.filterRangeOf(blockOffset);
     return range && range[1] - range[0] > 1 ? this.bytes.subarray(...range) : undefined;
   }
 
-  private rangeOf(blockOffset: number): [start: number, end: number] | undefined {
+  private filterRangeOf(blockOffset: number): [start: number, end: number] | undefined {
     const index = Math.floor(blockOffset / 2 ** this.baseLog);
     if (index >= this.count) return undefined;
     const reader = new ByteReader(this.bytes, this.what, this.offsetsStart + 4 * index);

@@ -31,9 +31,9 @@ const MAX_ENTRY_OVERHEAD_BYTES = 20;
 export interface BuiltTable {
   bytes: Uint8Array;
   entries: number;
-  /** Applies to data blocks only. */
+  /** The number of data blocks. */
   blocks: number;
-  /** Internal keys. */
+  /** The table's key range, as internal keys. */
   smallest: Uint8Array;
   largest: Uint8Array;
 }

@@ -110,7 +110,7 @@ export class TableReader {
    */
   get(userKey: Uint8Array, sequence?: number): MaybePromise<TableLookup> {
     const target = seekKey(userKey, sequence);
-    const blockIndex = this.blockFor(target);
+    const blockIndex = this.blockIndexFor(target);
     const block = this.dataBlocks[blockIndex];
     const probe: TableProbe = { table: this.table, bloom: 'no', found: false };
     if (!block || this.filter?.mayContain(block.handle.offset, userKey) === false) return { probe };
@@ -123,7 +123,7 @@ export class TableReader {
 
   /** The data block that a get of this key would need, and that block's Bloom filter. */
   filterFor(userKey: Uint8Array): { block: number; blocks: number; filter: Uint8Array | undefined } {
-    const block = this.blockFor(seekKey(userKey));
+    const block = this.blockIndexFor(seekKey(userKey));
     const handle = this.dataBlocks[block]?.handle;
     return { block, blocks: this.dataBlocks.length, filter: handle && this.filter?.filterOf(handle.offset) };
   }
@@ -141,8 +141,11 @@ export class TableReader {
     direction: Direction,
     { ahead, onDamage }: SourceOptions,
   ): Generator<Steps<readonly BlockEntry[]>> {
-    const first = start ? this.blockFor(seekKey(start)) : 0;
-    const last = Math.min(end ? this.blockFor(seekKey(end)) : Number.POSITIVE_INFINITY, this.dataBlocks.length - 1);
+    const first = start ? this.blockIndexFor(seekKey(start)) : 0;
+    const last = Math.min(
+      end ? this.blockIndexFor(seekKey(end)) : Number.POSITIVE_INFINITY,
+      this.dataBlocks.length - 1,
+    );
     let [from, to] = [first, last];
     for (
       let bytes = ahead ? MAX_READ_AHEAD_BYTES : 0;
@@ -222,7 +225,8 @@ export class TableReader {
       assert(handle, 'the blocks to read must be in the index');
       const start = handle.offset - head.offset;
       const stored = bytes.subarray(start, start + handle.size + BLOCK_TRAILER_BYTES);
-      for (const entry of this.blockOf(blockIndex, (what) => decodeBlock(stored, what)).entries()) entries.push(entry);
+      for (const entry of this.parseBlock(blockIndex, (what) => decodeBlock(stored, what)).entries())
+        entries.push(entry);
     }
     return entries;
   }
@@ -237,7 +241,7 @@ export class TableReader {
     }
   }
 
-  private blockOf(blockIndex: number, contents: (what: string) => Uint8Array): BlockReader {
+  private parseBlock(blockIndex: number, contents: (what: string) => Uint8Array): BlockReader {
     const what = `block ${blockIndex} of table ${this.table}`;
     const block = new BlockReader(contents(what), what);
     const [before, limit] = [this.dataBlocks[blockIndex - 1]?.limit, this.dataBlocks[blockIndex]?.limit];
@@ -254,19 +258,19 @@ export class TableReader {
     const handle = this.dataBlocks[blockIndex]?.handle;
     assert(handle, 'the block to read must be in the index');
     const stored = yield* wait(this.read(handle.offset, handle.size + BLOCK_TRAILER_BYTES));
-    const block = this.blockOf(blockIndex, (what) => decodeBlock(stored, what).slice());
+    const block = this.parseBlock(blockIndex, (what) => decodeBlock(stored, what).slice());
     this.cache.add(this.table, blockIndex, block);
     return block;
   }
 
   // The first block whose limit is not below the key: the only one that can hold it.
-  private blockFor(key: Uint8Array): number {
+  private blockIndexFor(key: Uint8Array): number {
     return countWhile(this.dataBlocks, ({ limit }) => compareInternalKeys(limit, key) < 0);
   }
 }
 
 function lookUpInBlock(block: BlockReader, target: Uint8Array, probe: TableProbe): TableLookup {
-  const entry = block.versionOf(target);
+  const entry = block.findVersion(target);
   if (!entry) return { probe };
   probe.found = true;
   return { probe, entry };

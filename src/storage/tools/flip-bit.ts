@@ -22,7 +22,7 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
     const { file, nextChunk } = newest;
     // Choose by file offset, because a log's chunk boundaries depend on commit timing.
     const chunks = yield* wait(session.readChunks(store, file, 0, nextChunk - 1));
-    let offset = middleOf(concatBytes(chunks), store);
+    let offset = middleOffsetOf(concatBytes(chunks), store);
     let chunk = 0;
     while (offset >= (chunks[chunk]?.length ?? Number.POSITIVE_INFINITY)) offset -= chunks[chunk++]?.length ?? 0;
     const value = chunks[chunk]?.slice();
@@ -40,7 +40,7 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
 }
 
 // If the middle falls in a chunk's zero padding (table-builder.ts), use the start of the next block.
-function middleOf(bytes: Uint8Array, store: FileStore): number {
+function middleOffsetOf(bytes: Uint8Array, store: FileStore): number {
   const middle = bytes.length >>> 1;
   const end = middle - (middle % TABLE_CHUNK_BYTES) + TABLE_CHUNK_BYTES;
   const isGap = store === 'sst' && end < bytes.length && bytes.subarray(middle, end).every((byte) => byte === 0);

@@ -41,8 +41,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'acknowledges before it is durable',
     file: 'protocol/replica/replica.ts',
-    from: '{ release: acknowledge, refused, full }',
-    to: '(acknowledge(), { refused, full })',
+    from: '{ release: acknowledge, shouldCancel, onNotStored }',
+    to: '(acknowledge(), { shouldCancel, onNotStored })',
     kind: 'expression',
     config: LOSES_DATA,
   },
@@ -148,7 +148,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'skips the write-back of a register read',
     file: 'protocol/coordinator/register.ts',
-    from: 'has(old)',
+    from: 'holdsNewest(old)',
     to: 'true',
     kind: 'expression',
     config: REGISTERS,
@@ -348,7 +348,7 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'adds up each_quorum across datacenters (rule 45)',
     file: 'protocol/quorum-levels.ts',
     from: "if (level === 'each_quorum') return majorities;",
-    to: "if (level === 'each_quorum') return [{ needed: totalOf(majorities) }];",
+    to: "if (level === 'each_quorum') return [{ needed: totalNeeded(majorities) }];",
     kind: 'statement',
     config: LOSES_DATA,
     quorums: true,

@@ -8,5 +8,5 @@ export const counterOf = (clock: Clock, actor: string): number =>
 
 export const covers = (clock: Clock, dot: Dot): boolean => counterOf(clock, dot.actor) >= dot.counter;
 
-/** `n1:2`, a version's id within its key. */
+/** Returns a version's id within its key, such as `n1:2`. */
 export const versionId = (dot: Dot): string => `${dot.actor}:${dot.counter}`;

@@ -11,6 +11,6 @@ export interface EventFilter {
 }
 
 /** Whether the event has the filter's node and kind. */
-export const matches = (event: LabEvent, { node, kind }: EventFilter): boolean =>
+export const matchesFilter = (event: LabEvent, { node, kind }: EventFilter): boolean =>
   (kind === undefined || event.kind === kind) &&
   (node === undefined || event.node === node || ('subject' in event && event.subject === node));

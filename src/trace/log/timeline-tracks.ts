@@ -209,7 +209,7 @@ export class TimelineTracks {
 
   /** Closes everything open at a reload. The new session immediately reports its running nodes and cut links. */
   private endSession(at: LabTime): void {
-    push(this.reloads, at, MAX_OTHER_ITEMS);
+    pushWithLimit(this.reloads, at, MAX_OTHER_ITEMS);
     for (const arrow of this.inFlight.values()) {
       arrow.endedAt = at;
       arrow.lost = 'dead';
@@ -239,7 +239,7 @@ export class TimelineTracks {
     };
     this.longestFlightUs = Math.max(this.longestFlightUs, due - at);
     this.inFlight.set(id, arrow);
-    push(this.arrows, arrow, MAX_ARROWS);
+    pushWithLimit(this.arrows, arrow, MAX_ARROWS);
   }
 
   private retime({ id, due }: EventOf<'MessageRetimed'>): void {
@@ -265,7 +265,7 @@ export class TimelineTracks {
     if (known === undefined) {
       // A request that no node accepted starts with the lab's response. Any other unknown request has already finished.
       if (event.kind === 'RequestReceived' || (event.kind === 'RequestAnswered' && event.node === 'lab'))
-        this.begin(event);
+        this.beginSpan(event);
       return;
     }
     if (event.kind === 'CoordinationStarted' && event.node !== 'lab') known.node = event.node;
@@ -280,7 +280,7 @@ export class TimelineTracks {
     this.longestRequestUs = Math.max(this.longestRequestUs, to - span.from);
   }
 
-  private begin(event: LabEvent & { readonly kind: 'RequestReceived' | 'RequestAnswered' }): void {
+  private beginSpan(event: LabEvent & { readonly kind: 'RequestReceived' | 'RequestAnswered' }): void {
     const answered = event.kind === 'RequestAnswered';
     const span: Span = {
       request: event.request,
@@ -291,7 +291,7 @@ export class TimelineTracks {
       to: answered ? event.at : undefined,
       outcome: answered ? event.outcome : 'running',
     };
-    push(this.spans, span, MAX_SPANS);
+    pushWithLimit(this.spans, span, MAX_SPANS);
     if (!answered) this.running.set(event.request, span);
   }
 
@@ -309,7 +309,7 @@ export class TimelineTracks {
     }
     const bar: CutBar = { from: event.from, to: event.to, since: event.at, until: undefined };
     this.cut.set(id, bar);
-    push(this.cuts, bar, MAX_OTHER_ITEMS);
+    pushWithLimit(this.cuts, bar, MAX_OTHER_ITEMS);
   }
 
   /** Ends the cuts of a departed node, which will never be healed. */
@@ -329,7 +329,7 @@ export class TimelineTracks {
 
   private addDowntime(node: NodeId, from: LabTime, why: Downtime['why']): Downtime {
     const downtime: Downtime = { node, from, to: undefined, why };
-    push(this.downtimes, downtime, MAX_OTHER_ITEMS);
+    pushWithLimit(this.downtimes, downtime, MAX_OTHER_ITEMS);
     return downtime;
   }
 
@@ -355,7 +355,7 @@ export class TimelineTracks {
 }
 
 /** Drops the oldest quarter at the limit, to amortise the cost of eviction. */
-function push<Item>(list: Item[], item: Item, limit: number): void {
+function pushWithLimit<Item>(list: Item[], item: Item, limit: number): void {
   list.push(item);
   if (list.length > limit) list.splice(0, Math.ceil(limit / 4));
 }

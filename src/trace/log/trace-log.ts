@@ -4,7 +4,7 @@ import { assert } from '../../base/assert';
 import { countWhile } from '../../base/collections';
 import { type LabTime, labTime } from '../../base/ids';
 import type { LabEvent } from '../events/event';
-import { type EventFilter, matches } from '../events/event-filter';
+import { type EventFilter, matchesFilter } from '../events/event-filter';
 import { applyEvent, copyState, type FoldState } from '../projections/cluster-fold';
 import { pushBounded } from '../views/bounded';
 import type { ClusterView } from '../views/views';
@@ -46,9 +46,9 @@ export class TraceLog {
 
   constructor(private readonly limits: TraceLimits = TRACE_LIMITS) {
     this.checkpoints = new Checkpoints(limits.checkpoints);
-    this.live = this.cursor();
-    this.past = this.cursor();
-    this.lookahead = this.cursor();
+    this.live = this.newCursor();
+    this.past = this.newCursor();
+    this.lookahead = this.newCursor();
   }
 
   /** Total number of events appended, including dropped ones. */
@@ -119,7 +119,7 @@ export class TraceLog {
     const own =
       filter.node === undefined && filter.kind === undefined
         ? between
-        : between.filter((event) => matches(event, filter));
+        : between.filter((event) => matchesFilter(event, filter));
     const before = from === undefined ? undefined : this.earlier?.events(filter);
     return before === undefined ? own : [...before, ...own];
   }
@@ -162,7 +162,7 @@ export class TraceLog {
     };
   }
 
-  private cursor(): Cursor {
+  private newCursor(): Cursor {
     return new Cursor(this.checkpoints, (index) => this.kept[index - this.first] as LabEvent);
   }
 
@@ -247,7 +247,8 @@ class Cursor {
       applyEvent(this.state, this.eventAt(this.index));
       this.index++;
       this.checkpoints.offer(this.index, this.state);
-      if (restored && this.index < target && this.index % this.checkpoints.limits.trailSpacing === 0) this.leaveTrail();
+      if (restored && this.index < target && this.index % this.checkpoints.limits.trailSpacing === 0)
+        this.saveTrailCheckpoint();
     }
   }
 
@@ -258,7 +259,7 @@ class Cursor {
     return this.trail.at(-1) ?? checkpoint;
   }
 
-  private leaveTrail(): void {
+  private saveTrailCheckpoint(): void {
     pushBounded(this.trail, { index: this.index, state: copyState(this.state) }, this.checkpoints.limits.trailCount);
   }
 }

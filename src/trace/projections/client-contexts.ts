@@ -11,16 +11,16 @@ const MAX_CONTEXTS = 100_000;
 export function recordResponse(known: ClientContexts, response: RequestView): void {
   const { client, key, request, op, answeredAt, siblings, merged, context } = response;
   if (client === undefined || siblings === undefined || answeredAt === undefined) return;
-  known.delete(slotOf(client, key));
-  known.set(slotOf(client, key), { request, op, at: answeredAt, siblings, merged, context });
+  known.delete(contextKey(client, key));
+  known.set(contextKey(client, key), { request, op, at: answeredAt, siblings, merged, context });
   dropOldest(known, MAX_CONTEXTS);
 }
 
 /** Returns undefined if the client has no context for the key, so its next put would be blind. */
 export function lastResponseOf({ known }: RequestsView, client: string, key: string): ClientContextView | undefined {
-  const shown = known.get(slotOf(client, key));
+  const shown = known.get(contextKey(client, key));
   return shown?.context.length === 0 ? undefined : shown;
 }
 
 /** Unambiguous because client names cannot contain line breaks. */
-const slotOf = (client: string, key: string): string => `${client}\n${key}`;
+const contextKey = (client: string, key: string): string => `${client}\n${key}`;

@@ -58,7 +58,7 @@ const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } 
   loads: loadsProjection,
 };
 
-const build = (part: <Name extends ViewName>(name: Name) => FoldState[Name]): FoldState => ({
+const buildState = (part: <Name extends ViewName>(name: Name) => FoldState[Name]): FoldState => ({
   cluster: part('cluster'),
   nodes: part('nodes'),
   links: part('links'),
@@ -77,10 +77,10 @@ const build = (part: <Name extends ViewName>(name: Name) => FoldState[Name]): Fo
 });
 
 /** Returns the state for an empty trace. */
-export const initialState = (): FoldState => build((name) => PROJECTIONS[name].initial());
+export const initialState = (): FoldState => buildState((name) => PROJECTIONS[name].initial());
 
 /** Returns an independent copy. Containers are cloned and their immutable entries are shared. */
-export const copyState = (state: FoldState): FoldState => build((name) => PROJECTIONS[name].copy(state[name]));
+export const copyState = (state: FoldState): FoldState => buildState((name) => PROJECTIONS[name].copy(state[name]));
 
 const NAMES = Object.keys(PROJECTIONS) as readonly ViewName[];
 

@@ -37,12 +37,12 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
       const holds = event.siblings.map((sibling) => versionId(sibling.dot));
       const isGrown = known?.holds.some((id) => holds.includes(id)) === true;
       const fresh = { ...freshHint(holder, owner, key, event.at), sentAttempts: known?.sentAttempts ?? 0 };
-      keep(state, { ...(isGrown ? known : fresh), holds });
+      storeHint(state, { ...(isGrown ? known : fresh), holds });
       return;
     }
     case 'HintSent': {
       const known = state.held.get(hintKey(holder, event.owner, event.key));
-      if (known !== undefined) keep(state, { ...known, sentAttempts: event.attempt });
+      if (known !== undefined) storeHint(state, { ...known, sentAttempts: event.attempt });
       return;
     }
     case 'HintDeleted':
@@ -59,7 +59,7 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
     case 'HintKept': {
       const known = state.held.get(hintKey(holder, event.owner, event.key));
       const { primaries, needed } = event;
-      if (known !== undefined) keep(state, { ...known, kept: { primaries, needed } });
+      if (known !== undefined) storeHint(state, { ...known, kept: { primaries, needed } });
       return;
     }
     case 'HintLost':
@@ -76,7 +76,7 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
         const storedAt = known?.storedAt ?? labTime(storedAtMs * 1000);
         const hint = known ?? freshHint(holder, owner, key, storedAt);
         const holds = siblings?.map(({ dot }) => versionId(dot)) ?? hint.holds;
-        keep(state, { ...hint, holds, sentAttempts: 0 });
+        storeHint(state, { ...hint, holds, sentAttempts: 0 });
       }
       return;
     }
@@ -87,7 +87,7 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
 /** `holder owner key`, which is unambiguous because node names contain no spaces. */
 export const hintKey = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
 
-const keep = (state: HintsState, hint: HintView): void =>
+const storeHint = (state: HintsState, hint: HintView): void =>
   setBounded(state.held, hintKey(hint.holder, hint.owner, hint.key), hint, MAX_HINTS);
 
 const freshHint = (holder: NodeId, owner: NodeId, key: string, storedAt: LabTime): HintView => ({

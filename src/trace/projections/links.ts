@@ -49,7 +49,7 @@ export const linksProjection: Projection<LinksState> = {
   },
 };
 
-/** `n1>n2`, the key of one direction. */
+/** Returns the key of a directed link, such as `n1>n2`. */
 const linkKey = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 
 const sameLink = (a: LinkSettings, b: LinkSettings): boolean =>

@@ -8,9 +8,9 @@ import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/lo
 import type { ClusterView } from '../views/views';
 import type { Projection } from './projection';
 
-/** Ten seconds of lab time. */
+/** The number of reporting intervals kept: ten seconds of lab time. */
 const MAX_SPANS = 100;
-/** Older loads are evicted. */
+/** The number of loads kept; older ones are evicted. */
 const MAX_LOADS = 100;
 
 type LoadCount = EventOf<'LoadCounted'>['nodes'][number];
@@ -33,13 +33,13 @@ export const loadsProjection: Projection<LoadsState> = {
         return;
       }
       case 'LoadCounted':
-        change(state, event.load, (load) => addSpan(load, { from: event.from, to: event.at, nodes: event.nodes }));
+        updateLoad(state, event.load, (load) => addSpan(load, { from: event.from, to: event.at, nodes: event.nodes }));
         return;
       case 'LoadStopped':
-        change(state, event.load, (load) => ({ ...load, stoppedAt: event.at }));
+        updateLoad(state, event.load, (load) => ({ ...load, stoppedAt: event.at }));
         return;
       case 'LoadEnded':
-        change(state, event.load, (load) => ({ ...load, endedAt: event.at }));
+        updateLoad(state, event.load, (load) => ({ ...load, endedAt: event.at }));
         return;
       case 'RequestAnswered':
         if (event.op === 'get' && event.outcome === 'ok' && isTracedLoadRequest(event.request))
@@ -50,7 +50,7 @@ export const loadsProjection: Projection<LoadsState> = {
   },
 };
 
-function change({ all }: LoadsState, name: RequestId, update: (load: LoadView) => LoadView): void {
+function updateLoad({ all }: LoadsState, name: RequestId, update: (load: LoadView) => LoadView): void {
   const load = all.get(name);
   if (load !== undefined) all.set(name, update(load));
 }

@@ -23,26 +23,26 @@ export const membershipProjection: Projection<MembershipState> = {
       return;
     }
     if (event.kind === 'NodeLeft') {
-      leave(state, event.subject);
+      removeNode(state, event.subject);
       return;
     }
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
-      for (const removed of nodesRemovedBy(event.changes)) forget(state, event.node, removed);
+      for (const removed of nodesRemovedBy(event.changes)) forgetSubject(state, event.node, removed);
       return;
     }
     const changes = changesOf(state.get(event.node), event);
-    if (changes.length > 0) update(state, event.node, event.at, changes);
+    if (changes.length > 0) updateRow(state, event.node, event.at, changes);
   },
 };
 
-function leave(state: MembershipState, node: NodeId): void {
+function removeNode(state: MembershipState, node: NodeId): void {
   state.delete(node);
-  for (const observer of state.keys()) forget(state, observer, node);
+  for (const observer of state.keys()) forgetSubject(state, observer, node);
 }
 
 /** Removes a former member from an observer's table. */
-function forget(state: MembershipState, observer: NodeId, subject: NodeId): void {
+function forgetSubject(state: MembershipState, observer: NodeId, subject: NodeId): void {
   const row = state.get(observer);
   if (row?.has(subject) !== true) return;
   const without = new Map(row);
@@ -86,7 +86,7 @@ function changesOf(row: ReadonlyMap<NodeId, MemberStatusView> | undefined, event
   }
 }
 
-function update(state: MembershipState, observer: NodeId, at: LabTime, changes: readonly Change[]): void {
+function updateRow(state: MembershipState, observer: NodeId, at: LabTime, changes: readonly Change[]): void {
   if (!state.has(observer) && state.size >= MAX_OBSERVERS) return;
   const row = new Map(state.get(observer));
   for (const [subject, change] of changes) {

@@ -47,15 +47,15 @@ export const merkleProjection: Projection<MerkleState> = {
     if (event.node === LAB) return;
     switch (event.kind) {
       case 'AntiEntropyStarted':
-        begin(state, event, event.node);
+        beginRound(state, event, event.node);
         return;
       case 'AntiEntropyEnded':
-        count(state, event);
-        advance(state, event, event.node);
+        countRound(state, event);
+        advanceRound(state, event, event.node);
         return;
       case 'MerkleLevelCompared':
       case 'BucketsExchanged':
-        advance(state, event, event.node);
+        advanceRound(state, event, event.node);
         return;
       case 'TombstoneReaped':
         state.tombstonesReaped++;
@@ -69,7 +69,7 @@ export const merkleProjection: Projection<MerkleState> = {
 export const pairKey = (node: NodeId, peer: NodeId, range: string): string => `${node} ${peer} ${range}`;
 
 // Reinserts the pair at the end of the map, so that the least recently active pair is evicted first.
-function begin(state: MerkleState, event: EventOf<'AntiEntropyStarted'>, node: NodeId): void {
+function beginRound(state: MerkleState, event: EventOf<'AntiEntropyStarted'>, node: NodeId): void {
   const { round, peer, range, keys, buckets, at } = event;
   const view: MerkleRoundView = {
     round,
@@ -107,7 +107,7 @@ function abortRounds({ latest, differed }: MerkleState, node: NodeId, at: LabTim
   }
 }
 
-function count(state: MerkleState, event: EventOf<'AntiEntropyEnded'>): void {
+function countRound(state: MerkleState, event: EventOf<'AntiEntropyEnded'>): void {
   state.rounds++;
   if (event.outcome === 'agreed') state.agreed++;
   state.repaired += event.repairedHere + event.repairedThere;
@@ -118,7 +118,7 @@ function count(state: MerkleState, event: EventOf<'AntiEntropyEnded'>): void {
   state.fullCopyBytes += event.fullCopyBytes;
 }
 
-function advance(state: MerkleState, event: RoundEvent, node: NodeId): void {
+function advanceRound(state: MerkleState, event: RoundEvent, node: NodeId): void {
   const pair = pairKey(node, event.peer, event.range);
   const view = state.latest.get(pair);
   if (view === undefined || view.round !== event.round) return;

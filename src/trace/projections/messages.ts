@@ -30,10 +30,10 @@ export const messagesProjection: Projection<MessagesState> = {
         if (event.node !== 'lab') setBounded(state.inFlight, event.id, messageViewOf(event, event.node), MAX_IN_FLIGHT);
         return;
       case 'MessageDelivered':
-        end(state, event.id, event.at, 'delivered');
+        endMessage(state, event.id, event.at, 'delivered');
         return;
       case 'MessageLost':
-        end(state, event.id, event.at, event.because);
+        endMessage(state, event.id, event.at, event.because);
         return;
       case 'MessageCopied':
         setBounded(state.inFlight, event.id, messageViewOf(event, event.from), MAX_IN_FLIGHT);
@@ -65,7 +65,7 @@ const messageViewOf = (
 });
 
 // Ignores messages that were already evicted.
-function end(state: MessagesState, id: MessageId, at: LabTime, how: Ending): void {
+function endMessage(state: MessagesState, id: MessageId, at: LabTime, how: Ending): void {
   const message = state.inFlight.get(id);
   if (message === undefined) return;
   state.inFlight.delete(id);

@@ -43,7 +43,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
     case 'NodeStarted': {
       const { incarnation } = event;
       const empty = event.freshDisk ? NOTHING_HELD : {};
-      update(state, event.subject, at, {
+      updateNode(state, event.subject, at, {
         state: 'live',
         reason: undefined,
         since: at,
@@ -55,7 +55,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
       return;
     }
     case 'NodeKilled':
-      update(state, event.subject, at, {
+      updateNode(state, event.subject, at, {
         ...stoppedFields(state, event.subject, at),
         state: 'dead',
         reason: undefined,
@@ -63,24 +63,24 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
       return;
     case 'NodePaused':
     case 'NodeResumed':
-      update(state, event.subject, at, { paused: event.kind === 'NodePaused', since: at });
+      updateNode(state, event.subject, at, { paused: event.kind === 'NodePaused', since: at });
       return;
     case 'DiskChanged': {
       const defaults = whole.cluster.settings?.disk;
       const disk = defaults !== undefined && sameLatency(defaults, event.latency) ? undefined : event.latency;
-      update(state, event.subject, at, { disk });
+      updateNode(state, event.subject, at, { disk });
       return;
     }
     case 'NodeClockSet': {
       const { offsetMs, driftPpm } = event;
       const isRight = offsetMs === 0 && driftPpm === 0;
-      update(state, event.subject, at, { clock: isRight ? undefined : { offsetMs, driftPpm, setAt: at } });
+      updateNode(state, event.subject, at, { clock: isRight ? undefined : { offsetMs, driftPpm, setAt: at } });
       return;
     }
     case 'DiskWiped': {
       // Wiping the disk removes the cause of the crash.
       const isCrashed = state.get(event.subject)?.state === 'crashed';
-      update(state, event.subject, at, {
+      updateNode(state, event.subject, at, {
         ...NOTHING_HELD,
         ...(isCrashed ? { state: 'dead', reason: undefined } : {}),
       });
@@ -88,20 +88,20 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
     }
     case 'DiskPutAside':
       if (whole.cluster.settings?.antiEntropy)
-        update(state, event.subject, at, { rebuilding: { because: 'disk-replaced', since: at } });
+        updateNode(state, event.subject, at, { rebuilding: { because: 'disk-replaced', since: at } });
       return;
     case 'DiskRebuilt':
-      update(state, event.subject, at, { rebuilding: undefined });
+      updateNode(state, event.subject, at, { rebuilding: undefined });
       return;
     case 'NodeCrashed':
-      update(state, event.subject, at, {
+      updateNode(state, event.subject, at, {
         ...stoppedFields(state, event.subject, at),
         state: 'crashed',
         reason: event.reason,
       });
       return;
     case 'DiskKept':
-      update(state, event.subject, at, { reason: explainDiskKept(event) });
+      updateNode(state, event.subject, at, { reason: explainDiskKept(event) });
       return;
     default:
   }
@@ -117,56 +117,60 @@ function applyAtNode(state: NodesState, event: LabEvent, node: NodeId, whole: Cl
       subtractEvictedKey(state, event, whole);
       const had = whole.versions.get(event.key)?.holders.get(node)?.hasValue ?? false;
       const has = event.siblings.some((sibling) => sibling.value !== undefined);
-      if (had !== has) update(state, node, at, { keys: keysOf(state, node) + (has ? 1 : -1) });
+      if (had !== has) updateNode(state, node, at, { keys: keyCountOf(state, node) + (has ? 1 : -1) });
       return;
     }
     case 'KeyHandedOff': {
       if (event.hintFor !== undefined) {
-        update(state, node, at, { hintsHeld: Math.max(0, (state.get(node)?.hintsHeld ?? 0) - 1) });
+        updateNode(state, node, at, { hintsHeld: Math.max(0, (state.get(node)?.hintsHeld ?? 0) - 1) });
         return;
       }
       const had = whole.versions.get(event.key)?.holders.get(node)?.hasValue ?? false;
-      if (had) update(state, node, at, { keys: keysOf(state, node) - 1 });
+      if (had) updateNode(state, node, at, { keys: keyCountOf(state, node) - 1 });
       return;
     }
     case 'HintStored':
     case 'HintDeleted':
     case 'HintExpired':
     case 'HintLost':
-      update(state, node, at, { hintsHeld: event.held });
+      updateNode(state, node, at, { hintsHeld: event.held });
       return;
     case 'HintsRecovered': {
       const { missing, isPart } = summarizeRecovery(whole.versions, event);
       const lost = missing.filter(({ holders }) => holders.get(node)?.hasValue).length;
-      update(state, node, at, { hintsHeld: event.hints.length, keys: keysOf(state, node) - lost, hasMoreKeys: isPart });
+      updateNode(state, node, at, {
+        hintsHeld: event.hints.length,
+        keys: keyCountOf(state, node) - lost,
+        hasMoreKeys: isPart,
+      });
       return;
     }
     case 'RecordUnreadable': {
       const had = event.what === 'copy' && whole.versions.get(event.key)?.holders.get(node)?.hasValue === true;
-      if (had) update(state, node, at, { keys: keysOf(state, node) - 1 });
+      if (had) updateNode(state, node, at, { keys: keyCountOf(state, node) - 1 });
       return;
     }
     case 'HeartbeatRaised':
     case 'SuspicionRefuted':
       if (state.get(node)?.incarnation !== event.incarnation) {
-        update(state, node, at, { incarnation: event.incarnation });
+        updateNode(state, node, at, { incarnation: event.incarnation });
       }
       return;
     case 'DiskFull':
-      update(state, node, at, { full: { reason: event.reason, since: at } });
+      updateNode(state, node, at, { full: { reason: event.reason, since: at } });
       return;
     case 'DiskHasRoom':
-      update(state, node, at, { full: undefined });
+      updateNode(state, node, at, { full: undefined });
       return;
     case 'CopiesForgotten':
-      update(state, node, at, { rebuilding: { because: event.because, since: at } });
+      updateNode(state, node, at, { rebuilding: { because: event.because, since: at } });
       return;
     case 'CopiesRebuilt':
-      update(state, node, at, { rebuilding: undefined });
+      updateNode(state, node, at, { rebuilding: undefined });
       return;
     case 'SelfDoubted':
     case 'SelfDoubtEnded':
-      update(state, node, at, { selfDoubt: event.kind === 'SelfDoubted' });
+      updateNode(state, node, at, { selfDoubt: event.kind === 'SelfDoubted' });
       return;
     default:
   }
@@ -175,13 +179,13 @@ function applyAtNode(state: NodesState, event: LabEvent, node: NodeId, whole: Cl
 // When a key is evicted from the `versions` view, subtracts it from its holders' counts.
 function subtractEvictedKey(state: NodesState, event: LabEvent, whole: ClusterView): void {
   for (const [node, holder] of keyEvictedBy(whole.versions, event)?.holders ?? []) {
-    if (holder.hasValue) update(state, node, event.at, { keys: keysOf(state, node) - 1, hasMoreKeys: true });
+    if (holder.hasValue) updateNode(state, node, event.at, { keys: keyCountOf(state, node) - 1, hasMoreKeys: true });
   }
 }
 
-const keysOf = (state: NodesState, node: NodeId): number => state.get(node)?.keys ?? 0;
+const keyCountOf = (state: NodesState, node: NodeId): number => state.get(node)?.keys ?? 0;
 
-function update(state: NodesState, node: NodeId, at: NodeView['since'], change: Partial<NodeView>): void {
+function updateNode(state: NodesState, node: NodeId, at: NodeView['since'], change: Partial<NodeView>): void {
   state.set(node, { ...(state.get(node) ?? initialNode(node, at)), ...change });
 }
 

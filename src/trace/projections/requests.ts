@@ -5,9 +5,9 @@ import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from
 import {
   type Acknowledged,
   type AcknowledgedWrite,
-  acknowledge,
   dropObsoleteWrites,
   newestMissedWrite,
+  recordAcknowledgedWrite,
 } from '../views/acknowledged-writes';
 import { setBounded } from '../views/bounded';
 import type { ReplicaView, RequestView } from '../views/views';
@@ -34,14 +34,14 @@ export const requestsProjection: Projection<RequestsState> = {
   }),
   weight: ({ recent, acknowledged, expected, known }) => recent.size + acknowledged.size + expected.size + known.size,
   apply(state: RequestsState, event: LabEvent): void {
-    const started = startOf(state, event);
-    if (started !== undefined) begin(state, started);
+    const started = requestStartedBy(state, event);
+    if (started !== undefined) beginRequest(state, started);
     dropObsoleteWrites(state.acknowledged, event);
     if (event.kind === 'WriteOverruled') markOverruled(state, event);
     const request = requestOf(event);
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
-    const advanced = advance(view, event);
+    const advanced = applyRequestEvent(view, event);
     const next = event.kind === 'RequestAnswered' && advanced !== view ? trackStaleness(state, advanced) : advanced;
     if (next !== view) state.recent.set(view.request, next);
     if (event.kind === 'RequestAnswered' && event.siblings !== undefined && isToClient(view, event))
@@ -49,7 +49,7 @@ export const requestsProjection: Projection<RequestsState> = {
   },
 };
 
-function begin({ recent, acknowledged, expected }: RequestsState, started: RequestView): void {
+function beginRequest({ recent, acknowledged, expected }: RequestsState, started: RequestView): void {
   setBounded(recent, started.request, started, MAX_REQUESTS);
   if (started.op === 'get') setBounded(expected, started.request, acknowledged.get(started.key) ?? [], MAX_REQUESTS);
 }
@@ -65,7 +65,7 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
     return missed === undefined ? view : { ...view, missed };
   }
   if (minted !== undefined && view.overruledBy === undefined)
-    acknowledge(acknowledged, key, { request, dot: minted, at: answeredAt });
+    recordAcknowledgedWrite(acknowledged, key, { request, dot: minted, at: answeredAt });
   return view;
 }
 
@@ -81,7 +81,7 @@ function markOverruled({ recent }: RequestsState, { key, winner, losers }: Event
 
 // A request starts at RequestReceived, or at the lab's response if no node could accept it. A late response to an
 // evicted request is recognised by its old id and ignored.
-function startOf(state: RequestsState, event: LabEvent): RequestView | undefined {
+function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | undefined {
   if (event.kind === 'RequestReceived') {
     if (state.recent.has(event.request)) return undefined;
     const { request, op, key, value, context, client, all = false, quorum } = event;
@@ -166,7 +166,7 @@ const isFromAbandonedCoordinator = ({ coordinator, via }: RequestView, { kind, n
   node !== coordinator &&
   node !== via;
 
-function advance(view: RequestView, event: LabEvent): RequestView {
+function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
   switch (event.kind) {
     case 'VersionMinted':
       return { ...view, minted: event.dot };

@@ -37,11 +37,11 @@ export const ringProjection: Projection<RingState> = {
   apply(state: RingState, event: LabEvent): void {
     switch (event.kind) {
       case 'LabOpened':
-        open(state, event);
+        applyLabOpened(state, event);
         return;
       case 'NodeAdded':
         state.added = [...state.added, hostOf(event)];
-        noteLeaving(state, event.replaces);
+        markLeaving(state, event.replaces);
         state.joining = joiningNodes(state);
         return;
       case 'NodeLeft':
@@ -54,10 +54,10 @@ export const ringProjection: Projection<RingState> = {
         state.followed.delete(event.subject);
         return;
       case 'RingAdopted':
-        adopt(state, event);
+        applyRingAdopted(state, event);
         return;
       case 'RingChangeProposed':
-        noteLeaving(state, leavingNodeOf(event.change));
+        markLeaving(state, leavingNodeOf(event.change));
         return;
       case 'RingChangeRefused':
         state.leaving = state.leaving.filter((node) => node !== leavingNodeOf(event.change));
@@ -91,7 +91,7 @@ const hostOf = ({ subject, capacity, rack, dc, seed, replaces }: EventOf<'NodeAd
   replaces,
 });
 
-function open(state: RingState, { settings }: EventOf<'LabOpened'>): void {
+function applyLabOpened(state: RingState, { settings }: EventOf<'LabOpened'>): void {
   state.first = settings.nodes;
   state.added = [];
   state.left = [];
@@ -100,7 +100,7 @@ function open(state: RingState, { settings }: EventOf<'LabOpened'>): void {
   state.joining = joiningNodes(state);
 }
 
-function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
+function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void {
   const { term, epoch, claimant, changes, change, queue } = event;
   if (event.node !== 'lab') state.followed.set(event.node, `${term}.${epoch}`);
   if (term < state.term || (term === state.term && epoch <= state.epoch)) return;
@@ -109,12 +109,12 @@ function adopt(state: RingState, event: EventOf<'RingAdopted'>): void {
   state.joining = joiningNodes(state);
   const removed = nodesRemovedBy(changes);
   state.leaving = state.leaving.filter((node) => !removed.has(node));
-  for (const pending of [change, ...queue]) noteLeaving(state, pending && leavingNodeOf(pending));
+  for (const pending of [change, ...queue]) markLeaving(state, pending && leavingNodeOf(pending));
 }
 
 const leavingNodeOf = (change: RingChange): NodeId | undefined => (change.kind === 'add' ? undefined : change.node);
 
-function noteLeaving(state: RingState, node: NodeId | undefined): void {
+function markLeaving(state: RingState, node: NodeId | undefined): void {
   if (node !== undefined && !state.leaving.includes(node) && !nodesRemovedBy(state.changes).has(node))
     state.leaving = [...state.leaving, node];
 }

@@ -5,7 +5,7 @@ import type { ClusterView, StorageView, TableView, VersionsView } from '../views
 import type { Projection } from './projection';
 import { summarizeRecovery } from './versions';
 
-/** Older tables and corruptions are no longer listed. */
+/** Limits on the listed tables and corruptions; older ones are dropped. */
 export const MAX_TABLES = 1_000;
 export const MAX_CORRUPTIONS = 100;
 
@@ -47,7 +47,7 @@ export const storageProjection: Projection<StorageState> = {
     if (event.kind === 'NodeLeft') state.delete(event.subject);
     if (event.node === 'lab') return;
     const view = state.get(event.node) ?? EMPTY;
-    const next = event.kind === 'HintsRecovered' ? applyStartup(view, event, versions) : advance(view, event);
+    const next = event.kind === 'HintsRecovered' ? applyStartup(view, event, versions) : applyStorageEvent(view, event);
     if (next !== view) state.set(event.node, markReadOutdated(next, event));
   },
 };
@@ -67,7 +67,7 @@ function markReadOutdated(view: StorageView, event: LabEvent): StorageView {
   return { ...view, lastRead: { ...view.lastRead, isOutdated: true } };
 }
 
-function advance(view: StorageView, event: LabEvent): StorageView {
+function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
   switch (event.kind) {
     case 'LogAppended': {
       const { logBytes, memtableBytes, memtableLimitBytes } = event;

@@ -44,7 +44,7 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
     }
     case 'SuspicionConfirmed': {
       const { by, needed } = event;
-      update(state, believer, event.of, (suspicion) => ({
+      updateSuspicion(state, believer, event.of, (suspicion) => ({
         ...suspicion,
         needed,
         confirmed: suspicion.confirmed.some((one) => one.by === by)
@@ -55,7 +55,7 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
     }
     case 'SuspicionDenied': {
       const { by } = event;
-      update(state, believer, event.of, (suspicion) => ({
+      updateSuspicion(state, believer, event.of, (suspicion) => ({
         ...suspicion,
         denied: [...suspicion.denied.filter((one) => one.by !== by), { by, at }],
       }));
@@ -63,23 +63,23 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
     }
     case 'NodeDeclaredDown': {
       const verdict = { at, incarnation: event.incarnation, from: undefined };
-      update(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }));
+      updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }));
       return;
     }
     case 'VerdictLearned': {
       const verdict = { at, incarnation: event.incarnation, from: event.from };
-      if (update(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }))) return;
+      if (updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }))) return;
       pushBounded(state.suspicions, { ...newSuspicion(believer, event.of, at), verdict }, MAX_SUSPICIONS);
       return;
     }
     case 'NodeSeenUp': {
       const ended = { at, incarnation: event.incarnation };
-      update(state, believer, event.of, (suspicion) => ({ ...suspicion, ended }));
+      updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, ended }));
       return;
     }
     case 'RingAdopted':
       for (const removed of nodesRemovedBy(event.changes))
-        update(state, believer, removed, (suspicion) => ({
+        updateSuspicion(state, believer, removed, (suspicion) => ({
           ...suspicion,
           ended: { at, incarnation: undefined, gone: 'subject' },
         }));
@@ -115,7 +115,7 @@ const newSuspicion = (believer: NodeId, subject: NodeId, at: LabTime): Suspicion
 });
 
 /** Updates the open suspicion between the two nodes; returns false if there is none. */
-function update(
+function updateSuspicion(
   state: SuspicionsState,
   believer: NodeId,
   subject: NodeId,

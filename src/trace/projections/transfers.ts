@@ -24,8 +24,8 @@ export const transfersProjection: Projection<TransfersState> = {
       case 'RangeStreamStarted': {
         const { source, ranges, share, keys, at } = event;
         const gainer = event.node as NodeId;
-        const startedAt = state.get(nameOf(source, gainer))?.startedAt ?? at;
-        const bytes = keys === 0 ? 0 : (state.get(nameOf(source, gainer))?.bytes ?? 0);
+        const startedAt = state.get(transferKey(source, gainer))?.startedAt ?? at;
+        const bytes = keys === 0 ? 0 : (state.get(transferKey(source, gainer))?.bytes ?? 0);
         const entry: TransferView = {
           source,
           gainer,
@@ -37,12 +37,12 @@ export const transfersProjection: Projection<TransfersState> = {
           startedAt,
           changedAt: at,
         };
-        state.set(nameOf(source, gainer), entry);
+        state.set(transferKey(source, gainer), entry);
         return;
       }
       case 'RangeStreamProgressed':
       case 'RangeStreamEnded': {
-        const name = nameOf(event.source, event.node as NodeId);
+        const name = transferKey(event.source, event.node as NodeId);
         const known = state.get(name);
         if (known === undefined) return;
         const { keys, bytes, at } = event;
@@ -60,4 +60,4 @@ function dropUnfinished(state: TransfersState, gainer: NodeId): void {
     if (transfer.gainer === gainer && transfer.state === 'running') state.delete(name);
 }
 
-const nameOf = (source: NodeId, gainer: NodeId): string => `${source} ${gainer}`;
+const transferKey = (source: NodeId, gainer: NodeId): string => `${source} ${gainer}`;

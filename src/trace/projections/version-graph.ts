@@ -63,18 +63,18 @@ export function relinkParents(versions: ReadonlyMap<string, VersionNode>): Map<s
 
 export type Holding = Pick<HolderView, 'holds'>;
 
-export const heldBy = (holders: ReadonlyMap<NodeId, Holding>): ReadonlySet<string> =>
+export const heldVersionIds = (holders: ReadonlyMap<NodeId, Holding>): ReadonlySet<string> =>
   new Set([...holders.values()].flatMap(({ holds }) => holds));
 
 /** Evicts down to `limit` versions, oldest first, starting with those that no node holds. */
-export function keepAtMost(
+export function evictVersionsOverLimit(
   versions: Map<string, VersionNode>,
   holders: ReadonlyMap<NodeId, Holding>,
   limit: number,
 ): void {
   const above = versions.size - limit;
   if (above <= 0) return;
-  const held = heldBy(holders);
+  const held = heldVersionIds(holders);
   const ids = [...versions.keys()];
   const byNeed = [...ids.filter((id) => !held.has(id)), ...ids.filter((id) => held.has(id))];
   for (const id of byNeed.slice(0, above)) versions.delete(id);

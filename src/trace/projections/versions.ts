@@ -9,10 +9,10 @@ import type { ClusterView, HolderView, KeyNote, KeyView, RequestsView, VersionNo
 import { noteOf } from './key-notes';
 import type { Projection } from './projection';
 import {
+  evictVersionsOverLimit,
   falseSiblings,
   type Holding,
-  heldBy,
-  keepAtMost,
+  heldVersionIds,
   maxVersionsPerKey,
   parentsOf,
   relinkParents,
@@ -22,7 +22,7 @@ import {
 /** Beyond this limit the oldest keys are evicted with their whole history. */
 export const MAX_KEYS = 10_000;
 const MAX_NOTES = 60;
-/** Room beside the stored versions for those that are created but not yet stored. */
+/** Extra capacity for versions that are created but not yet stored. */
 const MAX_WRITES_IN_FLIGHT = 5;
 
 export type VersionsState = Map<string, KeyView>;
@@ -37,7 +37,7 @@ export const versionsProjection: Projection<VersionsState> = {
         setBounded(
           state,
           event.key,
-          applyVersionCreated(keyOf(state, event.key), event, requests, maxVersionsPerKey(state.size)),
+          applyVersionCreated(keyViewOf(state, event.key), event, requests, maxVersionsPerKey(state.size)),
           MAX_KEYS,
         );
         return;
@@ -45,12 +45,12 @@ export const versionsProjection: Projection<VersionsState> = {
         setBounded(
           state,
           event.key,
-          applyVersionStored(keyOf(state, event.key), event, maxVersionsPerKey(state.size)),
+          applyVersionStored(keyViewOf(state, event.key), event, maxVersionsPerKey(state.size)),
           MAX_KEYS,
         );
         return;
       case 'TombstoneReaped':
-        drop(state, event.key, event.node as NodeId);
+        dropReplica(state, event.key, event.node as NodeId);
         addNote(state, event.key, noteOf(event));
         return;
       case 'SiblingsMerged':
@@ -60,13 +60,13 @@ export const versionsProjection: Projection<VersionsState> = {
         addNote(state, event.key, noteOf(event));
         return;
       case 'KeyHandedOff':
-        if (event.hintFor === undefined) drop(state, event.key, event.node as NodeId);
+        if (event.hintFor === undefined) dropReplica(state, event.key, event.node as NodeId);
         return;
       case 'RecordUnreadable':
-        if (event.what === 'copy') drop(state, event.key, event.node as NodeId);
+        if (event.what === 'copy') dropReplica(state, event.key, event.node as NodeId);
         return;
       case 'HintsRecovered':
-        for (const { key } of summarizeRecovery(state, event).missing) drop(state, key, event.node as NodeId);
+        for (const { key } of summarizeRecovery(state, event).missing) dropReplica(state, key, event.node as NodeId);
         return;
       case 'DiskWiped':
       case 'NodeLeft':
@@ -118,7 +118,7 @@ export function summarizeRecovery(
   return { missing: isPart ? [] : missing, isPart };
 }
 
-const keyOf = (state: VersionsState, key: string): KeyView =>
+const keyViewOf = (state: VersionsState, key: string): KeyView =>
   state.get(key) ?? { key, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
 
 /** Reuses equal entries of `known` to save memory, since successive clocks are mostly identical. */
@@ -158,8 +158,8 @@ function applyVersionCreated(
   };
   const versions = new Map(view.versions);
   // Stored versions are the key's siblings, so no limit evicts them.
-  const needed = heldBy(view.holders).size + MAX_WRITES_IN_FLIGHT;
-  keepAtMost(versions, view.holders, Math.max(limit, needed) - 1);
+  const needed = heldVersionIds(view.holders).size + MAX_WRITES_IN_FLIGHT;
+  evictVersionsOverLimit(versions, view.holders, Math.max(limit, needed) - 1);
   versions.set(id, version);
   return { ...view, seen, versions };
 }
@@ -190,7 +190,7 @@ function withUntracedVersions(
   const unknown = event.siblings.filter((sibling) => !view.versions.has(versionId(sibling.dot)));
   if (unknown.length === 0) return view;
   const holders = new Map<NodeId, Holding>(view.holders).set(event.node as NodeId, holding);
-  const held = heldBy(holders).size;
+  const held = heldVersionIds(holders).size;
   const versions = new Map(view.versions);
   let seen = view.seen;
   for (const sibling of unknown) {
@@ -198,17 +198,17 @@ function withUntracedVersions(
     const version = untracedVersion(sibling, event, `D${seen}`);
     versions.set(version.id, version);
   }
-  keepAtMost(versions, holders, Math.max(limit, held));
+  evictVersionsOverLimit(versions, holders, Math.max(limit, held));
   const touched = [...versions.values()].some((version) => unknown.some((one) => covers(version.context, one.dot)));
   return { ...view, seen, versions: touched ? relinkParents(versions) : versions };
 }
 
 function dropNode(state: VersionsState, node: NodeId): void {
-  for (const key of state.keys()) drop(state, key, node);
+  for (const key of state.keys()) dropReplica(state, key, node);
 }
 
 /** Removes the node from the key's holders. */
-function drop(state: VersionsState, key: string, node: NodeId): void {
+function dropReplica(state: VersionsState, key: string, node: NodeId): void {
   const view = state.get(key);
   if (view === undefined || !view.holders.has(node)) return;
   const holders = new Map(view.holders);

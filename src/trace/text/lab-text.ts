@@ -73,7 +73,7 @@ export function describeConductorEvent(event: Extract<LabEvent, ConductorEvent>)
     case 'LinkHealed':
       return `The link ${event.from} → ${event.to} is healed`;
     case 'LinkChanged':
-      return `The link ${event.from} → ${event.to} now takes ${event.link.latency.minMs}–${event.link.latency.maxMs} ms, loses ${percent(event.link.loss)} and duplicates ${percent(event.link.duplicate)}`;
+      return `The link ${event.from} → ${event.to} now takes ${event.link.latency.minMs}–${event.link.latency.maxMs} ms, loses ${percentText(event.link.loss)} and duplicates ${percentText(event.link.duplicate)}`;
     default:
       return assertUnreachable(event);
   }
@@ -95,4 +95,4 @@ function clockText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string {
   return `${offset} and ${driftPpm > 0 ? 'gains' : 'loses'} ${Math.abs(driftPpm)} µs each second`;
 }
 
-const percent = (probability: number): string => `${Math.round(probability * 1000) / 10} %`;
+const percentText = (probability: number): string => `${Math.round(probability * 1000) / 10} %`;

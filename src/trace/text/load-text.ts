@@ -4,7 +4,7 @@ import type { EventOf, LabEvent, LoadPlan } from '../events/event';
 import { quorumOptionsText } from './shared-text';
 import { countText, spanText } from './units';
 
-/** `100 clients for 10 s`, `500 operations a second for 2 min`. */
+/** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
 export function loadText({
   clients,
   perSecond,

@@ -18,7 +18,7 @@ function changeText(change: RingChange): string {
   }
 }
 
-const percent = (share: number): string => `${Math.round(share * 1000) / 10} %`;
+const percentText = (share: number): string => `${Math.round(share * 1000) / 10} %`;
 
 export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
   const who = sourceText(event);
@@ -28,8 +28,10 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
     case 'RingChangeRefused':
       return `${who} rejected ${changeText(event.change)}: ${event.reason}`;
     case 'RingChangeBegun': {
-      const gains = event.gains.map(({ node, share, ranges }) => `${node} ${percent(share)} in ${ranges}`).join(', ');
-      return `${who} begins ${changeText(event.change)}: ${percent(event.ownedShare)} of the ring changes its first node, ${percent(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
+      const gains = event.gains
+        .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${ranges}`)
+        .join(', ');
+      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes its first node, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
     }
     case 'RingChangeWaits':
       return `${event.change === undefined ? 'A ring change' : changeText(event.change)} waits at ${who}: ${event.reason}`;
@@ -43,7 +45,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
     }
     case 'RangeStreamStarted': {
       const from = event.keys === 0 ? '' : `, resuming after ${countText(event.keys, 'key')}`;
-      return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percent(event.share)} of the ring) begins${from}`;
+      return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percentText(event.share)} of the ring) begins${from}`;
     }
     case 'RangeStreamProgressed':
       return `${event.source} → ${who}: ${streamedText(event)} so far`;

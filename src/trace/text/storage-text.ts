@@ -25,7 +25,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'WritesHeld':
       return `${who} has ${countText(event.tables, 'table')} at level 0: ${event.how === 'slowed' ? 'writes are slowed for compaction' : 'writes are stalled until compaction finishes'}`;
     case 'ReadServed':
-      return `${who} read ${event.key}: ${readPath(event)}`;
+      return `${who} read ${event.key}: ${readPathText(event)}`;
     case 'LogRecovered':
       return `${who} replayed ${countText(event.records, 'record')} of log ${event.log}${droppedText(event.droppedBytes)}`;
     case 'EngineRecovered':
@@ -37,7 +37,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
   }
 }
 
-function readPath(event: EventOf<'ReadServed'>): string {
+function readPathText(event: EventOf<'ReadServed'>): string {
   if (event.memtable !== 'miss') return memoryText('the memtable', event.memtable);
   if (event.immutable === 'hit' || event.immutable === 'tombstone')
     return memoryText('the immutable memtable', event.immutable);

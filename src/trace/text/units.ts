@@ -15,10 +15,10 @@ export function spanText(us: number): string {
 /** Formats a lab time, always in seconds: `3.1 s`. */
 export const momentText = (us: number): string => `${oneDecimal(us / 1_000_000)} s`;
 
-/** `512 B`, `4.2 KiB`. */
+/** Formats a size: `512 B`, `4.2 KiB`. */
 export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` : `${oneDecimal(bytes / 1024)} KiB`);
 
-/** `1 record`, `2 records`. */
+/** Formats a count with its noun: `1 record`, `2 records`. */
 export const countText = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 

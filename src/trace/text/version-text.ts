@@ -31,8 +31,8 @@ export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): st
     case 'VersionStored':
       return `${who} holds ${siblingsText(event.siblings)} of ${event.key} ${CAUSE_TEXT[event.cause]}, clock ${clockText(event.clock)}`;
     case 'WriteOverruled': {
-      const losers = event.losers.map(timedText).join(', ');
-      return `${who} dropped ${losers} of ${event.key}: ${timedText(event.winner)} has the later timestamp (last write wins)`;
+      const losers = event.losers.map(timedDotText).join(', ');
+      return `${who} dropped ${losers} of ${event.key}: ${timedDotText(event.winner)} has the later timestamp (last write wins)`;
     }
     case 'ClockTruncated':
       return `${who} dropped the oldest of ${event.kept.length + event.dropped.length} entries from its vector clock of ${event.key}: ${clockText(event.dropped)}, kept ${clockText(event.kept)}`;
@@ -72,7 +72,7 @@ const DATA_LOSS_TEXT: Readonly<Record<EventOf<'CopiesForgotten'>['because'], str
   unreadable: 'a record is unreadable',
 };
 
-const timedText = ({ dot, writtenMs }: TimedDot): string => `${versionId(dot)} (written at ${writtenMs} ms)`;
+const timedDotText = ({ dot, writtenMs }: TimedDot): string => `${versionId(dot)} (written at ${writtenMs} ms)`;
 
 function describeMerge(event: EventOf<'SiblingsMerged'>): string {
   const { request, key, outcome, ancestor, merged, value, conflicts, problem } = event;

@@ -18,7 +18,7 @@ export type Acknowledged = Map<string, readonly AcknowledgedWrite[]>;
 /** Beyond this limit the oldest keys are evicted, and their stale reads go undetected. */
 const MAX_KEYS = 5_000;
 
-export function acknowledge(known: Acknowledged, key: string, write: AcknowledgedWrite): void {
+export function recordAcknowledgedWrite(known: Acknowledged, key: string, write: AcknowledgedWrite): void {
   const others = (known.get(key) ?? []).filter(({ dot }) => dot.actor !== write.dot.actor);
   setBounded(known, key, [...others, write], MAX_KEYS);
 }

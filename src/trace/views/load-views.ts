@@ -31,6 +31,6 @@ export interface StaleReadCounts {
 export interface LoadsView {
   /** All loads in start order. */
   readonly all: ReadonlyMap<RequestId, LoadView>;
-  /** Keyed `load1 n3`. */
+  /** Stale read counts by load and node, keyed like `load1 n3`. */
   readonly reads: ReadonlyMap<string, StaleReadCounts>;
 }

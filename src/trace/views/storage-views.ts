@@ -67,7 +67,7 @@ export interface StorageView {
   readonly isReplayed?: boolean;
   /** The full memtable, which a later write flushes to a table. */
   readonly immutable: { readonly entries: number; readonly bytes: number; readonly since: LabTime } | undefined;
-  /** In the order they were written. */
+  /** The live tables, in the order they were written. */
   readonly tables: readonly TableView[];
   readonly lastFlush: FlushView | undefined;
   readonly merging: RunningCompactionView | undefined;

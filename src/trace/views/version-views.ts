@@ -8,14 +8,14 @@ import type { MergeConflict, MergeOutcome, StoreCause } from '../../protocol/ver
 export interface VersionNode {
   /** The dot as text (`n1:2`), unique within the key. */
   readonly id: string;
-  /** `D1`, `D2`, … in creation order. */
+  /** The display label: `D1`, `D2`, … in creation order. */
   readonly label: string;
   readonly dot: Dot;
   /** The writer's causal context. This version supersedes exactly those whose dots it covers. */
   readonly context: Clock;
   /** The context plus this version's dot, for display. */
   readonly clock: Clock;
-  /** Undefined for a tombstone. */
+  /** A summary of the value; undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
   /** Ids of the versions it directly supersedes: the maximal ones its context covers. */
   readonly parents: readonly string[];
@@ -72,7 +72,7 @@ export interface KeyView {
   readonly versions: ReadonlyMap<string, VersionNode>;
   /** Each node's replica, excluding hints. Dead nodes keep their last state. */
   readonly holders: ReadonlyMap<NodeId, HolderView>;
-  /** The last 60, oldest first. */
+  /** The key's last 60 notes, oldest first. */
   readonly notes: readonly KeyNote[];
 }
 
@@ -94,7 +94,7 @@ export interface HintView {
 }
 
 export interface HintsView {
-  /** Keyed `holder owner key`. */
+  /** The stored hints, keyed `holder owner key`. */
   readonly held: ReadonlyMap<string, HintView>;
   readonly delivered: number;
   readonly expired: number;

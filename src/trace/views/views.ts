@@ -154,7 +154,7 @@ export interface RequestView {
   readonly closedAt: LabTime | undefined;
   readonly preference: readonly NodeId[];
   readonly targets: readonly Target[];
-  /** In the order they became involved in the request. */
+  /** The replicas, in the order they became involved in the request. */
   readonly replicas: readonly ReplicaView[];
   readonly skipped: readonly {
     readonly node: NodeId;
@@ -188,7 +188,7 @@ export type ClientContextView = Pick<RequestView, 'request' | 'op' | 'context' |
 };
 
 export interface RequestsView {
-  /** The last 500, oldest first. */
+  /** The last 500 requests, oldest first. */
   readonly recent: ReadonlyMap<RequestId, RequestView>;
   /** The last such response per client and key. Use `lastResponseOf` to look one up. */
   readonly known: ReadonlyMap<string, ClientContextView>;

@@ -1,8 +1,8 @@
 // Chooses the signature with which to call the merge function, and detects a wrong one.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import {
+  isSideName,
   likelySignature,
-  namesSide,
   parseSignature,
   roleOf,
   rolesIn,
@@ -41,7 +41,7 @@ export function signatureByNames(check: MergeCheck, code: LoadedCode): string | 
   if (parseSignature(likely)?.framework !== undefined) return likely;
   const [stated, named] = [positionalRoles(check.signature), positionalRoles(likely)];
   const isNamed =
-    code.parameters.some(namesSide) || code.parameters.some((name) => name.length > 1 && roleOf(name) === 'base');
+    code.parameters.some(isSideName) || code.parameters.some((name) => name.length > 1 && roleOf(name) === 'base');
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
 }
 
@@ -60,7 +60,7 @@ export function otherOrders(signature: string, { parameters }: LoadedCode): read
 export function hasSides(signature: string, { parameters }: LoadedCode): boolean {
   const { framework, args = [] } = parseSignature(signature) ?? {};
   if (framework !== undefined) return framework !== 'pouchdb';
-  return rolesIn(args).includes('local') && (parameters.some(namesSide) || /local|remote|server/.test(signature));
+  return rolesIn(args).includes('local') && (parameters.some(isSideName) || /local|remote|server/.test(signature));
 }
 
 /** True if the value has the JSON type of the user's data and, for objects, fields in common with it. */

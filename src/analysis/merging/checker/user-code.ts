@@ -5,7 +5,7 @@ import { parametersAt } from '../../../base/text/main-function';
 import { WITH_DATES } from '../../../base/text/merge-signature';
 import { formatMergeError, type MergeError } from '../../../protocol/versions/custom-merge';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isAbsence, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
+import { meansNoValue, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
 import {
   callMergeFunction,
   callUserFunction,
@@ -145,7 +145,7 @@ export async function loadUserCode(
     }
     const result = callMergeFunction(run, merge, conflict.base, conflict.siblings, signature);
     if (result.ok)
-      return !conflict.siblings.includes(undefined) && isAbsence(result.value, [conflict.base, ...conflict.siblings])
+      return !conflict.siblings.includes(undefined) && meansNoValue(result.value, [conflict.base, ...conflict.siblings])
         ? NO_VALUE
         : result;
     if (['merge-nondeterministic', 'merge-outside-variable'].includes(result.error.reasonData?.code ?? ''))

@@ -25,8 +25,8 @@ import type { RingConfiguration } from '../../../protocol/ring/configuration';
 import type { Engine } from '../../../storage/engine/engine';
 import { CorruptionError } from '../../../storage/format/corruption';
 import { type ExportedFile, exportFiles } from '../../../storage/import-export/export-files';
-import { diskOf, findLevelDbDirectory, openEngineSync } from './leveldb-files';
-import { zipFiles } from './zip-files';
+import { diskFromFiles, findLevelDbDirectory, openEngineSync } from './leveldb-files';
+import { unzipFiles } from './zip-files';
 
 /** Uncompressed limit: more than a lab ever holds, but small enough to pass in a command. */
 const MAX_IMPORT_MIB = 64;
@@ -47,7 +47,7 @@ export type IsKnownRing = (ring: RingConfiguration) => boolean;
 
 /** Prepares an image for the disk of `node`. Throws LabError `bad-import` with the reason if any part is invalid. */
 export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: NodeId): DiskImage {
-  const disk = diskOf(findLevelDbDirectory(zipFiles(zip, MAX_IMPORT_MIB, rejectImport), rejectImport));
+  const disk = diskFromFiles(findLevelDbDirectory(unzipFiles(zip, MAX_IMPORT_MIB, rejectImport), rejectImport));
   try {
     const engine = openEngineSync(disk);
     const records = stripNodeIdentity(engine, isKnownRing, node);

@@ -30,7 +30,7 @@ export function findLevelDbDirectory(files: readonly ExportedFile[], reject: (wh
   );
 }
 
-export function diskOf(files: readonly ExportedFile[]): Disk {
+export function diskFromFiles(files: readonly ExportedFile[]): Disk {
   const disk = memoryDisk();
   expectSync(disk.open()).commit(files.flatMap(([name, bytes]) => fileWrites(name, bytes)));
   return disk;

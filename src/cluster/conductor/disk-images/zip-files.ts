@@ -29,9 +29,9 @@ const METHODS: Readonly<Record<number, string>> = {
 };
 
 /** Normalises Windows backslashes in paths. On failure, calls `reject` with a clause giving the reason. */
-export function zipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) => never): ExportedFile[] {
+export function unzipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) => never): ExportedFile[] {
   let remainingBytes = maxMiB * 1024 * 1024;
-  if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchive(zip) ?? 'not a zip file'}`);
+  if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchiveFormat(zip) ?? 'not a zip file'}`);
   if (hasPassword(zip)) return reject('it is protected by a password: zip the files without one');
   let unknown: number | undefined;
   let files: Record<string, Uint8Array>;
@@ -54,7 +54,7 @@ export function zipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) 
   return Object.entries(files).map(([path, bytes]) => [path.replaceAll('\\', '/'), bytes]);
 }
 
-function otherArchive(bytes: Uint8Array): string | undefined {
+function otherArchiveFormat(bytes: Uint8Array): string | undefined {
   const [name] = OTHER_ARCHIVES.find(([, begin]) => beginsWith(bytes, begin)) ?? [];
   return name && `packed with ${name}: zip the files instead`;
 }

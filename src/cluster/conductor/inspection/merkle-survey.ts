@@ -59,7 +59,8 @@ export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQ
       .sort((a, b) => byName(`${a.range} ${a.pair}`, `${b.range} ${b.pair}`)),
     differingCount: differing.length,
     problems,
-    comparison: best && (yield* compare(ask, query, best.range, isPair(best, query.pair) ? query.pair : best.pair)),
+    comparison:
+      best && (yield* compareTrees(ask, query, best.range, isPair(best, query.pair) ? query.pair : best.pair)),
   };
 }
 
@@ -103,7 +104,12 @@ function rankCandidates(candidates: Candidate[], query: MerkleQuery, keyRange: s
   });
 }
 
-function* compare(ask: AskNode, query: MerkleQuery, range: string, pair: ReplicaPair['pair']): Steps<MerkleComparison> {
+function* compareTrees(
+  ask: AskNode,
+  query: MerkleQuery,
+  range: string,
+  pair: ReplicaPair['pair'],
+): Steps<MerkleComparison> {
   const { changes } = query;
   const mine = yield* ask(pair[0], { kind: 'Tree', changes, range });
   const theirs = yield* ask(pair[1], { kind: 'Tree', changes, range });

@@ -106,11 +106,11 @@ export class Journal {
 
   begin(beginning: SessionStart): void {
     this.#file = beginning.session;
-    this.#writeWith((put) => encodeSessionStart(beginning, put));
+    this.#writeLineWithDisks((put) => encodeSessionStart(beginning, put));
   }
 
   log(logged: LoggedCommand): void {
-    this.#writeWith((put) => encodeCommandLine(logged, put));
+    this.#writeLineWithDisks((put) => encodeCommandLine(logged, put));
     this.#head = { ...this.#head, at: logged.at };
   }
 
@@ -137,7 +137,7 @@ export class Journal {
   }
 
   /** `lineWith` receives a function that stores a disk in its own file and returns the file number. */
-  #writeWith(lineWith: (put: (disk: Uint8Array) => number) => string): void {
+  #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
     const disks: Uint8Array[] = [];
     const { imports } = this.#head;
     this.#write(

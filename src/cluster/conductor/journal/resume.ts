@@ -25,7 +25,7 @@ export function reconcileSnapshot(
   fallbackIncarnation: number | undefined,
 ): ClusterSnapshot {
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
-  const ring = disks.map(ringOn).reduce(newerRing, snapshot.ring);
+  const ring = disks.map(ringStoredOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
   // A joining node proposes its own addition again. A removal found on no disk reached no node, so it is dropped and
   // can be requested again.
@@ -54,7 +54,7 @@ const distinctChanges = (changes: readonly RingChange[]): readonly RingChange[] 
 
 const latestTime = (...times: readonly LabTime[]): LabTime => labTime(Math.max(...times));
 
-function ringOn({ ring }: DiskSummary): KnownRing | undefined {
+function ringStoredOn({ ring }: DiskSummary): KnownRing | undefined {
   if (ring === undefined) return undefined;
   const { term, epoch, claimant, changes, joint, queue } = ring;
   return { term, epoch, claimant, changes, change: joint?.change, queue };
@@ -103,7 +103,7 @@ export const defaultSnapshot = ({ nodes }: Settings): ClusterSnapshot => ({
 
 /** Returns the default settings with the cluster's original nodes, as inferred from the disks. */
 export function inferSettings(disks: readonly DiskSummary[], defaults: Settings): Settings {
-  const changes = disks.flatMap((disk) => [...changesIn(ringOn(disk)), ...disk.proposals]);
+  const changes = disks.flatMap((disk) => [...changesIn(ringStoredOn(disk)), ...disk.proposals]);
   const added = new Set(changes.map((change) => joiningNodeOf(change)?.id));
   const known = new Set([
     ...disks.map(({ node }) => node),

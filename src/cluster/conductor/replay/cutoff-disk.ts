@@ -10,7 +10,7 @@ export class CutoffDisk implements Disk {
   readonly #session: number;
   readonly #realWatermark: Watermark | undefined;
   /**
-   * The latest state that the real disk also reached. Undefined before `watch`, while all writes are known to have been
+   * The latest state that the real disk also reached. Undefined before `startWatching`, while all writes are known to have been
    * durable.
    */
   #lastDurable: { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } | undefined;
@@ -30,7 +30,7 @@ export class CutoffDisk implements Disk {
   }
 
   /** Starts checking each write against the watermark, because later writes may not have reached the real disk. */
-  watch(): void {
+  startWatching(): void {
     this.#lastDurable = stateOf(this.#disk);
   }
 

@@ -124,15 +124,15 @@ class SessionCutoff {
     return [...this.#disks.values()].some(({ isBehind: isShort }) => isShort);
   }
 
-  watch(): void {
+  startWatching(): void {
     if (this.#isWatching) return;
     this.#isWatching = true;
-    for (const disk of this.#disks.values()) disk.watch();
+    for (const disk of this.#disks.values()) disk.startWatching();
   }
 
   #add(node: NodeId, disk: CopyableDisk): CutoffDisk {
     const cutoff = new CutoffDisk(disk, this.#session, this.#watermarks.get(node), () => this.position);
-    if (this.#isWatching) cutoff.watch();
+    if (this.#isWatching) cutoff.startWatching();
     this.#disks.set(node, cutoff);
     return cutoff;
   }
@@ -157,11 +157,11 @@ function* playToEnd(
     emitted += events.length;
     yield* wait(emit(events));
   }
-  if (cutoff.durableUntil <= run.now) cutoff.watch();
+  if (cutoff.durableUntil <= run.now) cutoff.startWatching();
   yield* wait(run.open());
   yield* emitDurableEvents();
   while (yield* wait(run.advance(cutoff.durableUntil as LabTime))) yield* emitDurableEvents();
-  cutoff.watch();
+  cutoff.startWatching();
   while (run.nextAt < cutoff.lastWrite || (run.nextAt === cutoff.lastWrite && cutoff.isBehind)) {
     yield* wait(run.step());
     yield* emitDurableEvents();

@@ -9,7 +9,7 @@ import { emptyReply, responseEvent } from '../../../protocol/coordinator/client-
 import type { Outcome } from '../../../protocol/coordinator/outcome';
 import type { ClientRequest } from '../../../protocol/inputs';
 import type { ClientReply } from '../../../protocol/outputs';
-import { neededFor, quorumField, resolveQuorum } from '../../../protocol/quorum-levels';
+import { quorumField, quorumSizeFor, resolveQuorum } from '../../../protocol/quorum-levels';
 import type { Settings } from '../../../protocol/settings';
 import { summarise, type Value } from '../../../protocol/value';
 import type { TimedReply } from '../../wire/grant';
@@ -133,7 +133,7 @@ export class RequestRouter {
 
   #send({ request: original, via: wanted }: RequestCommand, at: LabTime): void {
     const request = original.op === 'get' ? original : { ...original, context: this.#contexts.clockOf(original) };
-    const via = wanted ?? this.#firstAwake(request.key);
+    const via = wanted ?? this.#firstAwakeNode(request.key);
     if (via !== undefined && this.#roster.isLive(via)) {
       this.#open.set(request.request, { request, via, received: false, answer: undefined });
       this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
@@ -191,7 +191,7 @@ export class RequestRouter {
     }
   }
 
-  #firstAwake(key: string): NodeId | undefined {
+  #firstAwakeNode(key: string): NodeId | undefined {
     const { ring } = this.#ring;
     const preference = ring.preference(ring.tokenOf(key), this.#settings.n);
     const isAwake = (node: NodeId): boolean => this.#roster.isLive(node) && !this.#roster.isPaused(node);
@@ -228,7 +228,7 @@ export class RequestRouter {
     const reply = emptyReply(original.request, coordinator, { outcome, reason });
     const { op, quorum: given } = original;
     const quorum = given && resolveQuorum(this.#settings, op, given, this.#links.datacenterOf(coordinator));
-    this.#recorder.recordLabEvent(at, responseEvent(original, reply, 0, neededFor(this.#settings, op, quorum)));
+    this.#recorder.recordLabEvent(at, responseEvent(original, reply, 0, quorumSizeFor(this.#settings, op, quorum)));
     this.#recordResponse(original, reply, at);
     this.#close(original, reply, at);
   }

@@ -153,7 +153,7 @@ export class ClusterState {
         this.#isDirty = true;
         return;
       case 'DiskHasRoom':
-        if (event.node !== LAB) this.noteStored(this.roster.recordOf(event.node));
+        if (event.node !== LAB) this.markHasStored(this.roster.recordOf(event.node));
         return;
       case 'RequestReceived':
       case 'RequestAnswered':
@@ -164,7 +164,7 @@ export class ClusterState {
   }
 
   /** Records that the node has written to its disk. */
-  noteStored(record: NodeRecord): void {
+  markHasStored(record: NodeRecord): void {
     if (record.hasStored) return;
     record.hasStored = true;
     this.#isDirty = true;

@@ -169,7 +169,7 @@ export function* importDisk(state: ClusterState, record: NodeRecord, image: Disk
     emitCrash(state, subject, thrown, 'import-failed', at);
     return;
   }
-  state.noteStored(record);
+  state.markHasStored(record);
   state.dataLoss.recordDiskLoss(subject);
   const { files, records } = image;
   state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
@@ -203,7 +203,7 @@ function* recordStart(state: ClusterState, record: NodeRecord, report: StartRepo
   state.resurrections.recordStart(subject, record.starts);
   state.hints.forget(subject); // the node reports the hints that it recovers
   for (const event of events) state.observe(event);
-  if (!events.some(({ kind }) => kind === 'DiskFull')) state.noteStored(record);
+  if (!events.some(({ kind }) => kind === 'DiskFull')) state.markHasStored(record);
   record.nextSeq = (events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
   for (const reply of replies) state.router.forwardReply(reply);
   if (failure === undefined) return;

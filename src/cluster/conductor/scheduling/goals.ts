@@ -4,7 +4,7 @@ import type { LabTime } from '../../../base/ids';
 export interface Goal {
   readonly limit: LabTime;
   /** Whether this goal advances the clock at full speed. Otherwise it waits for something else to advance it. */
-  readonly drives: () => boolean;
+  readonly drivesClock: () => boolean;
   readonly isMet: () => boolean;
   readonly end: (met: boolean) => void;
   readonly reject: (reason: unknown) => void;
@@ -39,7 +39,7 @@ export class Goals {
   drivenTo(): LabTime | undefined {
     let nearest: LabTime | undefined;
     for (const goal of this.#goals) {
-      if (goal.drives() && (nearest === undefined || goal.limit < nearest)) nearest = goal.limit;
+      if (goal.drivesClock() && (nearest === undefined || goal.limit < nearest)) nearest = goal.limit;
     }
     return nearest;
   }

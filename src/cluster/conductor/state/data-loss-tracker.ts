@@ -97,7 +97,7 @@ export class DataLossTracker {
       case 'AntiEntropyEnded':
         if (!this.#startedRounds.delete(event.round) || (event.outcome !== 'agreed' && event.outcome !== 'exchanged'))
           return NO_NODES;
-        return this.#compare(pairOf(event.range, node, event.peer), ring);
+        return this.#recordComparison(pairKey(event.range, node, event.peer), ring);
       default:
         return NO_NODES;
     }
@@ -122,7 +122,7 @@ export class DataLossTracker {
     this.#compared.clear();
   }
 
-  #compare(pair: string, ring: Ring): readonly NodeId[] {
+  #recordComparison(pair: string, ring: Ring): readonly NodeId[] {
     if (ring !== this.#ring) this.#compared.clear();
     this.#ring = ring;
     this.#compared.add(pair);
@@ -144,10 +144,10 @@ export class DataLossTracker {
     return rangesOf(ring, this.#settings.n)
       .ofNode(node)
       .every(({ name, homeReplicas }) =>
-        homeReplicas.every((peer) => peer === node || this.#compared.has(pairOf(name, node, peer))),
+        homeReplicas.every((peer) => peer === node || this.#compared.has(pairKey(name, node, peer))),
       );
   }
 }
 
-const pairOf = (range: string, one: NodeId, other: NodeId): string =>
+const pairKey = (range: string, one: NodeId, other: NodeId): string =>
   one < other ? `${range} ${one} ${other}` : `${range} ${other} ${one}`;

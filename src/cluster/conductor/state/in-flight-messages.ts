@@ -2,7 +2,7 @@
 // node that goes down are lost immediately; messages sent to a dead node are lost when they are due.
 import TinyQueue from 'tinyqueue';
 import type { MessageId, NodeId } from '../../../base/ids';
-import { isFollowed, isWork } from '../../wire/envelope';
+import { isFollowed, isWorkMessage } from '../../wire/envelope';
 import type { LabEvent } from '../../wire/lab-event';
 
 /** A message, represented by its MessageSent event. */
@@ -29,7 +29,7 @@ export class InFlightMessages {
 
   add(message: InFlightMessage, receiverLives: boolean): void {
     this.#messages.set(message.id, message);
-    this.#count(message, 1);
+    this.#adjustCounts(message, 1);
     if (!receiverLives) this.#undeliverable.push({ message, order: this.#nextOrder++ });
   }
 
@@ -48,7 +48,7 @@ export class InFlightMessages {
     const message = this.#messages.get(id);
     if (message === undefined) return;
     this.#messages.delete(id);
-    this.#count(message, -1);
+    this.#adjustCounts(message, -1);
   }
 
   /** Whether a non-gossip message is in flight to a node for which `isAwake` holds. */
@@ -89,9 +89,9 @@ export class InFlightMessages {
     return next?.message;
   }
 
-  #count({ type, to }: InFlightMessage, by: 1 | -1): void {
+  #adjustCounts({ type, to }: InFlightMessage, by: 1 | -1): void {
     if (isFollowed(type)) this.#followed += by;
-    if (!isWork(type)) return;
+    if (!isWorkMessage(type)) return;
     this.#work += by;
     const left = (this.#workTo.get(to) ?? 0) + by;
     if (left === 0) this.#workTo.delete(to);

@@ -54,7 +54,7 @@ export class LinkTable {
     return !cut && settings.loss < 1;
   }
 
-  /** Undefined when nothing changes. */
+  /** Cuts or heals a link. Returns undefined if it is already in that state. */
   setCut(from: NodeId, to: NodeId, cut: boolean): LinkChange | undefined {
     const { settings, cut: wasCut } = this.#stateOf(from, to);
     return wasCut === cut ? undefined : this.set(from, to, { settings, cut });

@@ -79,7 +79,7 @@ export class LoadTracker {
     for (const { load, count: number, asked, ok, refused, unknown, siblings, latencies } of tallies) {
       const running = this.#running.get(load);
       if (running === undefined) continue;
-      const count = countOf(running, number, node);
+      const count = intervalCountFor(running, number, node);
       count.asked += asked;
       count.ok += ok;
       count.refused += refused;
@@ -94,7 +94,7 @@ export class LoadTracker {
   markLost(node: NodeId, at: LabTime): void {
     for (const running of this.#running.values()) {
       const lost = running.open.get(node) ?? 0;
-      if (lost > 0) countOf(running, intervalOf(at), node).lost += lost;
+      if (lost > 0) intervalCountFor(running, intervalOf(at), node).lost += lost;
       running.open.delete(node);
     }
   }
@@ -130,7 +130,7 @@ export class LoadTracker {
   }
 }
 
-function countOf({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
+function intervalCountFor({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
   const nodes = getOrInsert(counts, number, () => new Map());
   return getOrInsert(nodes, node, () => ({
     asked: 0,

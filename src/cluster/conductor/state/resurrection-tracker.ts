@@ -24,7 +24,7 @@ export class ResurrectionTracker {
   readonly #starts = new Map<string, number>();
   /** The clocks of stored tombstones, by node and key. */
   readonly #tombstones = new Map<string, Clock>();
-  /** By node and key. */
+  /** The purged tombstones, by node and key. */
   readonly #purges = new Map<string, Purge>();
 
   constructor(settings: Settings) {

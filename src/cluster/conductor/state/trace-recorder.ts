@@ -36,14 +36,14 @@ function hashedForm(event: LabEvent): object {
 }
 
 export class TraceRecorder {
-  /** Recorded and not yet taken. */
+  /** Events that are recorded but not yet collected by `takeEvents`. */
   #buffered: LabEvent[] = [];
-  /** Recorded and not yet in the hash; fewer than `maxUnhashed`. */
+  /** Events that are recorded but not yet hashed; fewer than `maxUnhashed`. */
   #unhashed: LabEvent[] = [];
   #labSeq = 0;
   #foreignSeq = 0;
   #derivedSeq = 0;
-  /** Undefined when no hash is wanted. */
+  /** The running hash; undefined if hashing is off. */
   readonly #sha: TextHasher | undefined;
 
   constructor(

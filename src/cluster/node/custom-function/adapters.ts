@@ -40,12 +40,12 @@ export function overridesOf<Name extends CustomFunctionName>(
 
 const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: Decide<Name>) => Overrides } = {
   compareClocks: (core, decide) =>
-    mergingWith(core, (a, b) => {
+    overrideMerge(core, (a, b) => {
       const order = decide([plainClock(a.clock), plainClock(b.clock)]);
       return order && { before: b, after: a, equal: a, concurrent: unionOf(a, b) }[order];
     }),
   reconcile: (core, decide) =>
-    mergingWith(core, (a, b) => {
+    overrideMerge(core, (a, b) => {
       const kept = decide([plainReplica(a), plainReplica(b)]);
       if (kept === undefined) return undefined;
       const { clock, siblings } = unionOf(a, b);
@@ -118,7 +118,7 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
 };
 
 /** A replica that does not have the key has nothing to decide. */
-const mergingWith = (
+const overrideMerge = (
   { versioning }: Core,
   merge: (a: VersionSet, b: VersionSet) => VersionSet | undefined,
 ): Overrides => ({

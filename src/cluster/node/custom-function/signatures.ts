@@ -47,10 +47,10 @@ export interface Decisions {
 const encodedReason = <Code extends ReasonCode>(code: Code, ...args: ReasonArgs<Code>): string =>
   JSON.stringify(reasonFor(code, ...args));
 
-const nodeIn = (nodes: readonly string[]) =>
+const nodeNameSchema = (nodes: readonly string[]) =>
   z.custom<NodeId>((given) => nodes.some((node) => node === given), encodedReason('must-be-node', [...new Set(nodes)]));
 
-const arrayOf = <Item>(item: z.ZodType<Item>) => z.array(item, encodedReason('must-be-array'));
+const arraySchema = <Item>(item: z.ZodType<Item>) => z.array(item, encodedReason('must-be-array'));
 
 const sortBy = <Item>(items: readonly Item[], rank: (item: Item) => number): Item[] =>
   [...items].sort((a, b) => rank(a) - rank(b));
@@ -63,23 +63,26 @@ const RESULTS: { readonly [Name in CustomFunctionName]: (...args: Arguments[Name
       all.findIndex(({ node, counter }) => node === dot.node && counter === dot.counter);
     const message = encodedReason('must-be-known-sibling');
     const sibling = z.object({ node: z.string(message), counter: z.number(message) }, encodedReason('must-be-sibling'));
-    return arrayOf(sibling.refine((dot) => indexOf(dot) >= 0, message))
+    return arraySchema(sibling.refine((dot) => indexOf(dot) >= 0, message))
       .refine((dots) => new Set(dots.map(indexOf)).size === dots.length, encodedReason('must-be-distinct'))
       .transform((dots) => sortBy(dots, indexOf));
   },
-  preferenceList: (ring) => arrayOf(nodeIn(ring.map(({ node }) => node))),
+  preferenceList: (ring) => arraySchema(nodeNameSchema(ring.map(({ node }) => node))),
   sloppyTargets(nodes) {
     const target = z
-      .object({ node: nodeIn(nodes), hintFor: nodeIn(nodes).nullish() }, encodedReason('must-be-target'))
+      .object(
+        { node: nodeNameSchema(nodes), hintFor: nodeNameSchema(nodes).nullish() },
+        encodedReason('must-be-target'),
+      )
       .refine(({ node, hintFor }) => node !== hintFor, encodedReason('must-be-other-node'))
       .transform(({ node, hintFor }) => ({ node, hintFor: hintFor ?? undefined }));
-    return arrayOf(target).transform((targets) => sortBy(targets, ({ node }) => nodes.indexOf(node)));
+    return arraySchema(target).transform((targets) => sortBy(targets, ({ node }) => nodes.indexOf(node)));
   },
   readRepairTargets: (_, responses) =>
-    arrayOf(nodeIn(responses.map(({ node }) => node))).transform((nodes) => [...new Set(nodes)].sort()),
+    arraySchema(nodeNameSchema(responses.map(({ node }) => node))).transform((nodes) => [...new Set(nodes)].sort()),
   merkleDiff: () =>
-    arrayOf(z.int(encodedReason('must-be-index')).min(0, encodedReason('must-be-non-negative'))).transform((indexes) =>
-      sortBy([...new Set(indexes)], (index) => index),
+    arraySchema(z.int(encodedReason('must-be-index')).min(0, encodedReason('must-be-non-negative'))).transform(
+      (indexes) => sortBy([...new Set(indexes)], (index) => index),
     ),
   mergeCarts: () =>
     z

@@ -2,7 +2,13 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseRun, runText } from '../../../lab/runs/run-file';
-import { deleteSaved, listSavedRuns, renameSaved, type SavedRun, textOfSaved } from '../../../lab/runs/saved-runs';
+import {
+  deleteSavedRun,
+  listSavedRuns,
+  renameSavedRun,
+  type SavedRun,
+  savedRunText,
+} from '../../../lab/runs/saved-runs';
 import { saveJson } from '../../browser/download';
 import { withErrorToast } from '../../browser/toast';
 import { runFileName } from '../sharing/run-names-and-links';
@@ -35,16 +41,16 @@ export function useSavedRuns() {
   const actions = useMemo<SavedRunActions>(() => {
     const runAndRefresh = (change: () => Promise<unknown>): Promise<void> => withErrorToast(change).then(read);
     return {
-      rename: ({ id }, name) => void runAndRefresh(() => renameSaved(id, name)),
+      rename: ({ id }, name) => void runAndRefresh(() => renameSavedRun(id, name)),
       downloadFile: (saved) =>
         void runAndRefresh(async () => {
           const name = nameOfSaved(saved);
-          const text = withRunName(await textOfSaved(saved.id), name);
+          const text = withRunName(await savedRunText(saved.id), name);
           saveJson(text, runFileName(name));
         }),
       remove: (saved) =>
         void runAndRefresh(async () => {
-          const restore = await deleteSaved(saved.id);
+          const restore = await deleteSavedRun(saved.id);
           const undo = () => {
             setDeleted(undefined);
             void runAndRefresh(restore);

@@ -1,6 +1,6 @@
 // A key's latest versions as a graph: ancestry, current siblings, lost writes and the prospective merge.
 import { useContext, useLayoutEffect, useState } from 'react';
-import { heldBy } from '../../../trace/projections/version-graph';
+import { heldVersionIds } from '../../../trace/projections/version-graph';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
@@ -76,7 +76,7 @@ function chooseVersions(
 ) {
   const all = [...key.versions.values()];
   if (hidden.includes('ancestry')) {
-    const held = heldBy(key.holders);
+    const held = heldVersionIds(key.holders);
     const stored = all.filter(({ id }) => held.has(id));
     return tileVersions(
       stored,
