@@ -1,6 +1,6 @@
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
-import { findKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
+import { findBrowserOfKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
 import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { pageLaunchOptions } from './scripts/find-browser.mjs';
 import { bundledWorkers } from './scripts/test/bundled-workers.mjs';
@@ -34,7 +34,7 @@ const PACKAGE_TEST = 'scripts/package.test.ts';
 function plainProject(name: KindName, include: string[]): TestProjectConfiguration[] {
   // Define the project only when it is selected, because finding a browser takes a second.
   if (!process.argv.includes(name)) return [];
-  const kind = findKind(name);
+  const kind = findBrowserOfKind(name);
   if (kind === undefined) return [];
   const { provider, commands } = plainProvider(kind);
   return [

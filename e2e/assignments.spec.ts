@@ -14,7 +14,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 
 const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const follow = (page: Page, name: string) => page.getByRole('link', { name }).click();
+const followLink = (page: Page, name: string) => page.getByRole('link', { name }).click();
 const upload = (page: Page, label: string, name: string, content: string | Uint8Array) =>
   page
     .getByLabel(label, { exact: true })
@@ -40,7 +40,7 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
     await lab.runFor(500);
   });
   await page.goto('/#lessons');
-  await follow(page, 'Build an assignment');
+  await followLink(page, 'Build an assignment');
   await page.getByLabel('Title').fill('Quorums');
   await page.getByLabel('Hint policy').selectOption('all-but-last');
   for (const [kind, name] of [
@@ -110,11 +110,11 @@ async function readSiblings(page: Page): Promise<void> {
   await send(page, 'Put', /^put.*now 2 siblings/);
   await send(page, 'Get', /^get.*2 siblings/);
   await press(page, 'Check');
-  await follow(page, 'Back to the assignment');
+  await followLink(page, 'Back to the assignment');
 }
 
 async function startSiblings(page: Page): Promise<void> {
-  await follow(page, SIBLINGS);
+  await followLink(page, SIBLINGS);
   await expect(card(page)).toContainText(/Use the key cart:.*Hint 1 of 2/);
   if (page.viewportSize()?.width === PHONE.viewport.width)
     await page.getByRole('tab', { name: 'Client', exact: true }).tap();
@@ -122,7 +122,7 @@ async function startSiblings(page: Page): Promise<void> {
 }
 
 async function solveOthers(page: Page): Promise<void> {
-  await follow(page, 'Store a hint');
+  await followLink(page, 'Store a hint');
   await expect(card(page)).toContainText(/hint for [a-z]{3}\./);
   await send(page, 'Put', /^put.*ok/);
   await inPage(page, async (lab) => {
@@ -130,17 +130,17 @@ async function solveOthers(page: Page): Promise<void> {
     await lab.runFor(1000);
   });
   await press(page, 'Check');
-  await follow(page, 'Back to the assignment');
-  await follow(page, 'Coding:');
+  await followLink(page, 'Back to the assignment');
+  await followLink(page, 'Coding:');
   await page.locator('.cm-content').fill(CODING?.solution ?? '');
   await press(page, 'Check');
   await expect(page.getByText('Solved.')).toBeVisible();
-  await follow(page, 'Back to the assignment');
+  await followLink(page, 'Back to the assignment');
   await expect(page.getByText('3 of 4 done · 9 of 10 points')).toBeVisible();
 }
 
 async function finishLesson(page: Page): Promise<void> {
-  await follow(page, 'Lesson:');
+  await followLink(page, 'Lesson:');
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await expect(lesson).toBeVisible();
   await expect(async () => {
@@ -186,7 +186,7 @@ test('an assignment goes from the builder through three students to both gradebo
   );
   expect(JSON.parse(String(restored)).work).toEqual(JSON.parse(String(first)).work);
 
-  await follow(page, 'grade submissions');
+  await followLink(page, 'grade submissions');
   await upload(page, 'Choose assignment file', 'quorums.json', file);
   const zipped = zipSync({ 'homework/work.json': second });
   const canvas = {
@@ -255,7 +255,7 @@ test.describe(() => {
     const frame = page.frameLocator('iframe');
     // Each step starts with empty storage, whether or not the browser gives a cross-site frame any.
     await page.addInitScript('try { localStorage.removeItem("ringside.assignments") } catch {}');
-    const open = (sandbox: string) =>
+    const openInFrame = (sandbox: string) =>
       page.goto(site.publish(`<iframe sandbox="${sandbox}" src="${baseURL}${RELEASED_LINK}" width=900 height=800>`));
     const save = async () => {
       await frame.getByLabel('Your name').fill('Ann');
@@ -264,12 +264,12 @@ test.describe(() => {
       await frame.getByRole('button', { name: 'Save submission' }).click();
     };
     try {
-      await open(documented.replace('allow-forms', ''));
+      await openInFrame(documented.replace('allow-forms', ''));
       await expect(frame.getByText('a frame that blocks forms')).toBeVisible();
-      await open(documented);
+      await openInFrame(documented);
       await Promise.all([page.waitForEvent('download'), save()]);
       await expect(frame.getByText('a frame that blocks')).toHaveCount(0);
-      await open(documented.replace('allow-downloads', ''));
+      await openInFrame(documented.replace('allow-downloads', ''));
       await save();
       await expect(frame.getByText('a frame that blocks downloads')).toBeVisible();
     } finally {

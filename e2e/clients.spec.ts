@@ -9,7 +9,7 @@ test('two clients create siblings by mouse (get, partition, put), and the resolv
   await openQuiet(page);
   const press = (name: string) => client(page).getByRole('button', { name, exact: true }).click();
   const value = client(page).getByLabel('Value');
-  const via = async (node: string) => {
+  const chooseVia = async (node: string) => {
     await client(page).getByRole('button', { name: /^via/ }).click();
     await page.getByRole('menuitemcheckbox', { name: node, exact: true }).click();
   };
@@ -25,13 +25,13 @@ test('two clients create siblings by mouse (get, partition, put), and the resolv
   await expect(value).toHaveValue('["pen"]');
 
   await lasso(page, ['n1', 'n2']);
-  await via('n1');
+  await chooseVia('n1');
   await value.fill('["pen","ink"]');
   await press('Put');
   await expect(operations(page).first()).toContainText(/^put.*ok · 2 acks \(W=2\).*laptop/);
   await clientTab(page, 'phone').click();
   await expect(value).toHaveValue('["pen"]'); // each client has its own form fields
-  await via('n4');
+  await chooseVia('n4');
   for (const text of ['["pen","cup"]', '["pen","mug"]']) {
     await value.fill(text); // a client's second put supersedes its first
     await press('Put');
@@ -43,9 +43,9 @@ test('two clients create siblings by mouse (get, partition, put), and the resolv
   await press('Get');
   await expect(client(page)).toContainText('phone has the context of 2 siblings');
   await expect(graph).toHaveAccessibleName('History of cart:alice: 4 versions, 2 concurrent now');
-  const written = (name: string) => graph.getByRole('button', { name: new RegExp(` from ${name}\\.`) });
-  await expect(written('phone')).toHaveCount(3);
-  await expect(written('laptop')).toHaveCount(1);
+  const versionWrittenBy = (name: string) => graph.getByRole('button', { name: new RegExp(` from ${name}\\.`) });
+  await expect(versionWrittenBy('phone')).toHaveCount(3);
+  await expect(versionWrittenBy('laptop')).toHaveCount(1);
 
   await client(page).getByRole('button', { name: 'Resolve…' }).click();
   await page.getByRole('button', { name: 'Put merged value' }).click();

@@ -66,11 +66,11 @@ test('the merge editor tests the function while typing, reports an infinite loop
   await expect(yours).toContainText('4');
   await dialog.getByRole('button', { name: 'Replay with this function' }).click();
   await expect(page.getByRole('button', { name: 'Back to my cluster' })).toBeVisible();
-  const merged = () =>
+  const mergeEvents = () =>
     inPage(page, async (lab) =>
       lab.events({ kind: 'SiblingsMerged' }).map((event) => 'value' in event && event.value?.preview),
     );
-  await expect.poll(merged).toContain('4');
+  await expect.poll(mergeEvents).toContain('4');
 });
 
 test('announces hint storage and delivery, and entering and leaving history', async ({ page }) => {

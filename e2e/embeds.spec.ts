@@ -49,7 +49,7 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
     embedAt(page, 3),
     embedAt(page, 4),
   ];
-  const show = (embed: FrameLocator) => embed.owner().evaluate((frame) => frame.scrollIntoView());
+  const scrollToEmbed = (embed: FrameLocator) => embed.owner().evaluate((frame) => frame.scrollIntoView());
   const historyLength = await page.evaluate(() => history.length);
 
   await test.step('only the visible embed starts, and it leaves the focus alone', async () => {
@@ -74,19 +74,19 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
   });
 
   await test.step('a second copy is independent, and the first pauses until it is visible again', async () => {
-    await show(second);
+    await scrollToEmbed(second);
     await expect(second.getByText('0 commands')).toBeVisible();
     await expectTransport(first, 'paused');
     await button(second, 'Pause').click();
-    await show(first);
+    await scrollToEmbed(first);
     await expectTransport(first, 'playing');
-    await show(second);
+    await scrollToEmbed(second);
     await expectTransport(first, 'paused');
     await expectTransport(second, 'paused');
   });
 
   await test.step('a lesson shows its caption and the whole version graph', async () => {
-    await show(clocks);
+    await scrollToEmbed(clocks);
     await expect(clocks.getByText(/descends from both/)).toBeInViewport({ ratio: 1 });
     await expect(clocks.getByRole('button', { name: /^D5 / })).toBeInViewport({ ratio: 1 });
   });
@@ -105,7 +105,7 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
   });
 
   await test.step('node names are whole, and the link to the full page follows the step', async () => {
-    await show(ring);
+    await scrollToEmbed(ring);
     await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
     await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
@@ -117,7 +117,7 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
   });
 
   await test.step('a released run replays to its recorded trace', async () => {
-    await show(run);
+    await scrollToEmbed(run);
     await expect(button(run, 'Play from the beginning')).toBeVisible();
     await expect(run.getByText('replays the run differently')).toHaveCount(0);
   });

@@ -97,7 +97,7 @@ test('markup, non-Latin text and long names render as text and are never execute
 });
 
 /** Runs unchanged in Node and in the page. */
-async function story(lab: Lab): Promise<string> {
+async function runScenario(lab: Lab): Promise<string> {
   await lab.put('k', 'v');
   await lab.kill('n2');
   await lab.put('k', 'w');
@@ -137,11 +137,11 @@ test('foreign messages on a node’s channel are ignored, counted and reported w
     channel.close();
     return shapes.length;
   });
-  const hash = await inPage(page, story);
+  const hash = await inPage(page, runScenario);
   expect(await inPage(page, (lab) => lab.view('counts').foreignIgnored)).toBe(posted);
   const ignored = await inPage(page, (lab) => lab.events({ kind: 'ForeignMessageIgnored' }));
   expect(ignored.length).toBeGreaterThan(0);
-  expect(hash).toBe(await story(await create({}, { seed: 11 })));
+  expect(hash).toBe(await runScenario(await create({}, { seed: 11 })));
   await inspectorTab(page, 'Events').click();
   await page.getByRole('button', { name: 'messages', exact: true }).click();
   await expect(
@@ -209,7 +209,7 @@ test('invalid API arguments are rejected with a code and a message, and change n
     });
   }
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual([]);
-  expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(1); // only the get above
+  expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(1); // only the get above was sent
   await expect(liveNodes(page)).toHaveCount(5);
 });
 

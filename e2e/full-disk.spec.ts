@@ -9,7 +9,7 @@ test.use({ ownPage: true });
 
 const PLENTY_BYTES = 500_000_000;
 const TIGHT_BYTES = 6_000_000;
-/** A quota below current usage, because the browser's background cleanup can free a little space at any time. */
+/** Sets a quota below current usage, because the browser's background cleanup can free a little space at any time. */
 const EXHAUSTED_QUOTA_BYTES = 50_000;
 
 /** Writes new keys until every node's disk is full. Returns the acknowledged keys. */
@@ -18,7 +18,7 @@ const fillUp = async (lab: Lab): Promise<readonly string[]> => {
   const isFull = (node: NodeId) => lab.view('nodes').get(node)?.full !== undefined;
   // Use incompressible values so that they consume quota.
   let state = 1;
-  const noise = (): string => {
+  const incompressibleText = (): string => {
     let text = '';
     for (let i = 0; i < 30_000; i++) {
       state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -27,7 +27,7 @@ const fillUp = async (lab: Lab): Promise<readonly string[]> => {
     return text;
   };
   for (let i = 0; i < 200 && !lab.config.nodes.every(({ id }) => isFull(id)); i++) {
-    const { outcome } = await lab.put(`key ${i}`, `${i} ${noise()}`);
+    const { outcome } = await lab.put(`key ${i}`, `${i} ${incompressibleText()}`);
     if (outcome === 'ok') acknowledged.push(`key ${i}`);
   }
   return acknowledged;

@@ -152,7 +152,7 @@ test('timeline lanes that do not fit are counted, and a button scrolls to them',
   const timeline = page.getByRole('region', { name: 'Timeline' });
   const scrollBack = timeline.getByRole('button', { name: /^Scroll back up to \d+ lanes?$/ });
   await expect(async () => {
-    await timeline.getByRole('button', { name: /^Scroll (to|back up to) \d+/ }).focus(); // the label may have changed
+    await timeline.getByRole('button', { name: /^Scroll (to|back up to) \d+/ }).focus(); // the button's label may have changed
     if (await scrollBack.isHidden()) await page.keyboard.press('Enter');
     await expect(scrollBack).toBeVisible({ timeout: 500 });
   }).toPass();
@@ -185,7 +185,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   let colours: 'light' | 'dark' = 'light';
   const check = async (where: string, part: Locator = whole) => {
     expect(await seriousViolations(part, WCAG), `${where}, ${colours}`).toEqual([]);
-    colours = colours === 'light' ? 'dark' : 'light'; // reused by the next check, because switching is slow
+    colours = colours === 'light' ? 'dark' : 'light'; // the next check reuses this setting, because switching is slow
     await page.emulateMedia({ colorScheme: colours });
     expect(await seriousViolations(part, ['color-contrast']), `${where}, ${colours}`).toEqual([]);
   };
@@ -241,15 +241,15 @@ test('selected options remain visible in forced-colours mode', async ({ page }) 
     node: [nodes.getByRole('button', { name: /^n2 / }), nodes.getByRole('button', { name: /^n3 / })],
     format: [client(page).getByRole('radio', { name: 'auto' }), client(page).getByRole('radio', { name: 'JSON' })],
   };
-  const ground = (part: Locator) => part.evaluate((element) => getComputedStyle(element).backgroundColor);
+  const backgroundColour = (part: Locator) => part.evaluate((element) => getComputedStyle(element).backgroundColor);
   for (const [what, [current, other]] of Object.entries(chosen)) {
     if (current === undefined || other === undefined) throw new Error(`two of ${what} are compared`);
-    expect(await ground(current), what).not.toBe(await ground(other));
+    expect(await backgroundColour(current), what).not.toBe(await backgroundColour(other));
   }
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.keyboard.press('ArrowDown');
   const [first, second] = [page.getByRole('menuitem').nth(0), page.getByRole('menuitem').nth(1)];
-  await expect.poll(async () => (await ground(first)) === (await ground(second))).toBe(false);
+  await expect.poll(async () => (await backgroundColour(first)) === (await backgroundColour(second))).toBe(false);
 });
 
 test('every ring action is available by keyboard from the cluster list', async ({ page }) => {

@@ -66,8 +66,8 @@ const test = base.extend<{ host: Host }>({
 
 test.use({ allowedErrors: /Failed to load resource/ });
 
-const error = (page: Page) => page.getByRole('alertdialog', { name: 'Part of Ringside could not be loaded' });
-const retry = (page: Page) => error(page).getByRole('button', { name: 'Retry' }).click();
+const errorDialog = (page: Page) => page.getByRole('alertdialog', { name: 'Part of Ringside could not be loaded' });
+const retry = (page: Page) => errorDialog(page).getByRole('button', { name: 'Retry' }).click();
 
 async function open(page: Page, host: Host): Promise<void> {
   await page.goto(host.address, { waitUntil: 'commit' });
@@ -135,7 +135,7 @@ test('a lesson clicked while the server is down opens on Retry', async ({ page, 
   const restore = host.fail();
   await lesson.click();
   await retry(page);
-  await expect(error(page)).toContainText('The retry failed too');
+  await expect(errorDialog(page)).toContainText('The retry failed too');
   restore();
   await retry(page);
   await expect(page.getByLabel('Lesson', { exact: true })).toBeVisible();
@@ -144,9 +144,9 @@ test('a lesson clicked while the server is down opens on Retry', async ({ page, 
 test('a failure to load the dialog and toast chunk is reported, and can be retried later', async ({ page, host }) => {
   const restore = host.fail(PALETTE);
   await open(page, host);
-  await expect(error(page)).toBeVisible();
+  await expect(errorDialog(page)).toBeVisible();
   await press(page, 'Escape', 'k');
-  await expect(error(page)).toBeHidden();
+  await expect(errorDialog(page)).toBeHidden();
   restore();
   await page.getByRole('button', { name: 'Retry loading' }).click();
   await expect(toast(page)).toContainText('Select a node first');
@@ -170,7 +170,7 @@ test('retrying a failed editor load keeps its dialog open, and causes no failed 
   await runAction(page, 'conflict');
   await page.locator('#merged').fill('["typed"]');
   await page.getByRole('button', { name: 'Write a merge function' }).click();
-  await expect(error(page)).toBeVisible();
+  await expect(errorDialog(page)).toBeVisible();
   expect([...failedTypes]).toEqual(['fetch']);
   restore();
   await retry(page);

@@ -26,11 +26,11 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
       if (await next.isVisible()) await page.keyboard.press('PageDown');
       await expect(question).toBeVisible({ timeout: 100 });
     }).toPass();
-    const ends = () => page.evaluate(() => Number(window.ringside?.now()));
-    const [before, clock] = [await ends(), await page.getByTestId('lab-clock').textContent()];
+    const labNow = () => page.evaluate(() => Number(window.ringside?.now()));
+    const [before, clock] = [await labNow(), await page.getByTestId('lab-clock').textContent()];
     await page.keyboard.press('a');
     await expect(question.getByRole('radio').first()).toBeChecked();
-    expect(await ends()).toBe(before);
+    expect(await labNow()).toBe(before);
     expect(await page.getByTestId('lab-clock').textContent()).toBe(clock);
   });
 
@@ -58,7 +58,7 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
   await page.getByRole('searchbox').fill('clock skew');
   await expect(page.getByRole('region', { name: 'Conflicts' }).getByRole('listitem')).toHaveText([/Last-write-wins/]);
   await press(page, 'Try it yourself');
-  await expect(page.getByText('No requests yet.')).toBeVisible(); // in the user's own cluster
+  await expect(page.getByText('No requests yet.')).toBeVisible(); // back in the user's own cluster
 });
 
 test('former lesson names open in addresses, embeds and handouts', async ({ page }) => {
@@ -166,7 +166,7 @@ test.describe('on a laptop screen', () => {
   test('the compared clusters of a lesson do not stay on screen after leaving it', async ({ page }) => {
     await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
-    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // although n4 has left both rings
+    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // shown although n4 has left both rings
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto('/#cluster');
     await expect(client(page)).toBeVisible();

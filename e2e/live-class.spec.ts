@@ -5,10 +5,10 @@ import jsQR from 'jsqr';
 import {
   addItem,
   classBar,
+  clickButton,
   editSharedCart,
-  holdPoll,
   joinClass,
-  press,
+  runPoll,
   startTeaching,
 } from '../scripts/browsers/live-class';
 import { pageLaunchOptions } from '../scripts/find-browser.mjs';
@@ -43,8 +43,8 @@ async function scanQrCode(teacher: Page): Promise<string> {
 /** Returns the join code. */
 async function teachWithOpenCart(page: Page, server: Server): Promise<string> {
   const code = await startTeaching(page, server.link);
-  await press(page, 'Continue');
-  await press(classBar(page), 'Open the shared cart');
+  await clickButton(page, 'Continue');
+  await clickButton(classBar(page), 'Open the shared cart');
   return code;
 }
 
@@ -61,7 +61,7 @@ test('a teacher and three students hold a poll and edit one cart across a partit
     await joinClass(browser, `${server.url}join.html`, 'Bo', code),
     await joinClass(browser, `${server.url}join.html`, 'Cy', code),
   ] as const;
-  await press(page, 'Continue');
+  await clickButton(page, 'Continue');
   const [ann] = students;
   const inspect = async (scene: string) => {
     if (scene === 'poll-open') await expect(page.getByRole('list', { name: 'Votes' })).toHaveCount(0);
@@ -69,7 +69,7 @@ test('a teacher and three students hold a poll and edit one cart across a partit
     if (scene !== 'poll-answered' && scene !== 'cart-split') return;
     for (const part of [classBar(page), ann.locator('body')]) expect(await seriousViolations(part, 'all')).toEqual([]);
   };
-  await holdPoll(page, students, inspect);
+  await runPoll(page, students, inspect);
   await editSharedCart(page, students, inspect);
 
   expect(ann.workers()).toEqual([]);
@@ -80,7 +80,7 @@ test('a teacher and three students hold a poll and edit one cart across a partit
   );
   expect(downloaded).toBeLessThan(70_000);
 
-  await press(page, /^Share$/);
+  await clickButton(page, /^Share$/);
   const link = page.getByRole('dialog').getByRole('textbox', { name: /link/i });
   await expect(link).toHaveValue(/#run=/);
   const run = decodeRunLink(await link.inputValue());
@@ -107,24 +107,24 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
   const bo = await joinClass(browser, `${server.url}join.html`, 'Bo', code);
   await addItem(rude, '<u>Rude item</u>');
   await addItem(bo, 'pen');
-  await press(classBar(page), 'Split the room');
+  await clickButton(classBar(page), 'Split the room');
   await expect(page.locator('body')).toContainText('<u>Rude item</u>');
   for (const each of [page, rude, bo]) await expect(each.locator('u')).toHaveCount(0);
 
-  await press(classBar(page), 'Hide student text');
+  await clickButton(classBar(page), 'Hide student text');
   await expect(bo.getByRole('listitem')).toHaveText([/pen/, /\(hidden\)/]);
   await expect(page.locator('[data-ring]')).toContainText('(hidden)');
   expect(await page.locator('body').textContent()).not.toContain('Rude');
   await page.reload();
-  await press(classBar(page), '2 students');
+  await clickButton(classBar(page), '2 students');
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/Student 1/, /Student 2/]);
   expect(await page.locator('body').textContent()).not.toContain('Rude');
 
-  await press(page.getByRole('dialog').getByRole('listitem').first(), 'Remove');
+  await clickButton(page.getByRole('dialog').getByRole('listitem').first(), 'Remove');
   await expect(rude.getByRole('alert')).toHaveText('The teacher removed you from this class.');
-  await press(page.getByRole('dialog'), /^Close$/);
-  await press(classBar(page), 'End class');
-  await press(page.getByRole('dialog'), 'End class');
+  await clickButton(page.getByRole('dialog'), /^Close$/);
+  await clickButton(classBar(page), 'End class');
+  await clickButton(page.getByRole('dialog'), 'End class');
   await expect(bo.getByRole('alert')).toHaveText('This class has ended.');
   await expect(classBar(page)).toHaveCount(0);
   await expect(page.getByRole('form', { name: 'Client' })).toBeVisible();
@@ -133,7 +133,7 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
   const next = await teachWithOpenCart(page, server);
   for (const name of ['Cy', 'Di']) {
     const phone = await joinClass(browser, `${server.url}join.html`, name, next);
-    await press(phone, 'Refresh');
+    await clickButton(phone, 'Refresh');
     await expect(phone.getByText('Last response: 0 items')).toBeVisible();
   }
 });
@@ -148,7 +148,7 @@ test('a reloaded teacher page continues the class, and the lab keeps running wit
   await addItem(ann, 'apples');
 
   await page.goto('about:blank');
-  await press(ann, '+ ink');
+  await clickButton(ann, '+ ink');
   await expect(ann.getByText('Waiting for the cluster…')).toBeVisible();
   await page.goBack();
   await expect(classBar(page)).toContainText(code);
@@ -156,11 +156,11 @@ test('a reloaded teacher page continues the class, and the lab keeps running wit
   await expect.poll(() => inPage(page, (lab) => lab.status().speed)).toBe(1);
 
   await inPage(page, (lab) => lab.pause());
-  await press(ann, '+ tea');
+  await clickButton(ann, '+ tea');
   await expect(classBar(page)).toContainText('1 waiting until you press Play');
   await page.reload();
   await expect(ann.getByText('may or may not have taken effect')).toBeVisible();
-  await press(ann, 'Refresh');
+  await clickButton(ann, 'Refresh');
   await expect(ann.getByRole('listitem')).toHaveText([/ink/, /apples/]);
 
   await server.kill();
@@ -182,8 +182,8 @@ test('a live class works over plain http', async ({ playwright }) => {
     await expect(page.getByText(/plain http.*Simulation/)).toBeVisible();
     const ann = await joinClass(phones, await scanQrCode(page), 'Ann');
     expect(await ann.evaluate(() => [location.host, isSecureContext])).toEqual(['hall.test', false]);
-    await press(page, 'Continue');
-    await press(classBar(page), 'Open the shared cart');
+    await clickButton(page, 'Continue');
+    await clickButton(classBar(page), 'Open the shared cart');
     await addItem(ann, 'apples');
   } finally {
     await phones.close();

@@ -27,7 +27,7 @@ test('clients send the configured load, and the metrics show the results', async
 test('a load that falls behind on workers continues as a Simulation with the same trace', async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
-    await lab.speed(100); // no machine reaches this
+    await lab.speed(100); // no machine reaches this speed
     await lab.startLoad({ clients: 2, durationMs: 600_000 });
   });
   await page.getByRole('button', { name: 'Run as a Simulation' }).click();

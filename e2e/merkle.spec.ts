@@ -1,4 +1,4 @@
-// The Merkle view: replicas as they are, a real round, and the inspection behind both.
+// The Merkle view: the replicas' current trees, a real anti-entropy round, and the inspection that supplies both.
 import type { Page } from '@playwright/test';
 import { inPage, openInspectorTab, openQuiet } from './support/lab-page';
 import { overlappingTexts } from './support/layout';

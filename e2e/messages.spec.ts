@@ -8,10 +8,11 @@ test('dropping an in-flight message leaves its replica without the write', async
     await lab.setLink('n1', 'n3', { latency: 40 });
     await lab.pause();
     void lab.put('cart:alice', 'pen', { via: 'n1' });
-    const write = () => [...lab.view('messages').inFlight.values()].find(({ type }) => type === 'ReplicatePut');
-    while (write() === undefined) await lab.step();
+    const findWriteMessage = () =>
+      [...lab.view('messages').inFlight.values()].find(({ type }) => type === 'ReplicatePut');
+    while (findWriteMessage() === undefined) await lab.step();
     await lab.runFor(20);
-    const flight = write();
+    const flight = findWriteMessage();
     if (flight === undefined) throw new Error('it has arrived already');
     return { from: flight.from, to: flight.to, along: (lab.now() - flight.sentAt) / (flight.due - flight.sentAt) };
   });

@@ -45,7 +45,7 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   await expect(page.getByRole('dialog')).toContainText('works offline');
   site.stop();
 
-  // The conductor of the first visit started before the service worker did.
+  // The first visit's conductor worker started before the service worker did.
   await inPage(page, async (lab) => {
     await lab.speed(2);
     await lab.put('cart', 'pen');
@@ -92,7 +92,7 @@ test('an update is offered, and an open tab keeps its version and its run', asyn
   await expect(toast(newTab)).toHaveText(/^The other tab runs a different version/);
   await newTab.close();
 
-  // The server no longer has the worker scripts and chunks that this needs.
+  // The server no longer has the worker scripts and chunks that the next step needs.
   await inPage(page, async (lab) => {
     await lab.kill('n1');
     await lab.start('n1');

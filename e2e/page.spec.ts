@@ -100,18 +100,18 @@ test('the sample data fills six keys, on the ring and in the list of keys', asyn
 test('clicking a link cuts or heals both directions; clicking an arrowhead affects one direction', async ({ page }) => {
   await openQuiet(page);
   const link = ringLink(page, 'n1-n3');
-  const cuts = () => inPage(page, (lab) => [...lab.view('links').cut.keys()].sort());
+  const cutLinks = () => inPage(page, (lab) => [...lab.view('links').cut.keys()].sort());
   await clickOnRing(page, link);
   await expect(link).toHaveAttribute('data-cut', 'both');
   await page.mouse.down({ clickCount: 2 }); // second click of a double click
   await page.mouse.up({ clickCount: 2 });
   await inPage(page, (lab) => lab.runFor(1));
-  expect(await cuts()).toEqual(['n1>n3', 'n3>n1']);
+  expect(await cutLinks()).toEqual(['n1>n3', 'n3>n1']);
   await expect(page.getByRole('img', { name: /2 link directions cut/ })).toBeVisible();
 
   await clickOnRing(page, link);
   await expect(link).toHaveAttribute('data-cut', 'no');
-  expect(await cuts()).toEqual([]);
+  expect(await cutLinks()).toEqual([]);
 
   const [middle, tip] = await Promise.all([middleOf(link), middleOf(ringNode(page, 'n3'))]);
   const length = Math.hypot(tip.x - middle.x, tip.y - middle.y);
@@ -119,7 +119,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   const part = (length - radius - 12) / length; // just before the rim of n3
   await page.mouse.click(middle.x + (tip.x - middle.x) * part, middle.y + (tip.y - middle.y) * part);
   await expect(link).toHaveAttribute('data-cut', 'forth');
-  expect(await cuts()).toEqual(['n1>n3']);
+  expect(await cutLinks()).toEqual(['n1>n3']);
   await page.keyboard.press('u');
   await expect(link).toHaveAttribute('data-cut', 'no');
   await expect(toast(page)).toContainText('Undone: cut n1 → n3');

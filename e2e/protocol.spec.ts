@@ -24,7 +24,7 @@ test('the new cluster form offers every setting, validates while typing, and res
   expect(await dialog.locator('input, select').count()).toBeGreaterThan(names);
   await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W3 · AP sloppy · 5 nodes');
   await dialog.getByLabel('Consistency').selectOption('ca');
-  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // R is raised
+  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // the form raises R
   await dialog.getByLabel('Suspect after (ms)').fill('10');
   await expect(dialog.getByRole('status')).toContainText(
     '“Suspect after (ms)” must be more than “Gossip interval (ms)”',
@@ -202,7 +202,7 @@ test('last-write-wins with clock skew shows the skew on the node and strikes out
   const dialog = page.getByRole('dialog', { name: 'Clock and disk of n4' });
   await dialog.getByRole('button', { name: '−2000 ms' }).click();
   await dialog.getByLabel('to (ms)').fill('12');
-  await dialog.getByRole('button', { name: 'Set the disk' }).click();
+  await dialog.getByRole('button', { name: 'Set the disk latency' }).click();
   await page.keyboard.press('Escape');
   await expect(nodeRow(page, 'n4')).toContainText('clock −2 s · disk 1–12 ms');
   await expect(ringNode(page, 'n4')).toContainText('−2 s');
@@ -227,15 +227,15 @@ test('a paused node is alive but unresponsive; the palette pauses and resumes it
   page,
 }) => {
   await openQuiet(page);
-  const palette = async (what: string) => {
+  const runFromPalette = async (what: string) => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type(what);
     await page.keyboard.press('Enter');
   };
-  await palette('pause n2');
+  await runFromPalette('pause n2');
   await expect(nodeRow(page, 'n2')).toContainText('paused: unresponsive');
   await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
-  await palette('resume n2');
+  await runFromPalette('resume n2');
   await expect(nodeRow(page, 'n2')).toContainText('0 keys');
   await page.keyboard.press('Control+z');
   await expect(nodeRow(page, 'n2')).toContainText('paused');

@@ -14,7 +14,7 @@ declare global {
 }
 
 const PLENTY_BYTES = 200_000_000;
-/** A quota below current usage, because the browser's background cleanup can free a little space at any time. */
+/** Sets a quota below current usage, because the browser's background cleanup can free a little space at any time. */
 const EXHAUSTED_QUOTA_BYTES = 50_000;
 
 test.describe.configure({ mode: 'default' }); // run serially, so the shared page is built only once

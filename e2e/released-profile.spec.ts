@@ -22,7 +22,7 @@ async function withProfile(fixture: string, use: (profile: string) => Promise<vo
   const profile = mkdtempSync(join(tmpdir(), 'ringside-released-'));
   try {
     mkdirSync(join(profile, 'Default'));
-    // Through stdin, because GNU tar takes a Windows drive letter for a host name.
+    // Pass the archive through stdin, because GNU tar takes a Windows drive letter for a host name.
     execaSync('tar', ['-xzf', '-'], { inputFile: fixturePath(fixture), cwd: join(profile, 'Default') });
     await use(profile);
   } finally {

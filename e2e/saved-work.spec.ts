@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
 import { pageLaunchOptions } from '../scripts/find-browser.mjs';
 import { checkGoalWithSeed } from '../src/course/grading/attempt';
-import { resultIn } from '../src/course/grading/result-file';
+import { parseResultFile } from '../src/course/grading/result-file';
 import { inPage } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -26,7 +26,7 @@ async function solve(page: Page): Promise<void> {
 async function expectResultCanBeSaved(page: Page): Promise<void> {
   await card(page).getByLabel('Your name').fill('Ada');
   const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save result')]);
-  const result = resultIn(await readFile(await download.path(), 'utf8'));
+  const result = parseResultFile(await readFile(await download.path(), 'utf8'));
   expect(result).toMatchObject({ student: 'Ada', held: 40, tried: 40 });
   expect(checkGoalWithSeed(result.work, 1).holds).toBe(true);
 }
@@ -64,7 +64,7 @@ test('attempts, solutions and progress survive SIGKILL', async ({ baseURL }, inf
     await solve(page);
     const closed = context.waitForEvent('close');
     const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
-    // The storage service goes first, so that it cannot flush when it loses the browser process.
+    // Kill the storage service first, so that it cannot flush when it loses the browser process.
     for (const type of [/storage/i, /^browser$/])
       for (const { id } of processes.filter((each) => type.test(each.type))) process.kill(id, 'SIGKILL');
     await closed;

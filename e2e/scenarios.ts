@@ -1,4 +1,4 @@
-// Scripts that run unchanged in Node and in the page: each takes a lab and closes over nothing.
+// Scripts that run unchanged in Node and in the page: each takes a lab and captures no outer variables.
 import type { Lab } from '../src/lab/api/lab-api';
 
 /**

@@ -202,8 +202,8 @@ test.describe('when the browser cannot save', () => {
     await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
     await page.keyboard.press('Escape');
     await inPage(page, async (lab) => {
-      const noise = () => new Uint8Array(900_000).map(() => Math.floor(256 * Math.random()));
-      for (let i = 0; i < 9; i++) await lab.put(`key ${i}`, noise());
+      const randomBytes = () => new Uint8Array(900_000).map(() => Math.floor(256 * Math.random()));
+      for (let i = 0; i < 9; i++) await lab.put(`key ${i}`, randomBytes());
     });
     await save(page, 'too much');
     await expect(dialog(page, 'Share this run')).toContainText('too large for a link: share it as a file');

@@ -60,7 +60,7 @@ test.afterAll(() => {
 test('the startup scripts stay within their size budget', () => {
   const { ofPage, ofWorkers, gzippedBytes } = startupScripts(dist);
   expect([ofPage.length, ofWorkers.length]).toEqual([4, 5]);
-  expect(gzippedBytes).toBeLessThan(400_000); // within 10 % of the 365 kB at b12e556
+  expect(gzippedBytes).toBeLessThan(400_000); // the startup scripts' budget
 });
 
 test('an unknown path opens the page', async ({ page, baseURL }) => {

@@ -59,14 +59,14 @@ class Student {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  /** Does not wait for the page to follow. */
+  /** Does not wait for the page to react to the navigation. */
   async navigate(): Promise<void> {
     const address = this.pick(PLACES.filter((place) => place.split('/')[0] !== this.address.split('/')[0]));
     await this.page.evaluate((hash) => location.assign(hash), address);
     this.history.push(address);
   }
 
-  /** Clicks in one task, so that nothing that a click starts can finish before the next. */
+  /** Performs all clicks in one task, so that nothing that a click starts can finish before the next click. */
   async clickAtOnce(...selectors: readonly string[]): Promise<void> {
     await this.page.evaluate((all) => {
       for (const selector of all) document.querySelector<HTMLElement>(selector)?.click();
@@ -115,7 +115,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
     work.puts = 0;
   };
   const chooseAndCheck = () => student.clickAtOnce(choose(), CHECK).then(expectVerdict);
-  if (!(await page.locator(CHECK).isVisible())) return { 'double click restart': restart }; // solved
+  if (!(await page.locator(CHECK).isVisible())) return { 'double click restart': restart }; // the exercise is already solved
   return {
     ...hintAction(student),
     'double click restart': restart,

@@ -188,11 +188,11 @@ test('steps forward and back can be limited to one key, to faults or to decision
     await lab.put('other', 2);
     await lab.runFor(500);
   });
-  const chosen = async (name: RegExp) => {
+  const chooseStepMode = async (name: RegExp) => {
     await page.getByRole('button', { name: 'Advance by' }).click();
     await page.getByRole('menuitemcheckbox', { name }).click();
   };
-  const at = () => page.getByTestId('lab-clock').textContent();
+  const clockReading = () => page.getByTestId('lab-clock').textContent();
   const momentOf = (kind: string, last: boolean) =>
     inPage(
       page,
@@ -203,14 +203,14 @@ test('steps forward and back can be limited to one key, to faults or to decision
       },
       { kind, last },
     );
-  await chosen(/Each fault/);
+  await chooseStepMode(/Each fault/);
   await page.getByRole('button', { name: /^Back one fault/ }).click();
-  expect(await at()).toBe(await momentOf('NodeKilled', true));
-  await chosen(/Each decision/);
+  expect(await clockReading()).toBe(await momentOf('NodeKilled', true));
+  await chooseStepMode(/Each decision/);
   await page.getByRole('button', { name: /^Back one decision/ }).click();
-  expect(await at()).toBe(await momentOf('RequestAnswered', false));
+  expect(await clockReading()).toBe(await momentOf('RequestAnswered', false));
   await page.getByRole('button', { name: 'Step', exact: true }).click();
-  expect(await at()).toBe(await momentOf('RequestAnswered', true));
+  expect(await clockReading()).toBe(await momentOf('RequestAnswered', true));
 });
 
 test('the playhead moves by keyboard and announces its position', async ({ page }) => {

@@ -9,10 +9,12 @@ if (!Number.isInteger(total) || total < 20 || total > 10_000 || !Number.isIntege
   process.exit(2);
 }
 
-const format = ({ acknowledged, present, lost }: Counts): string =>
+const formatCounts = ({ acknowledged, present, lost }: Counts): string =>
   `${acknowledged} acknowledged, ${present} present, ${lost} lost (${((100 * lost) / acknowledged).toFixed(1)} %)`;
 
 for (const { title, published, ...setup } of EXPERIMENTS) {
-  const measured = format(await runSetWorkload(setup, total, seed));
-  console.log(`${title}\n  Ringside:  ${measured}\n  Riak 2013: ${published ? format(published) : 'not reported'}`);
+  const measured = formatCounts(await runSetWorkload(setup, total, seed));
+  console.log(
+    `${title}\n  Ringside:  ${measured}\n  Riak 2013: ${published ? formatCounts(published) : 'not reported'}`,
+  );
 }

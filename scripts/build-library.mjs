@@ -30,7 +30,7 @@ const minifyLargeLibraries = {
   },
 };
 
-/** Builds when a source changed since the last time. */
+/** Builds the library if a source has changed since the last build. */
 export async function ensureLibrary() {
   if (isFresh(types)) return;
   console.log('Building the command and the library …');

@@ -26,7 +26,7 @@ const FONTS = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mon
 /** The build output directory. */
 export const dist = join(root, 'dist');
 
-/** Builds when a source changed since the last build. False when the build failed. */
+/** Builds the page if a source has changed since the last build. Returns false if the build fails. */
 export function ensureBuild() {
   return ['index.html', 'join.html'].every((page) => isFresh(join(dist, page))) || build();
 }
@@ -36,7 +36,7 @@ export function ensureBuild() {
  * @param {string} built
  */
 export function isFresh(built) {
-  return existsSync(built) && SOURCES.every((source) => newestMs(join(root, source)) < statSync(built).mtimeMs);
+  return existsSync(built) && SOURCES.every((source) => newestModifiedMs(join(root, source)) < statSync(built).mtimeMs);
 }
 
 function build() {
@@ -73,16 +73,16 @@ export function builtInPackages() {
 }
 
 /**
- * The latest change in a file or folder; folders count too, so that a deleted file is noticed.
+ * Returns the latest modification time in a file or folder; folders count too, so that a deleted file is noticed.
  * @param {string} path
  * @returns {number}
  */
-function newestMs(path) {
+function newestModifiedMs(path) {
   if (!existsSync(path)) return 0;
   const stat = statSync(path);
   if (!stat.isDirectory()) return stat.mtimeMs;
   const sources = readdirSync(path).filter((name) => !TEST_ONLY.test(name));
-  return Math.max(stat.mtimeMs, ...sources.map((name) => newestMs(join(path, name))));
+  return Math.max(stat.mtimeMs, ...sources.map((name) => newestModifiedMs(join(path, name))));
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { RULE_COUNT, rulesNamed } from './test/rule-coverage.mjs';
+import { RULE_COUNT, ruleNumbersIn } from './test/rule-coverage.mjs';
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -61,7 +61,7 @@ describe('the documentation', () => {
     const sources = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.(tsx?|txt)$/u.test(name))
       .map((name) => join(ROOT, 'src', name));
-    const unknown = sources.filter((path) => rulesNamed(textOf(path)).some((rule) => !rules.includes(rule)));
+    const unknown = sources.filter((path) => ruleNumbersIn(textOf(path)).some((rule) => !rules.includes(rule)));
     expect(unknown.map((path) => relative(ROOT, path))).toEqual([]);
   });
 });

@@ -25,11 +25,11 @@ async function resultsOf(name: string): Promise<readonly OperationResult[]> {
   return outcomes.flatMap(({ result }) => result ?? []);
 }
 
-const brief = ({ outcome, siblings }: OperationResult): unknown => [outcome, siblings];
+const outcomeAndSiblings = ({ outcome, siblings }: OperationResult): unknown => [outcome, siblings];
 
 const EXPECTATIONS: Readonly<Record<string, (results: readonly OperationResult[]) => void>> = {
   siblings: (results) => {
-    expect(results.slice(3).map(brief)).toEqual([
+    expect(results.slice(3).map(outcomeAndSiblings)).toEqual([
       ['ok', ['left', 'right']],
       ['ok', ['one again']],
       ['ok', ['one again']],
@@ -40,7 +40,7 @@ const EXPECTATIONS: Readonly<Record<string, (results: readonly OperationResult[]
     expect([get?.coordinator, get?.siblings]).toEqual(['n3', [['pen', 'ink']]]);
   },
   'last-write-wins': (results) => {
-    expect(results.map(brief)).toEqual(results.map(() => ['ok', ['earlier']]));
+    expect(results.map(outcomeAndSiblings)).toEqual(results.map(() => ['ok', ['earlier']]));
   },
   'minority-partition': ([, alone, majority, get]) => {
     expect([alone?.outcome, alone?.reason]).toEqual(['failed', 'unavailable: needs 2 of n1 n3 n4, reached 1 (n1)']);

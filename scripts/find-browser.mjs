@@ -26,24 +26,25 @@ const DEFAULT_PATHS = [
 
 /** The path of a Chromium that can be started, or undefined. */
 export function findBrowser() {
-  return [playwrightChromiumPath(), ...onPath(NAMES), ...DEFAULT_PATHS].find(
+  return [playwrightChromiumPath(), ...pathCandidates(NAMES), ...DEFAULT_PATHS].find(
     (path) => path !== undefined && isBrowser(path),
   );
 }
 
 /** Returns the path of a separately installed headless shell. Playwright manages its own. */
-function findShell() {
-  return onPath(SHELL_NAMES).find((path) => isBrowser(path));
+function findHeadlessShell() {
+  return pathCandidates(SHELL_NAMES).find((path) => isBrowser(path));
 }
 
 /**
- * The headless shell of a browser where there is one, else the browser: pages, workers and databases are the same in both.
+ * Returns the browser's headless shell if it has one, or else the browser. Pages behave the same in both.
  * @param {string} browser
  */
-export const shellOf = (browser) => (browser === playwrightChromiumPath() ? undefined : findShell()) ?? browser;
+export const preferHeadlessShell = (browser) =>
+  (browser === playwrightChromiumPath() ? undefined : findHeadlessShell()) ?? browser;
 
 /** @param {readonly string[]} names */
-export function onPath(names) {
+export function pathCandidates(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
   return folders.flatMap((folder) => names.map((name) => join(folder, name)));
 }
@@ -61,9 +62,9 @@ export function browserLaunchOptions() {
 /** Launch options for tests that need neither a persistent profile nor the full browser. */
 export function pageLaunchOptions() {
   const { executablePath, args, ...others } = browserLaunchOptions();
-  const options = { ...others, args: [...args, '--font-render-hinting=none'] }; // the shell would draw text wider than a browser
+  const options = { ...others, args: [...args, '--font-render-hinting=none'] }; // otherwise the headless shell draws wider text
   if (executablePath === undefined || executablePath === playwrightChromiumPath()) return options;
-  return { ...options, executablePath: shellOf(executablePath) };
+  return { ...options, executablePath: preferHeadlessShell(executablePath) };
 }
 
 /** Finds or installs a browser and returns its path. On failure, prints instructions and returns undefined. */
@@ -74,21 +75,21 @@ export function ensureBrowser() {
       'No Chromium could be installed. Install Chromium or Google Chrome so that it is on PATH ' +
         '(Debian: apt-get install chromium; elsewhere: npx playwright install chromium), then run this again.',
     );
-  } else if (found !== playwrightChromiumPath() && findShell() === undefined) installShell();
+  } else if (found !== playwrightChromiumPath() && findHeadlessShell() === undefined) installHeadlessShell();
   return found;
 }
 
 function installWithPlaywright() {
-  if (run('npx', 'playwright', 'install', 'chromium') && canUseApt())
-    run('npx', 'playwright', 'install-deps', 'chromium');
+  if (runLogged('npx', 'playwright', 'install', 'chromium') && canUseApt())
+    runLogged('npx', 'playwright', 'install-deps', 'chromium');
   return findBrowser();
 }
 
 function installWithApt() {
   console.log('No Chromium found; installing one.');
   if (!isDebian() || !canUseApt()) return undefined; // Ubuntu's package is only a snap stub
-  run('apt-get', 'update');
-  run('apt-get', 'install', '-y', 'chromium', 'fonts-liberation');
+  runLogged('apt-get', 'update');
+  runLogged('apt-get', 'install', '-y', 'chromium', 'fonts-liberation');
   return findBrowser();
 }
 
@@ -96,12 +97,12 @@ function installWithApt() {
  * Installs the headless shell at the browser's version, so that no other package is upgraded. On failure, tests use the
  * full browser.
  */
-function installShell() {
+function installHeadlessShell() {
   if (!isDebian() || !canUseApt()) return;
   const { stdout } = spawnSync('dpkg-query', ['--show', 'chromium'], { encoding: 'utf8' });
   const version = stdout?.trim().split('\t')[1];
-  const install = () => run('apt-get', 'install', '-y', `chromium-headless-shell=${version}`);
-  if (version !== undefined && !install() && run('apt-get', 'update')) install();
+  const install = () => runLogged('apt-get', 'install', '-y', `chromium-headless-shell=${version}`);
+  if (version !== undefined && !install() && runLogged('apt-get', 'update')) install();
 }
 
 function isDebian() {
@@ -116,7 +117,7 @@ function canUseApt() {
  * @param {string} command
  * @param {string[]} words
  */
-function run(command, ...words) {
+function runLogged(command, ...words) {
   console.log(`> ${[command, ...words].join(' ')}`);
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const { failed, message } = execaSync(command, words, { env, stdin: 'ignore', reject: false });

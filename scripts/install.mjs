@@ -29,7 +29,7 @@ export function requireNode() {
   process.exit(1);
 }
 
-/** Runs `npm ci` unless every package of the lock file is there. False when the installation failed. */
+/** Runs `npm ci` unless every package in the lock file is installed. Returns false if the installation fails. */
 export function ensurePackages() {
   if (isInstalled()) return true;
   console.log('Installing packages (npm ci) …');

@@ -6,7 +6,7 @@ import { ensurePackages, requireNode } from './install.mjs';
 requireNode();
 const options = pageOptions(process.argv.slice(2));
 if (options === undefined) {
-  console.error(`Usage: npm start -- ${PAGE_ARGUMENTS}, N from 0 (any free port) to 65535.`);
+  console.error(`Usage: npm start -- ${PAGE_ARGUMENTS}, where N is from 0 (any free port) to 65535.`);
   process.exit(2);
 }
 if (!ensurePackages() || !ensureBuild()) process.exit(1);

@@ -11,7 +11,7 @@ import { STAGES, selectStages } from './test/stages.mjs';
 import { stageLine, summarize } from './test/summary.mjs';
 
 const MAX_RUN_MINUTES = 80; // stops a stage that loops while printing; a slow machine stays well below it
-const STAGES_AT_ONCE = 3; // two leave a core idle while a browser starts or waits for the disk
+const STAGES_AT_ONCE = 3; // with two stages, a core idles while a browser starts or waits for disk
 
 requireNode();
 const { stages, resultsFolder } = parseOptions();

@@ -17,13 +17,13 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
     }
     const TOLERANCE_PX = 2;
     // A line box is taller than its glyphs.
-    const inked = (box: DOMRect, fontSize: number, upright: boolean): DOMRect => {
+    const glyphBox = (box: DOMRect, fontSize: number, upright: boolean): DOMRect => {
       const spare = Math.max(0, (upright ? box.width : box.height) - 0.8 * fontSize);
       return upright
         ? new DOMRect(box.x + spare / 2, box.y, box.width - spare, box.height)
         : new DOMRect(box.x, box.y + spare / 2, box.width, box.height - spare);
     };
-    const clipped = (rect: DOMRect, element: Element): Omit<Seen, 'text' | 'element'> => {
+    const clipToPanel = (rect: DOMRect, element: Element): Omit<Seen, 'text' | 'element'> => {
       let { left, right, top, bottom } = rect;
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
         const { overflowX, overflowY, position } = getComputedStyle(around);
@@ -37,7 +37,7 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
     const isForAll = (element: Element): boolean =>
       element.closest('.sr-only, title, [aria-hidden=true] [aria-hidden=true], script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-    const seen: Seen[] = [];
+    const visibleBox: Seen[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
@@ -47,17 +47,17 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
       range.selectNodeContents(node);
       const { fontSize, writingMode } = getComputedStyle(element);
       for (const box of range.getClientRects()) {
-        const part = clipped(inked(box, Number.parseFloat(fontSize), writingMode !== 'horizontal-tb'), element);
+        const part = clipToPanel(glyphBox(box, Number.parseFloat(fontSize), writingMode !== 'horizontal-tb'), element);
         if (part.right - part.left > TOLERANCE_PX && part.bottom - part.top > TOLERANCE_PX)
-          seen.push({ text, element, ...part });
+          visibleBox.push({ text, element, ...part });
       }
     }
     const overlap = (a: Seen, b: Seen): boolean =>
       a.element !== b.element &&
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX;
-    return seen.flatMap((one, i) =>
-      seen.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
+    return visibleBox.flatMap((one, i) =>
+      visibleBox.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
     );
   });
 

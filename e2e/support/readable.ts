@@ -107,12 +107,13 @@ export const smallTargets = (page: Page): Promise<readonly string[]> =>
       if (element.closest('.sr-only, [data-ring], :disabled') !== null) return [];
       const [x, y] = [left + width / 2, top + height / 2];
       if (!inPanel(element, x, y)) return [];
-      const belongs = (dx: number, dy: number): boolean => {
+      const hitsControl = (dx: number, dy: number): boolean => {
         const hit = document.elementFromPoint(Math.min(innerWidth - 1, Math.max(0, x + dx)), y + dy);
         return hit !== null && (element.contains(hit) || hit.closest('label')?.contains(element) === true);
       };
-      if (!belongs(0, 0)) return []; // covered by another element
-      const isLarge = belongs(-REACH_PX, 0) && belongs(REACH_PX, 0) && belongs(0, -REACH_PX) && belongs(0, REACH_PX);
+      if (!hitsControl(0, 0)) return []; // covered by another element
+      const isLarge =
+        hitsControl(-REACH_PX, 0) && hitsControl(REACH_PX, 0) && hitsControl(0, -REACH_PX) && hitsControl(0, REACH_PX);
       const name = element.getAttribute('aria-label') ?? element.textContent?.trim().slice(0, 40) ?? '';
       return isLarge
         ? []

@@ -33,12 +33,12 @@ export const test = base.extend<Fixtures>({
     info,
   ) => {
     const madeFor = JSON.stringify([viewport, hasTouch, isMobile, serviceWorkers, firstVisit, ownPage && info.testId]);
-    const make = async () => {
+    const createContext = async () => {
       const context = await browser.newContext();
       if (!firstVisit) await context.addInitScript(closeWelcome);
       return context;
     };
-    await use(await contextFor(make, madeFor, new URL(baseURL ?? '').origin));
+    await use(await contextFor(createContext, madeFor, new URL(baseURL ?? '').origin));
     await releaseContext(info.status === info.expectedStatus);
   },
   page: async ({ context }, use) => {

@@ -6,7 +6,7 @@ import { showHistories } from './histories';
 import { showLoad } from './load';
 import { showMemory } from './memory';
 import { showTrace } from './trace';
-import { type Measured, measure, VARIANTS } from './variants';
+import { type Measured, measureVariants, VARIANTS } from './variants';
 
 const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'table'] as const;
 const USAGE = `Usage: npm run bench -- [--only ${SECTIONS.join(',')}] [--rounds 15] [--operations 160000 (of the memory section)]`;
@@ -42,12 +42,14 @@ if (wanted.includes('table'))
 // Measure the first variant alone first: the other variants' retained memory and effect on the JIT slow it down.
 function showSpeed(rounds: number): void {
   printSection('Run alone, per CPU second: handled events, trace events, operations', () =>
-    show(measure(VARIANTS.slice(0, 1), rounds)),
+    printRates(measureVariants(VARIANTS.slice(0, 1), rounds)),
   );
-  printSection('Interleaved, same metrics; ratio to the first variant', () => show(measure(VARIANTS, rounds)));
+  printSection('Interleaved, same metrics; ratio to the first variant', () =>
+    printRates(measureVariants(VARIANTS, rounds)),
+  );
 }
 
-function show(measured: readonly Measured[]): void {
+function printRates(measured: readonly Measured[]): void {
   const first = measured[0]?.handled ?? 1;
   for (const { name, handled, events, operations } of measured) {
     const numbers = [handled, events, operations].map((count) => Math.round(count).toString().padStart(8));

@@ -26,13 +26,13 @@ const views = VIEWS.filter((view) => values.views.split(',').includes(view));
 
 type Variants = Record<string, () => Promise<Figures>>;
 
-const onBoth = (scene: (checkout: string) => Promise<Figures>): Variants => ({
+const onBothCheckouts = (scene: (checkout: string) => Promise<Figures>): Variants => ({
   base: () => scene(checkouts.base),
   current: () => scene(checkouts.current),
 });
 
 /** Runs the variants in alternating order, and prints each figure's median, its ratio to the first and its samples. */
-async function compare(title: string, variants: Variants): Promise<void> {
+async function compareVariants(title: string, variants: Variants): Promise<void> {
   const runs = Object.entries(variants).map(([name, run]) => ({ name, run, samples: [] as Figures[] }));
   for (let round = 0; round < Number(values.rounds); round++)
     for (const { run, samples } of round % 2 ? runs.toReversed() : runs) samples.push(await run());
@@ -49,7 +49,7 @@ async function compare(title: string, variants: Variants): Promise<void> {
   }
 }
 
-async function programCalls(checkout: string, rounds: number): Promise<Figures> {
+async function measureLibraryCalls(checkout: string, rounds: number): Promise<Figures> {
   const library = pathToFileURL(join(checkout, 'lib', 'index.js')).href;
   const { stdout } = await execaNode(join(import.meta.dirname, 'program-calls.ts'), [library, `${rounds}`]);
   return { 'requests per CPU second': Number(stdout) };
@@ -61,30 +61,30 @@ for (const cwd of Object.values(checkouts)) {
 }
 if (wanted.includes('idle'))
   for (const view of views)
-    await compare(
+    await compareVariants(
       `Five idle nodes at 1×: ${view}`,
-      onBoth((checkout) => idleScene(checkout, view)),
+      onBothCheckouts((checkout) => idleScene(checkout, view)),
     );
 if (wanted.includes('class'))
-  await compare('300 students read and write one cart across a partition, eight at a time', {
+  await compareVariants('300 students read and write one cart across a partition, eight at a time', {
     'no UI': () => classScene(checkouts.current, false),
-    ...onBoth((checkout) => classScene(checkout, true)),
+    ...onBothCheckouts((checkout) => classScene(checkout, true)),
   });
 if (wanted.includes('load'))
   for (const executor of ['workers', 'in-process'] as const)
-    await compare(
+    await compareVariants(
       `The default load: ${executor}`,
-      onBoth((checkout) => loadScene(checkout, executor)),
+      onBothCheckouts((checkout) => loadScene(checkout, executor)),
     );
-if (wanted.includes('start')) await compare('Start-up in a new profile', onBoth(startScene));
+if (wanted.includes('start')) await compareVariants('Start-up in a new profile', onBothCheckouts(startScene));
 if (wanted.includes('scale'))
-  await compare('Main thread while playing at 1× with two writes a second', {
+  await compareVariants('Main thread while playing at 1× with two writes a second', {
     'usual size': () => scaleScene(checkouts.current, 1, views),
     'ten times': () => scaleScene(checkouts.current, 10, views),
   });
 if (wanted.includes('calls'))
   for (const [name, rounds] of Object.entries(PROGRAMS))
-    await compare(
+    await compareVariants(
       `A program that makes ${name}, 512 at a time`,
-      onBoth((checkout) => programCalls(checkout, rounds)),
+      onBothCheckouts((checkout) => measureLibraryCalls(checkout, rounds)),
     );

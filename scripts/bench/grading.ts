@@ -32,10 +32,10 @@ const { values } = parseArgs({
 });
 const studentIds = (count: string): readonly string[] => Array.from({ length: Number(count) }, (_, i) => `${i + 1}`);
 const folder = mkdtempSync(join(tmpdir(), 'ringside-grading-'));
-const write = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
+const writeInput = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 
 /** Returns the wall and CPU time per result. Throws unless every result is graded as solved. */
-function measure(label: string, checkout: string, args: readonly string[], students: number) {
+function measureGrading(label: string, checkout: string, args: readonly string[], students: number) {
   const command = ['--require', './cpu.cjs', join(checkout, 'lib', 'ringside-lab.js'), 'grade', ...args];
   const { stdout, stderr, durationMs } = execaSync(process.execPath, command, { cwd: folder });
   const results = students * EXERCISES.length;
@@ -51,14 +51,14 @@ function measure(label: string, checkout: string, args: readonly string[], stude
 
 try {
   await ensureLibrary();
-  write(
+  writeInput(
     'cpu.cjs',
     'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
   );
   const assignment = assignmentOf(...EXERCISES.map((name) => exerciseItem(name, { points: 1 })));
   const ids = studentIds(values.students);
-  write('assignment.json', assignmentText(assignment));
-  write(
+  writeInput('assignment.json', assignmentText(assignment));
+  writeInput(
     'class.zip',
     zipSync(
       Object.fromEntries(
@@ -66,7 +66,7 @@ try {
       ),
     ),
   );
-  const current = measure(
+  const current = measureGrading(
     'current',
     root,
     ['class.zip', '--assignment', 'assignment.json', ...(values['all-seeds'] ? ['--all-seeds'] : [])],
@@ -78,8 +78,8 @@ try {
     mkdirSync(join(folder, 'results'));
     for (const id of baseIds)
       for (const name of EXERCISES)
-        write(`results/${id}-${name}.json`, resultWithJitter(referenceWork(requireTask(`exercise=${name}`)), id));
-    const base = measure('base', resolve(values.base), ['results'], baseIds.length);
+        writeInput(`results/${id}-${name}.json`, resultWithJitter(referenceWork(requireTask(`exercise=${name}`)), id));
+    const base = measureGrading('base', resolve(values.base), ['results'], baseIds.length);
     console.log(
       `speed-up: ${(base.wallMs / current.wallMs).toFixed(1)}× wall time, ${(base.cpuMs / current.cpuMs).toFixed(1)}× CPU time`,
     );

@@ -14,14 +14,14 @@ type Lab = Awaited<ReturnType<typeof create>>;
 /** Returns the number of completed requests. */
 type Work = (lab: Lab) => Promise<number>;
 
-const load =
+const loadWork =
   (trace: 'all' | 'counts', durationMs: number): Work =>
   async (lab) =>
     (await lab.load({ clients: CONCURRENCY, keys: KEYS, valueBytes: VALUE.length, durationMs, trace })).requests;
 
 const VARIANTS: readonly (readonly [name: string, work: Work])[] = [
-  ['built-in load, metrics only', load('counts', 600)],
-  ['built-in load, fully traced', load('all', 100)],
+  ['built-in load, metrics only', loadWork('counts', 600)],
+  ['built-in load, fully traced', loadWork('all', 100)],
   ['API calls at the same concurrency', sendApiRequests],
 ];
 
@@ -36,13 +36,13 @@ export async function sendApiRequests(lab: Lab): Promise<number> {
 
 export async function showLoad(rounds: number): Promise<void> {
   for (const [name, work] of VARIANTS) {
-    const speeds = await speedsOf(await create({}, { seed: 1 }), work, rounds);
+    const speeds = await measureSpeeds(await create({}, { seed: 1 }), work, rounds);
     console.log(name.padEnd(44) + Math.round(median(speeds)).toString().padStart(8));
   }
 }
 
 /** Returns the requests per CPU second of each round, and closes the lab. */
-export async function speedsOf(lab: Lab, work: Work, rounds: number): Promise<number[]> {
+export async function measureSpeeds(lab: Lab, work: Work, rounds: number): Promise<number[]> {
   const speeds: number[] = [];
   for (let round = 0; round < WARM_UP_ROUNDS + rounds; round++) {
     const begun = cpuSeconds();

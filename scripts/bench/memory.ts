@@ -10,7 +10,7 @@ const SAMPLES = 10;
 export function showMemory(operations: number): void {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
-  const heapNow = (): number => {
+  const heapUsedAfterGc = (): number => {
     collect();
     return process.memoryUsage().heapUsed;
   };
@@ -23,19 +23,19 @@ export function showMemory(operations: number): void {
     hashing: false,
     events: (_events, done) => {
       if (done < ((samples.length + 1) * operations) / SAMPLES) return;
-      samples.push({ operations: done, heap: heapNow(), disks: process.memoryUsage().arrayBuffers });
+      samples.push({ operations: done, heap: heapUsedAfterGc(), disks: process.memoryUsage().arrayBuffers });
     },
   });
-  const before = heapNow();
+  const before = heapUsedAfterGc();
   const copy = structuredClone(run.log);
-  const bytesOfCommand = (heapNow() - before) / copy.length;
+  const bytesOfCommand = (heapUsedAfterGc() - before) / copy.length;
   for (const { operations: done, heap, disks } of samples) {
     const log = done * bytesOfCommand;
     console.log(
-      `${millions((handled * done) / operations)} M handled: heap without the log ${mib(heap - log)} MiB, command log ${mib(log)} MiB, bytes of disks and memtables ${mib(disks)} MiB`,
+      `${millionsText((handled * done) / operations)} M handled: heap without the log ${mibText(heap - log)} MiB, command log ${mibText(log)} MiB, bytes of disks and memtables ${mibText(disks)} MiB`,
     );
   }
 }
 
-const mib = (bytes: number): string => (bytes / 2 ** 20).toFixed(1).padStart(6);
-const millions = (count: number): string => (count / 1e6).toFixed(2).padStart(6);
+const mibText = (bytes: number): string => (bytes / 2 ** 20).toFixed(1).padStart(6);
+const millionsText = (count: number): string => (count / 1e6).toFixed(2).padStart(6);

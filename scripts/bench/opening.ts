@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import { withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { cpuOf, createAndPut, openPage } from './page-startup';
+import { createAndPut, createCpuMeter, openPage } from './page-startup';
 import { median } from './variants';
 
 const SIZES = [32, 64];
@@ -20,7 +20,7 @@ const POLL_INTERVAL_MS = 250;
 
 type Marks = Readonly<Record<string, number>>;
 
-const range = (measured: readonly number[]): string =>
+const rangeText = (measured: readonly number[]): string =>
   `${Math.round(Math.min(...measured))} to ${Math.round(Math.max(...measured))}`;
 
 const { values } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
@@ -28,16 +28,16 @@ if (!ensureBuild()) process.exit(1);
 const rounds: Marks[] = [];
 await withSite(dist, async (address) => {
   for (let round = 0; round < Number(values.rounds); round++)
-    rounds.push(await withBrowser((browser) => measure(browser, address)));
+    rounds.push(await withBrowser((browser) => measureStartup(browser, address)));
 });
 for (const name of Object.keys(rounds[0] ?? {})) {
   const measured = rounds.map((marks) => marks[name] ?? Number.NaN);
-  console.log(`${name.padEnd(44)}${Math.round(median(measured)).toString().padStart(8)}   ${range(measured)}`);
+  console.log(`${name.padEnd(44)}${Math.round(median(measured)).toString().padStart(8)}   ${rangeText(measured)}`);
 }
 
-async function measure(browser: Browser, address: string): Promise<Marks> {
+async function measureStartup(browser: Browser, address: string): Promise<Marks> {
   const page = await browser.newPage();
-  const cpuMs = await cpuOf(browser);
+  const cpuMs = await createCpuMeter(browser);
   await waitForIdle(cpuMs);
   const before = await cpuMs();
   const opened = await openPage(page, address);

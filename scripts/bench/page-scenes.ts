@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { withProfile, withSite } from '../browsers/automation.mjs';
-import { cpuOf, openPage } from './page-startup';
+import { createCpuMeter, openPage } from './page-startup';
 
 export type Figures = Readonly<Record<string, number>>;
 
@@ -21,33 +21,33 @@ const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 
 const withBench = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
-  withSite(join(checkout, 'dist'), (address) => withProfile(async (page) => scene(await benchOf(page, address))));
+  withSite(join(checkout, 'dist'), (address) => withProfile(async (page) => scene(await createBench(page, address))));
 
-async function benchOf(page: Page, address: string): Promise<Bench> {
+async function createBench(page: Page, address: string): Promise<Bench> {
   const context = page.context();
   const browser = context.browser();
   if (browser === null) throw new Error('The profile has no browser.');
-  const cpuMs = await cpuOf(browser);
+  const cpuMs = await createCpuMeter(browser);
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.addInitScript(`if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`);
   const session = await context.newCDPSession(page);
   await session.send('Performance.enable');
-  const read = async () => {
+  const readMetrics = async () => {
     const { metrics } = await session.send('Performance.getMetrics');
     const main = metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN;
     return { wall: performance.now() / 1000, browser: (await cpuMs()) / 1000, main };
   };
   const measure: Bench['measure'] = async (work) => {
-    const before = await read();
+    const before = await readMetrics();
     await work();
-    const after = await read();
+    const after = await readMetrics();
     return { wall: after.wall - before.wall, browser: after.browser - before.browser, main: after.main - before.main };
   };
   return { page, address, measure };
 }
 
 /** Puts the view on the stage. A build without a stage opens the view's tab instead. */
-async function show(page: Page, view: View): Promise<void> {
+async function showView(page: Page, view: View): Promise<void> {
   const name = new RegExp(`^${view}$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
   else if (view !== 'ring') await page.getByRole('tab', { name }).click();
@@ -60,8 +60,8 @@ export const idleScene = (checkout: string, view: View): Promise<Figures> =>
   withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
-    await show(page, view);
-    await page.waitForTimeout(SETTLE_MS + 6000); // until the timeline is full
+    await showView(page, view);
+    await page.waitForTimeout(SETTLE_MS + 6000); // wait until the timeline is full
     const { wall, browser, main } = await measure(() => page.waitForTimeout(SAMPLE_MS));
     return { '% of a core, browser': (100 * browser) / wall, '% of a core, main thread': (100 * main) / wall };
   });
@@ -85,10 +85,10 @@ async function runClass(): Promise<void> {
 }
 
 /** Clicks the client tabs in turn until `work` ends. Returns the longest time from a click to the next paint, in ms. */
-async function slowestClick(page: Page, work: Promise<void>): Promise<number> {
+async function measureSlowestClick(page: Page, work: Promise<void>): Promise<number> {
   const boxes = await Promise.all(['laptop', 'phone'].map((name) => page.getByRole('tab', { name }).boundingBox()));
   const durations = await page.evaluateHandle(() => {
-    const all = [16]; // the observer's threshold
+    const all = [16]; // the observer reports nothing below 16 ms
     const observer = new PerformanceObserver((list) => all.push(...list.getEntries().map(({ duration }) => duration)));
     observer.observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit);
     return all;
@@ -109,7 +109,7 @@ export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =
     let clicks = {};
     const { wall, browser, main } = await measure(async () => {
       const work = page.evaluate(runClass);
-      if (hasUi) clicks = { 'slowest click, ms': await slowestClick(page, work) };
+      if (hasUi) clicks = { 'slowest click, ms': await measureSlowestClick(page, work) };
       await work;
     });
     return { seconds: wall, 'CPU seconds, browser': browser, 'CPU seconds, main thread': main, ...clicks };
@@ -150,7 +150,7 @@ export const scaleScene = (checkout: string, factor: number, views: readonly Vie
     await selectCart(page);
     const figures: Record<string, number> = {};
     for (const view of views) {
-      await show(page, view);
+      await showView(page, view);
       await page.waitForTimeout(SETTLE_MS);
       const { wall, main } = await measure(() => page.waitForTimeout(SAMPLE_MS / 2));
       figures[`% of a core, ${view}`] = (100 * main) / wall;

@@ -17,7 +17,7 @@ declare global {
 
 export async function openPage(page: Page, address: string): Promise<StartupMarks> {
   await page.addInitScript(DEFINE_NAME);
-  await page.addInitScript(watchOpening);
+  await page.addInitScript(recordStartupMarks);
   // Send the put before playback starts, because playback slows it to a watchable speed.
   await whenLabOpens(page, (lab) => {
     window.opening['ready for a put'] = performance.now();
@@ -31,7 +31,7 @@ export async function openPage(page: Page, address: string): Promise<StartupMark
 }
 
 /** Runs in the page before the page's own scripts. */
-function watchOpening(): void {
+function recordStartupMarks(): void {
   const marks: Partial<StartupMarks> = {};
   window.opening = marks;
   new PerformanceObserver((list) => {
@@ -55,7 +55,7 @@ export const createAndPut = (page: Page, nodes: number): Promise<number> =>
   }, nodes);
 
 /** Returns a function that reads the total CPU time of all browser processes, in ms. It depends little on the machine's load. */
-export async function cpuOf(browser: Browser): Promise<() => Promise<number>> {
+export async function createCpuMeter(browser: Browser): Promise<() => Promise<number>> {
   const session = await browser.newBrowserCDPSession();
   return async () => {
     const { processInfo } = await session.send('SystemInfo.getProcessInfo');

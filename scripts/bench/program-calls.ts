@@ -2,10 +2,10 @@
 // own for each measurement, so that builds share neither a heap nor compiled code.
 // Arguments: the URL of lib/index.js, and the number of measured rounds.
 import type { create } from '../../src/lab/node-lab';
-import { sendApiRequests, speedsOf } from './load';
+import { measureSpeeds, sendApiRequests } from './load';
 
 const [libraryUrl = '', rounds] = process.argv.slice(2);
 const library: { create: typeof create } = await import(libraryUrl);
-const speeds = await speedsOf(await library.create({}, { seed: 1 }), sendApiRequests, Number(rounds));
+const speeds = await measureSpeeds(await library.create({}, { seed: 1 }), sendApiRequests, Number(rounds));
 // The harmonic mean includes the rounds that hash and project a backlog, which a median would ignore.
 console.log(speeds.length / speeds.reduce((sum, speed) => sum + 1 / speed, 0));

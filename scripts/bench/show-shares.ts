@@ -15,7 +15,7 @@ async function profileByLayer(work: () => void): Promise<readonly (readonly [par
   const { profile } = await session.post('Profiler.stop');
   session.disconnect();
   const partOfNode = new Map(
-    profile.nodes.map(({ id, callFrame }) => [id, partOf(callFrame.functionName, callFrame.url)]),
+    profile.nodes.map(({ id, callFrame }) => [id, layerOfFrame(callFrame.functionName, callFrame.url)]),
   );
   const times = new Map<string, number>();
   let total = 0;
@@ -29,15 +29,15 @@ async function profileByLayer(work: () => void): Promise<readonly (readonly [par
   return [...times].map(([part, time]) => [part, time / total] as const).sort((a, b) => b[1] - a[1]);
 }
 
-function partOf(functionName: string, url: string): string {
+function layerOfFrame(functionName: string, url: string): string {
   if (functionName === '(garbage collector)') return 'garbage collection';
   if (functionName === '(idle)') return 'idle';
   const folder = /\/src\/(\w+)\//.exec(url)?.[1];
   if (folder === undefined) return url.includes('node_modules') ? 'libraries' : 'V8, Node and the bench';
-  return folder === 'cluster' ? clusterPart(url) : folder;
+  return folder === 'cluster' ? clusterLayerOf(url) : folder;
 }
 
-const clusterPart = (url: string): string => {
+const clusterLayerOf = (url: string): string => {
   if (/network-model|envelope|outboxes|in-flight|link/.test(url)) return 'cluster: network';
   return /node-host|node-storage|event-queue/.test(url) ? 'cluster: host' : 'cluster: conductor and trace';
 };

@@ -11,8 +11,8 @@ const BATCH_SIZE = 500;
 export function showTrace(): void {
   const events: LabEvent[] = [];
   const operations = Math.ceil(MAX_EVENTS / 20);
-  const keep = (fresh: readonly LabEvent[]): unknown => events.push(...fresh);
-  runWorkload({ seed: 1, operations, gapUs: 2000, keys: 64, hashing: false, events: keep });
+  const collectEvents = (fresh: readonly LabEvent[]): unknown => events.push(...fresh);
+  runWorkload({ seed: 1, operations, gapUs: 2000, keys: 64, hashing: false, events: collectEvents });
   const begun = cpuSeconds();
   const log = new TraceLog();
   for (let i = 0; i < MAX_EVENTS; i += BATCH_SIZE) {

@@ -11,7 +11,7 @@ export interface Variant {
 
 export interface Measured {
   readonly name: string;
-  /** Medians, per second of CPU time, garbage collection and compilation included. */
+  /** Median rates per second of CPU time, including garbage collection and compilation. */
   readonly handled: number;
   readonly events: number;
   readonly operations: number;
@@ -50,7 +50,7 @@ export const VARIANTS: readonly Variant[] = [
   { name: 'trace hashed', mix: () => ({ ...dense, hashing: true }) },
 ];
 
-export function measure(variants: readonly Variant[], rounds: number): Measured[] {
+export function measureVariants(variants: readonly Variant[], rounds: number): Measured[] {
   const taken = variants.map((): { readonly seconds: number; readonly done: WorkloadResult }[] => []);
   for (let round = 0; round < WARM_UP_ROUNDS + rounds; round++) {
     for (const [i, variant] of variants.entries()) {

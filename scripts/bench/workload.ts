@@ -25,7 +25,7 @@ export interface Workload {
 }
 
 export interface WorkloadResult {
-  /** Inputs that a node's step handled: messages, timers, requests of clients, completions of storage. */
+  /** The number of inputs that nodes handled: messages, timers, client requests and storage completions. */
   readonly handled: number;
   readonly events: number;
   readonly operations: number;
@@ -51,23 +51,23 @@ export function runWorkload(mix: Workload): WorkloadResult {
     new InProcessExecutor({ boot: countingBoot }),
   );
   const clients = new Clients(mix);
-  const take = (begun: number): void => {
+  const forwardEvents = (begun: number): void => {
     const taken = run.takeEvents();
     events += taken.length;
     mix.events(taken, begun);
-    for (const { reply } of run.takeReplies()) clients.learn(reply.request, reply.context);
+    for (const { reply } of run.takeReplies()) clients.rememberContext(reply.request, reply.context);
   };
   expectSync(run.open());
   for (let number = 1; number <= operations; number++) {
     const next = addTime(run.now, mix.gapUs);
     while (expectSync(run.advance(next)));
-    take(number - 1);
-    const command = { kind: 'Request' as const, request: clients.next(number), via: undefined };
+    forwardEvents(number - 1);
+    const command = { kind: 'Request' as const, request: clients.nextRequest(number), via: undefined };
     expectSync(run.check([command]));
     expectSync(run.apply([command]));
   }
   while (run.working) expectSync(run.advance(addTime(run.now, mix.gapUs)));
-  take(operations);
+  forwardEvents(operations);
   return { handled, events, operations, run };
 }
 
@@ -81,7 +81,7 @@ class Clients {
     this.random = randomStream(mix.seed, 'bench clients');
   }
 
-  next(number: number): ClientRequest {
+  nextRequest(number: number): ClientRequest {
     const request = requestId(`r${number}`);
     const key = `cart:${this.random.integer(1, this.mix.keys)}`;
     this.keyOf.set(request, key);
@@ -90,7 +90,7 @@ class Clients {
     return { request, key, op: 'put', value: valueFrom(`${number} of ${key}`), context };
   }
 
-  learn(request: string, context: Clock): void {
+  rememberContext(request: string, context: Clock): void {
     const key = this.keyOf.get(request);
     if (key === undefined) return;
     this.contexts.set(key, context);

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serve } from '../../src/cli/serve.mjs';
-import { backendOf, findKind, KINDS } from './browser-kinds.mjs';
+import { detectStorageBackend, findBrowserOfKind, KINDS } from './browser-kinds.mjs';
 import { startPlainBrowser } from './plain-browser.mjs';
 
-/** Only catches hangs; a busy machine can be ten times slower. */
+/** This timeout only catches hangs; a busy machine can be ten times slower. */
 const PROBE_TIMEOUT_MS = 300_000;
 
 const PAGE = `<!doctype html><title>probe</title><script>
@@ -26,7 +26,7 @@ const PAGE = `<!doctype html><title>probe</title><script>
  */
 export async function lackOfKind(name) {
   const { title, backend } = KINDS[name];
-  const kind = findKind(name);
+  const kind = findBrowserOfKind(name);
   if (kind === undefined) return `no ${title.split(',')[0]} is installed, so nothing is tested in it.`;
   const folder = mkdtempSync(join(tmpdir(), 'ringside-probe-'));
   const profile = join(folder, 'profile');
@@ -51,7 +51,7 @@ export async function lackOfKind(name) {
     await browser.kill().catch(() => undefined);
     close();
   }
-  const found = backendOf(profile);
+  const found = detectStorageBackend(profile);
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   if (found === backend) return undefined;
   return `${kind.path} keeps IndexedDB in ${found ?? 'nothing that could be found'}, not in ${backend}, so ${title} is not tested.`;

@@ -3,7 +3,7 @@
 
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { findBrowser, isBrowser, onPath } from '../find-browser.mjs';
+import { findBrowser, isBrowser, pathCandidates } from '../find-browser.mjs';
 
 /** @typedef {import('./plain-browser.mjs').BrowserKind} BrowserKind */
 /** @typedef {'LevelDB' | 'SQLite'} Backend */
@@ -30,7 +30,7 @@ export const KINDS = {
  * @param {KindName} name
  * @returns {BrowserKind | undefined}
  */
-export function findKind(name) {
+export function findBrowserOfKind(name) {
   const family = name === 'firefox' ? 'firefox' : 'chromium';
   const path = family === 'firefox' ? findFirefox() : findBrowser();
   if (path === undefined) return undefined;
@@ -39,14 +39,14 @@ export function findKind(name) {
 
 /** The path of a Firefox that can be started, or undefined. */
 const findFirefox = () =>
-  [...onPath(FIREFOX_NAMES), ...FIREFOX_PATHS].find((path) => isBrowser(path, /Firefox.*\d+\.\d+/));
+  [...pathCandidates(FIREFOX_NAMES), ...FIREFOX_PATHS].find((path) => isBrowser(path, /Firefox.*\d+\.\d+/));
 
 /**
  * Detects a profile's IndexedDB backend from its files. Returns undefined if it finds neither or both.
  * @param {string} profile
  * @returns {Backend | undefined}
  */
-export function backendOf(profile) {
+export function detectStorageBackend(profile) {
   const folders = [join(profile, 'Default', 'IndexedDB'), join(profile, 'storage', 'default')];
   const files = folders
     .filter((folder) => existsSync(folder))

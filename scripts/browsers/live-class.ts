@@ -6,7 +6,7 @@ const TIMEOUT_MS = 90_000;
 
 export const waitForText = (where: Page | Locator, text: string | RegExp): Promise<void> =>
   where.getByText(text).filter({ visible: true }).first().waitFor();
-export const press = (where: Page | Locator, name: string | RegExp): Promise<void> =>
+export const clickButton = (where: Page | Locator, name: string | RegExp): Promise<void> =>
   where.getByRole('button', { name }).click();
 export const classBar = (teacher: Page): Locator => teacher.getByRole('region', { name: 'Live class' });
 
@@ -24,14 +24,14 @@ export async function joinClass(browser: Browser, address: string, name: string,
   await phone.goto(address);
   if (code !== undefined) await phone.getByLabel('Join code').fill(code.toLowerCase());
   await phone.getByLabel('Your name').fill(name);
-  await press(phone, 'Join');
+  await clickButton(phone, 'Join');
   await waitForText(phone.getByRole('banner'), name);
   return phone;
 }
 
 export async function addItem(phone: Page, item: string): Promise<void> {
   await phone.getByLabel('Item', { exact: true }).fill(item);
-  await press(phone, /^Add$/);
+  await clickButton(phone, /^Add$/);
   await waitForText(phone.getByRole('listitem'), item);
 }
 
@@ -39,36 +39,36 @@ type Students = readonly [Page, Page, Page];
 /** Called at the moments worth inspecting. */
 type OnScene = (name: string) => Promise<unknown>;
 
-export async function holdPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {
+export async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {
   const bar = classBar(teacher);
   await teacher.evaluate(() => location.assign('#lesson=quorum-overlap/2'));
-  await press(bar, 'Bring everyone to this step');
-  await press(ann, 'A. Neither');
-  await press(bo, 'B. Only R = W = 1');
-  await press(cy, 'C. Both');
-  await press(cy, 'B. Only R = W = 1');
+  await clickButton(bar, 'Bring everyone to this step');
+  await clickButton(ann, 'A. Neither');
+  await clickButton(bo, 'B. Only R = W = 1');
+  await clickButton(cy, 'C. Both');
+  await clickButton(cy, 'B. Only R = W = 1');
   await waitForText(bar, '3 of 3 voted');
   await cy.reload();
   await waitForText(cy, 'You voted B.');
   await onScene?.('poll-open');
-  await press(bar, 'Reveal the votes');
+  await clickButton(bar, 'Reveal the votes');
   await waitForText(bar, /^B\. Only R = W = 12$/);
   await waitForText(ann, /^B\. Only R = W = 167%$/);
   await onScene?.('poll-revealed');
-  await press(bar, 'Run the cluster');
+  await clickButton(bar, 'Run the cluster');
   await waitForText(ann, 'You voted A. The answer is B.');
   await waitForText(bo, 'You voted B. Correct.');
   await onScene?.('poll-answered');
-  await press(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
+  await clickButton(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
   await waitForText(cy, 'Overlap costs latency');
 }
 
 export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {
   const bar = classBar(teacher);
-  await press(bar, 'Open the shared cart');
+  await clickButton(bar, 'Open the shared cart');
   await addItem(ann, 'notebook');
   await teacher.evaluate(() => window.ringside?.whenIdle());
-  await press(bar, 'Split the room');
+  await clickButton(bar, 'Split the room');
   await waitForText(ann, 'You are on Side A');
   await waitForText(bo, 'You are on Side B');
   await addItem(ann, 'apples');
@@ -76,7 +76,7 @@ export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onS
   await addItem(cy, 'cheese');
   await waitForText(cy.getByRole('listitem'), 'apples');
   await onScene?.('cart-split');
-  await press(bar, 'Freeze and heal');
+  await clickButton(bar, 'Freeze and heal');
   await waitForText(bo, 'The teacher has frozen input.');
   await waitForText(bar, 'Show 2 siblings');
   await teacher.waitForFunction(() => {
@@ -87,11 +87,11 @@ export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onS
     return isAllUp && lab?.view('hints').held.size === 0;
   });
   await onScene?.('cart-healed');
-  await press(bar, 'Show 2 siblings');
+  await clickButton(bar, 'Show 2 siblings');
   for (const item of ['cheese', 'bread']) await waitForText(teacher.getByRole('dialog'), item);
-  await press(teacher.getByRole('dialog'), 'Close');
-  await press(bar, 'Unfreeze input');
-  await press(bo, 'Refresh');
+  await clickButton(teacher.getByRole('dialog'), 'Close');
+  await clickButton(bar, 'Unfreeze input');
+  await clickButton(bo, 'Refresh');
   await waitForText(bo, 'The cart has 2 siblings');
   await onScene?.('cart-siblings');
   await addItem(bo, 'dates');

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineBrowserProvider } from '@vitest/browser';
-import { backendOf } from './browser-kinds.mjs';
+import { detectStorageBackend } from './browser-kinds.mjs';
 import { startPlainBrowser } from './plain-browser.mjs';
 
 /** The global storage limit in KiB; one origin may use a fifth of it. Small enough for a test to exhaust. */
@@ -33,7 +33,7 @@ export function plainProvider(kind) {
       close: closeAll,
     }),
   });
-  return { provider, commands: { storedIn: () => backendOf(profile) } };
+  return { provider, commands: { storedIn: () => detectStorageBackend(profile) } };
 
   async function closeAll() {
     for (const browser of browsers.splice(0)) await browser.kill();

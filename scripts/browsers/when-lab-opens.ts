@@ -6,9 +6,9 @@ type Work = (lab: Lab) => void;
 
 /** Runs `work` in the page on every load until the result is disposed. `work` must not capture outer variables. */
 export const whenLabOpens = (page: Page, work: Work): ReturnType<Page['addInitScript']> =>
-  page.addInitScript(`(${watch.toString()})(${work.toString()})`);
+  page.addInitScript(`(${interceptLabGlobal.toString()})(${work.toString()})`);
 
-function watch(work: Work): void {
+function interceptLabGlobal(work: Work): void {
   const atHand = { configurable: true, enumerable: true };
   Object.defineProperty(window, 'ringside', {
     ...atHand,

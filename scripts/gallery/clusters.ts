@@ -9,7 +9,7 @@ const KEY = 'cart:alice';
 export interface Cluster {
   readonly name: string;
   readonly settings: SettingsInput;
-  /** Runs in the page and closes over nothing. */
+  /** Sets up the scenario. Runs in the page, so it must not capture outer variables. */
   readonly happens: (lab: Lab) => Promise<void>;
   readonly isPast?: boolean;
 }
@@ -24,7 +24,7 @@ async function setUpQuietCluster(lab: Lab): Promise<void> {
 }
 
 /** An active partition with writes on both sides, a dead node with pending hints, and a read that returns siblings. */
-async function partition(lab: Lab): Promise<void> {
+async function setUpPartition(lab: Lab): Promise<void> {
   const nodes = lab.config.nodes.map(({ id }) => id as string);
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   for (let i = 0; i < 6; i++) await phone.put(`user:${1200 + i}`, { name: `user ${i}` });
@@ -75,7 +75,7 @@ async function setUpJoiningNode(lab: Lab): Promise<void> {
 }
 
 /** Two concurrent writes under last-write-wins, after membership changes. */
-async function lastWriteWins(lab: Lab): Promise<void> {
+async function setUpLastWriteWins(lab: Lab): Promise<void> {
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   await lab.addNode();
   await lab.whenIdle();
@@ -90,16 +90,16 @@ async function lastWriteWins(lab: Lab): Promise<void> {
 
 export const CLUSTERS = {
   calm: { name: '5 nodes, calm', settings: {}, happens: setUpQuietCluster },
-  torn: { name: '5 nodes in a partition', settings: {}, happens: partition },
-  past: { name: '5 nodes, in the past', settings: {}, happens: partition, isPast: true },
-  three: { name: '3 nodes in a partition', settings: { nodes: 3 }, happens: partition },
-  twelve: { name: '12 nodes in a partition', settings: { nodes: 12 }, happens: partition },
-  many: { name: '32 nodes in a partition', settings: { nodes: 32 }, happens: partition },
-  largest: { name: '64 nodes in a partition', settings: { nodes: 64 }, happens: partition },
+  torn: { name: '5 nodes in a partition', settings: {}, happens: setUpPartition },
+  past: { name: '5 nodes, in the past', settings: {}, happens: setUpPartition, isPast: true },
+  three: { name: '3 nodes in a partition', settings: { nodes: 3 }, happens: setUpPartition },
+  twelve: { name: '12 nodes in a partition', settings: { nodes: 12 }, happens: setUpPartition },
+  many: { name: '32 nodes in a partition', settings: { nodes: 32 }, happens: setUpPartition },
+  largest: { name: '64 nodes in a partition', settings: { nodes: 64 }, happens: setUpPartition },
   crowded: { name: '1,000 keys and 30 siblings', settings: {}, happens: setUpCrowdedCluster },
   heat: { name: '300 nodes in a partition', settings: { nodes: 300 }, happens: setUpBusyCluster },
   modulo: { name: 'joining under modulo', settings: { placement: 'modulo' }, happens: setUpJoiningNode },
-  wins: { name: 'last write wins', settings: { conflicts: 'last-write-wins' }, happens: lastWriteWins },
+  wins: { name: 'last write wins', settings: { conflicts: 'last-write-wins' }, happens: setUpLastWriteWins },
 } as const satisfies Readonly<Record<string, Cluster>>;
 
 /** Creates the cluster in the page, runs its scenario and selects the main key. */

@@ -10,7 +10,7 @@ import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
 import { CLUSTERS, setUp } from './clusters';
-import { nameOf, SIZES, type Theme, VIEWS, type View } from './views';
+import { SIZES, type Theme, VIEWS, type View, viewName } from './views';
 
 interface Screenshot {
   readonly file: string;
@@ -83,29 +83,29 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
   await page.waitForFunction(() => window.ringside !== undefined);
   for (const [id, cluster] of Object.entries(CLUSTERS)) {
     const views = VIEWS[id as keyof typeof CLUSTERS].filter((view) =>
-      isWanted(`${id} ${cluster.name} ${nameOf(view)}`),
+      isWanted(`${id} ${cluster.name} ${viewName(view)}`),
     );
     if (views.length === 0) continue;
-    await show(page, touch, { size: 'desk', look: 'light' });
+    await showView(page, touch, { size: 'desk', look: 'light' });
     await setUp(page, cluster);
     for (const view of views) {
-      await show(page, touch, view);
-      if (view.part !== undefined && !(await open(page, view.part))) continue;
+      await showView(page, touch, view);
+      if (view.part !== undefined && !(await openPart(page, view.part))) continue;
       await waitForLayout(page);
-      const file = `${id}-${nameOf(view)
+      const file = `${id}-${viewName(view)
         .toLowerCase()
         .replace(/[^a-z0-9]+/g, '-')}.png`;
       await page.screenshot({ path: join(folder, file) });
-      const findings = await findingsOf(page, SIZES[view.size].touch);
-      screenshots.push({ file, cluster: cluster.name, view: nameOf(view), findings });
-      console.log(`${cluster.name}, ${nameOf(view)}${findings.length === 0 ? '' : `: ${findings.length} findings`}`);
-      if (view.size === 'tablet' && view.part !== undefined) await open(page, view.part); // the same button closes the drawer
+      const findings = await findLayoutProblems(page, SIZES[view.size].touch);
+      screenshots.push({ file, cluster: cluster.name, view: viewName(view), findings });
+      console.log(`${cluster.name}, ${viewName(view)}${findings.length === 0 ? '' : `: ${findings.length} findings`}`);
+      if (view.size === 'tablet' && view.part !== undefined) await openPart(page, view.part); // the same button closes the drawer
     }
     writeFileSync(join(folder, 'index.html'), indexPage(screenshots)); // written early so that partial results can be viewed
   }
 }
 
-async function show(page: Page, touch: CDPSession, { size, look, stage = 'ring' }: View): Promise<void> {
+async function showView(page: Page, touch: CDPSession, { size, look, stage = 'ring' }: View): Promise<void> {
   const { width, height, touch: enabled } = SIZES[size];
   await page.setViewportSize({ width, height });
   await touch.send('Emulation.setTouchEmulationEnabled', { enabled, maxTouchPoints: 1 });
@@ -127,7 +127,7 @@ async function setProjectorMode(page: Page, look: Theme): Promise<void> {
 }
 
 /** Opens a tab or drawer. Returns false if the current layout does not have it. */
-async function open(page: Page, part: string): Promise<boolean> {
+async function openPart(page: Page, part: string): Promise<boolean> {
   const opener = page
     .getByRole('tab', { name: part, exact: true })
     .or(page.getByRole('button', { name: part, exact: true }));
@@ -146,7 +146,7 @@ function waitForLayout(page: Page): Promise<void> {
   });
 }
 
-async function findingsOf(page: Page, isTouched: boolean): Promise<readonly string[]> {
+async function findLayoutProblems(page: Page, isTouched: boolean): Promise<readonly string[]> {
   const labelFindings = (kind: string, found: readonly string[]) => found.map((each) => `${kind}: ${each}`);
   const sideways = await horizontalOverflow(page);
   return [

@@ -71,7 +71,7 @@ export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
   wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewsForParts('phone', 'light', ['Client', 'Inspect'])],
 };
 
-export const nameOf = ({ size, look, part, stage }: View): string => {
+export const viewName = ({ size, look, part, stage }: View): string => {
   const { width, height } = SIZES[size];
   return [`${width}×${height}`, look, part, stage && `stage ${stage}`].filter((word) => word !== undefined).join(', ');
 };

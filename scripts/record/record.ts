@@ -27,7 +27,7 @@ async function createSiblings(lab: Lab): Promise<void> {
 /** Screenshots of the five views, each showing a real cluster with a fixed seed. */
 async function takePictures(browser: Browser, address: string, folder: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 860 }, reducedMotion: 'reduce' });
-  const save = async (name: string) => {
+  const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
     await page.waitForTimeout(1000); // inspections start after the first render
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
@@ -43,12 +43,12 @@ async function takePictures(browser: Browser, address: string, folder: string): 
   await page.getByRole('region', { name: 'Recent operations' }).getByRole('button').first().dblclick(); // selects the cart
   for (const name of ['ring', 'versions', 'gossip', 'merkle']) {
     await page.goto(`${address}#stage=${name}`);
-    await save(name);
+    await saveScreenshot(name);
   }
   await page.goto(`${address}#lesson=read-path/3`);
   await page.setViewportSize({ width: 1366, height: 720 });
   await page.waitForTimeout(8000); // the step plays to its end
-  await save('storage');
+  await saveScreenshot('storage');
   await page.close();
 }
 
@@ -102,9 +102,9 @@ const END_CARD_MS = 4000;
 const SCREENSHOT_STEP = 4;
 
 if (!ensureBuild()) process.exit(1);
-await withSite(dist, (address) => withBrowser((browser) => record(browser, address)));
+await withSite(dist, (address) => withBrowser((browser) => recordMedia(browser, address)));
 
-async function record(browser: Browser, address: string): Promise<void> {
+async function recordMedia(browser: Browser, address: string): Promise<void> {
   await takePictures(browser, address, join(root, 'docs/pictures'));
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);

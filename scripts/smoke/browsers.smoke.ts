@@ -12,10 +12,10 @@ import type { Lab } from '../../src/lab/api/lab-api';
 import { create } from '../../src/lab/node-lab';
 import { decodeRunLink } from '../../src/lab/runs/run-link';
 import type { SettingsInput } from '../../src/protocol/settings';
-import { findKind } from '../browsers/browser-kinds.mjs';
+import { findBrowserOfKind } from '../browsers/browser-kinds.mjs';
 import { type PlainBrowser, spawnBrowser, startPlainBrowser } from '../browsers/plain-browser.mjs';
 import { ensureBuild } from '../build.mjs';
-import { shellOf } from '../find-browser.mjs';
+import { preferHeadlessShell } from '../find-browser.mjs';
 import { type Launch, openRemotePage, type RemotePage } from './remote-page';
 
 const XVFB = '/usr/bin/Xvfb';
@@ -46,10 +46,10 @@ async function startWebKit(path: string, profile: string, address: string): Prom
 }
 
 function launcherOf(name: 'chromium' | 'firefox', words: readonly string[]): Launch | undefined {
-  const kind = findKind(name);
+  const kind = findBrowserOfKind(name);
   const preferences = { 'ui.prefersReducedMotion': 1 }; // animation is slow without a GPU
   if (kind === undefined) return undefined;
-  const path = name === 'chromium' ? shellOf(kind.path) : kind.path;
+  const path = name === 'chromium' ? preferHeadlessShell(kind.path) : kind.path;
   return (profile, address) => startPlainBrowser({ ...kind, path, words, preferences }, profile, address);
 }
 

@@ -58,7 +58,7 @@ export async function openRemotePage(launch: Launch) {
     return value;
   }
 
-  /** Runs `work` in the page. It must close over nothing; its arguments and result are JSON. */
+  /** Runs `work` in the page. It must not capture outer variables; its arguments and result are JSON. */
   function evaluate<Args extends unknown[], T>(
     work: (lab: RingsideGlobal, ...args: Args) => T,
     ...args: Args

@@ -5,7 +5,7 @@ import type { Lab } from '../../src/lab/api/lab-api';
 
 type Call = 'kill' | 'start' | 'pauseNode' | 'resumeNode' | 'cut' | 'heal' | 'partition' | 'setLink' | 'setDisk';
 
-/** `lab[call](...given)`. */
+/** One call of the Lab API: `lab[call](...given)`. */
 export type Step = { [Name in Call]: { readonly call: Name; readonly given: Parameters<Lab[Name]> } }[Call];
 
 interface Episode {

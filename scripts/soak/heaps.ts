@@ -39,7 +39,7 @@ class Target {
   }
 
   /** Attaches to this target's current and future workers. */
-  follow(): Promise<unknown> {
+  attachToWorkers(): Promise<unknown> {
     return this.#send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   }
 
@@ -60,7 +60,7 @@ class Target {
         ),
       );
       this.#workers.set(sessionId, worker);
-      void worker.follow();
+      void worker.attachToWorkers();
     }
     if (method === 'Target.detachedFromTarget') this.#workers.delete(sessionId);
     if (method === 'Target.receivedMessageFromTarget')
@@ -95,6 +95,6 @@ export async function createHeapSampler(page: Page): Promise<() => Promise<reado
     'Target.receivedMessageFromTarget',
   ] as const)
     session.on(method, (params: unknown) => target.onMessage({ method, params }));
-  await target.follow();
+  await target.attachToWorkers();
   return () => target.measure();
 }

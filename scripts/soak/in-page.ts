@@ -7,7 +7,7 @@ import type { Step } from './faults';
 
 declare global {
   interface Window {
-    /** Events that have not been fetched yet, and how many there were in all. */
+    /** Events that have not been fetched yet, and the total number of events. */
     soaked: { events: LabEvent[]; count: number };
   }
 }
@@ -28,12 +28,12 @@ export async function open({ config, options }: { config: SettingsInput; options
   if (lab === undefined) throw new Error('the page has no cluster');
   const soaked: Window['soaked'] = { events: [], count: 0 };
   window.soaked = soaked;
-  const keep = (events: readonly LabEvent[]): void => {
+  const recordEvents = (events: readonly LabEvent[]): void => {
     soaked.count += events.length;
     for (const event of events) if (!event.kind.startsWith('Message')) soaked.events.push(event); // message events dominate the trace and are not checked
   };
-  keep(lab.events());
-  lab.on('events', keep);
+  recordEvents(lab.events());
+  lab.on('events', recordEvents);
   await lab.speed('max');
   await lab.play();
 }

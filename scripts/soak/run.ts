@@ -81,7 +81,7 @@ export class Soak {
     this.#begun = performance.now();
     this.#progress = { at: this.#begun, operations: 0 };
     for (let line = 1; line <= LINES; line++) {
-      const at = await this.#breakThings(this.#begun + (line / LINES) * minutes * 60_000);
+      const at = await this.#injectFaultsUntil(this.#begun + (line / LINES) * minutes * 60_000);
       if (at.events < MAX_EVENTS) this.#linesToFill = line;
       this.#printProgress(at, this.#memory.addSample(await withTimeout(heaps())));
     }
@@ -90,7 +90,7 @@ export class Soak {
   }
 
   /** Injects faults until the wall-clock time `until`. */
-  async #breakThings(until: number): Promise<SoakStatus> {
+  async #injectFaultsUntil(until: number): Promise<SoakStatus> {
     for (;;) {
       const now = await this.#pollStatus();
       if (performance.now() >= until) return now;

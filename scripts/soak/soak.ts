@@ -8,8 +8,8 @@ import { Soak, type SoakPlan } from './run';
 
 const plan = planFromArguments();
 if (!ensureBuild()) process.exit(1);
-const soak = (address: string) => withProfile((page) => new Soak(page, plan, console.log).run(address));
-const problems = await withSite(dist, soak).catch((thrown: unknown) => [thrownMessage(thrown)]);
+const runSoak = (address: string) => withProfile((page) => new Soak(page, plan, console.log).run(address));
+const problems = await withSite(dist, runSoak).catch((thrown: unknown) => [thrownMessage(thrown)]);
 for (const problem of problems) console.error(`FAILED: ${problem}`);
 if (problems.length === 0) console.log('Passed.');
 process.exitCode = problems.length > 0 ? 1 : 0;

@@ -23,7 +23,7 @@ type Level = BrowserLevel<Uint8Array, Uint8Array>;
 const text = new TextEncoder();
 const value = crypto.getRandomValues(new Uint8Array(VALUE_BYTES));
 
-/** The keys of a run, made before anything is timed. */
+/** The keys of a benchmark run, generated before timing starts. */
 interface Keys {
   /** Every key once, in a cache-unfriendly order. */
   readonly present: readonly Uint8Array<ArrayBuffer>[];
@@ -57,7 +57,10 @@ async function measureInterleaved(slices: number, contenders: readonly Contender
   return contenders.map(({ name, count }, i) => ({ name, value: (1_000 * count) / (ms[i] ?? 0) }));
 }
 
-async function open(name: string, options: { memtableBytes?: number; cacheBytes?: number } = {}): Promise<Engine> {
+async function openBenchEngine(
+  name: string,
+  options: { memtableBytes?: number; cacheBytes?: number } = {},
+): Promise<Engine> {
   const disk = indexedDbDisk({ name, startTimer: realClock.after, onError: () => undefined });
   return openEngine(disk, { memtableBytes: MEMTABLE_BYTES, onEvent: () => undefined, ...options });
 }
@@ -101,13 +104,13 @@ function writeRaw(database: IDBDatabase, store: string, fill: (target: IDBObject
 
 async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, name: string): Promise<Measured[]> {
   const count = present.length;
-  const engine = await open(name);
+  const engine = await openBenchEngine(name);
   const packed = crypto.getRandomValues(new Uint8Array(PACKED_BYTES));
   const perTransaction = Math.ceil((IN_FLIGHT * (VALUE_BYTES + 16)) / PACKED_BYTES);
   const singles = 1_000;
   const presentSlice = (slice: number): typeof present =>
     present.slice((slice * count) / SLICES, ((slice + 1) * count) / SLICES);
-  const batchesOf = async (
+  const writeInBatches = async (
     slice: number,
     write: (keys: typeof present, first: number) => Promise<unknown>,
   ): Promise<void> => {
@@ -130,7 +133,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       name: 'raw: 1,000 puts per transaction',
       count,
       run: (slice) =>
-        batchesOf(slice, (keys) =>
+        writeInBatches(slice, (keys) =>
           writeRaw(raw, 'batch', (store) => {
             for (const key of keys) store.put(value, key);
           }),
@@ -140,7 +143,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       name: 'raw: records packed into 60 KiB values',
       count,
       run: (slice) =>
-        batchesOf(slice, (_, first) =>
+        writeInBatches(slice, (_, first) =>
           writeRaw(raw, 'packed', (store) => {
             for (let i = 0; i < perTransaction; i++) store.put(packed, first + i);
           }),
@@ -154,7 +157,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
     {
       name: 'browser-level: batches of 1,000',
       count,
-      run: (slice) => batchesOf(slice, (keys) => level.batch(keys.map((key) => ({ type: 'put', key, value })))),
+      run: (slice) => writeInBatches(slice, (keys) => level.batch(keys.map((key) => ({ type: 'put', key, value })))),
     },
   ]);
   // Write filler to flush and compact the data, so that the read benchmarks hit SSTables.
@@ -189,7 +192,7 @@ async function measureReads(
   const few = Math.min(count, 2_000);
   const keySlice = <T>(keys: readonly T[], total: number, slice: number): readonly T[] =>
     keys.slice((slice * total) / SLICES, ((slice + 1) * total) / SLICES);
-  const cold = await open(name, { cacheBytes: 0 });
+  const cold = await openBenchEngine(name, { cacheBytes: 0 });
   const slow = await measureInterleaved(SLICES, [
     { name: 'engine: get, no cache', count: few, run: (i) => getMany(cold, keySlice(present, few, i), true) },
     { name: 'browser-level: get', count: few, run: (i) => getMany(level, keySlice(present, few, i), true) },
@@ -200,7 +203,7 @@ async function measureReads(
     },
   ]);
   await cold.close();
-  const warm = await open(name, { cacheBytes: 64 * 1024 * 1024 });
+  const warm = await openBenchEngine(name, { cacheBytes: 64 * 1024 * 1024 });
   await getMany(warm, present, true);
   await getMany(warm, absent, false);
   const fast = await measureInterleaved(SLICES, [
@@ -248,7 +251,7 @@ async function getAllRaw(raw: IDBDatabase, expected: number): Promise<void> {
 // Nothing is flushed, so reopening replays the whole log, as after a crash.
 async function measureReopen({ present }: Keys, name: string): Promise<Measured[]> {
   const memtableBytes = 64 * 1024 * 1024;
-  const first = await open(name, { memtableBytes });
+  const first = await openBenchEngine(name, { memtableBytes });
   const small = value.subarray(0, 60);
   for (const [n, key] of present.entries()) {
     await first.append([{ key, value: small }]);
@@ -257,7 +260,7 @@ async function measureReopen({ present }: Keys, name: string): Promise<Measured[
   const logBytes = first.stats().log.bytes;
   await first.close();
   const start = performance.now();
-  const second = await open(name, { memtableBytes });
+  const second = await openBenchEngine(name, { memtableBytes });
   const ms = performance.now() - start;
   for (const key of present.slice(-IN_FLIGHT)) if (!(await second.get(key))) throw new Error('a stored key is missing');
   await second.close();

@@ -1,14 +1,15 @@
-// `npm run bench:storage [keys [rounds]]`: the engine against raw IndexedDB and browser-level in Chromium, values of 100 bytes.
-// Engine and raw commit with strict durability; browser-level commits as the browser likes (relaxed), it has no option.
+// `npm run bench:storage [keys [rounds]]`: compares the engine with raw IndexedDB and browser-level in Chromium, using
+// 100-byte values. The engine and raw IndexedDB commit with strict durability. browser-level has no such option, so it
+// uses the browser's default (relaxed).
 import { measureStorage, median, WRITES } from './measure.mjs';
 
-print(await measureStorage(Number(process.argv[2] ?? 100_000), Number(process.argv[3] ?? 3)));
+printMedians(await measureStorage(Number(process.argv[2] ?? 100_000), Number(process.argv[3] ?? 3)));
 
 /**
  * Prints medians across rounds. Ratios are computed per round before taking the median.
  * @param {readonly ReadonlyMap<string, number>[]} measured
  */
-function print(measured) {
+function printMedians(measured) {
   for (const name of measured[0]?.keys() ?? []) {
     const value = median(measured.map((round) => round.get(name) ?? Number.NaN));
     console.log(name.padEnd(44), value.toLocaleString('en', { maximumFractionDigits: value < 1_000 ? 1 : 0 }));

@@ -4,7 +4,7 @@ import { withModuleSite, withProfile } from '../browsers/automation.mjs';
 export const WRITES = 'engine: durable writes, 1,000 in flight';
 
 /**
- * The figures of each round, by name.
+ * Returns the measurements of each round, by name.
  * @param {number} keys
  * @param {number} rounds
  */

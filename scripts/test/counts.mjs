@@ -1,16 +1,16 @@
-// Reads the runners' reports into counts.
+// Reads pass, fail and skip counts from the test runners' reports.
 import { readFileSync } from 'node:fs';
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
 
 /**
- * Vitest's JSON report. A file that could not be loaded counts as one failed test.
+ * Counts the tests in Vitest's JSON report. A file that could not be loaded counts as one failed test.
  * @param {string} path
  * @param {(tags: readonly string[]) => boolean} [isSelected] Vitest reports tests outside its tag filter as skipped
  * @returns {Counts}
  */
 export function vitestCounts(path, isSelected = () => true) {
-  const report = read(path);
+  const report = readReport(path);
   if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
   /** @type {{ status: string, assertionResults: { tags?: string[] }[] }[]} */
   const files = report.testResults;
@@ -24,12 +24,12 @@ export function vitestCounts(path, isSelected = () => true) {
 }
 
 /**
- * Playwright's JSON report; a test that only passed at the second try counts as failed.
+ * Counts the tests in Playwright's JSON report. A test that passed only on a retry counts as failed.
  * @param {string} path
  * @returns {Counts}
  */
 export function playwrightCounts(path) {
-  const report = read(path);
+  const report = readReport(path);
   if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
   const { expected, unexpected, flaky, skipped } = report.stats;
   return { passed: expected, failed: unexpected + flaky, skipped };
@@ -39,10 +39,10 @@ export function playwrightCounts(path) {
 export const closingLine = ({ passed, failed }) => `${passed} passed, ${failed} failed`;
 
 /** @param {string} path */
-function read(path) {
+function readReport(path) {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch {
-    return undefined; // the runner stopped before it could write
+    return undefined; // the runner stopped before it wrote its report
   }
 }

@@ -9,11 +9,11 @@ const NUMBERS = /\brules?\s+(\d+(?:\s*(?:,\s*and|,|–|-|and)\s*\d+)*)/giu;
 const RANGE = /(\d+)\s*[–-]\s*(\d+)|(\d+)/gu;
 
 /**
- * The rules that a text names, in order.
+ * Returns the numbers of the rules that a text names, in order.
  * @param {string} text
  * @returns {number[]}
  */
-export function rulesNamed(text) {
+export function ruleNumbersIn(text) {
   const rules = new Set();
   for (const [, numbers = ''] of text.matchAll(NUMBERS)) {
     for (const [, from, to, single] of numbers.matchAll(RANGE)) {
@@ -24,7 +24,7 @@ export function rulesNamed(text) {
 }
 
 /**
- * The full names of the tests that passed, of Vitest's or Playwright's JSON report; none when the report is missing or unreadable.
+ * Returns the full names of the passed tests in a Vitest or Playwright JSON report, or none if it is unreadable.
  * @param {string} path
  * @returns {string[]}
  */
@@ -63,12 +63,12 @@ function playwrightNames({ title, specs = [], suites = [] }) {
 }
 
 /**
- * The rules without a passed test.
+ * Returns the rules that no passed test names.
  * @param {readonly string[]} names
  * @returns {number[]}
  */
 export function uncoveredRules(names) {
-  const covered = new Set(names.flatMap(rulesNamed));
+  const covered = new Set(names.flatMap(ruleNumbersIn));
   return Array.from({ length: RULE_COUNT }, (_, i) => i + 1).filter((rule) => !covered.has(rule));
 }
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { passedTests, RULE_COUNT, rulesNamed, uncoveredRules } from './rule-coverage.mjs';
+import { passedTests, RULE_COUNT, ruleNumbersIn, uncoveredRules } from './rule-coverage.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'rules-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -23,7 +23,7 @@ test.each([
   ['12 nodes rule the ring', []],
   ['ruler 5, misrule 6', []],
 ])('%s', (text, rules) => {
-  expect(rulesNamed(text)).toEqual(rules);
+  expect(ruleNumbersIn(text)).toEqual(rules);
 });
 
 test('only passed tests of a Vitest report count', () => {

@@ -21,7 +21,7 @@ const REPORT = '.report.json';
  * @returns {Promise<StageResult>}
  */
 export async function runStage(stage, run) {
-  const path = fileOf(stage, run, '.result.json');
+  const path = stageFilePath(stage, run, '.result.json');
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
   const startedMs = Date.now();
   let output = '';
@@ -43,7 +43,7 @@ async function execute(stage, run, print) {
   const { folder, hasBrowser, signal } = run;
   if (signal.aborted || (stage.needsBrowser && !hasBrowser)) {
     print(`Not run, so counted as failed: ${signal.reason ?? 'Chromium is not installed'}.\n`);
-    return singleTest(false);
+    return singleTestCounts(false);
   }
   const skipReason = await stage.skipReason?.();
   if (skipReason !== undefined) {
@@ -52,9 +52,9 @@ async function execute(stage, run, print) {
   }
   if (stage.checkReports !== undefined) {
     const reports = readdirSync(folder).flatMap((file) => (file.endsWith(REPORT) ? join(folder, file) : []));
-    return singleTest(stage.checkReports(reports, print));
+    return singleTestCounts(stage.checkReports(reports, print));
   }
-  const reportPath = fileOf(stage, run, REPORT);
+  const reportPath = stageFilePath(stage, run, REPORT);
   const { args = [], env = {} } = stage.runner?.options(reportPath) ?? {};
   const succeeded = await runCommand({
     command: 'npm',
@@ -64,7 +64,7 @@ async function execute(stage, run, print) {
     signal,
     onOutput: print,
   });
-  if (stage.runner === undefined) return singleTest(succeeded);
+  if (stage.runner === undefined) return singleTestCounts(succeeded);
   const counts = stage.runner.counts(reportPath);
   // A stage can fail without a failed test: an error after the tests, or a filter that selects nothing.
   return counts.failed === 0 && (!succeeded || counts.passed === 0) ? { ...counts, failed: 1 } : counts;
@@ -76,7 +76,7 @@ async function execute(stage, run, print) {
  * @param {Run} run
  * @param {string} suffix
  */
-const fileOf = ({ name }, { folder }, suffix) => join(folder, name.replace(':', '-') + suffix);
+const stageFilePath = ({ name }, { folder }, suffix) => join(folder, name.replace(':', '-') + suffix);
 
 /** @param {boolean} succeeded */
-const singleTest = (succeeded) => ({ passed: succeeded ? 1 : 0, failed: succeeded ? 0 : 1, skipped: 0 });
+const singleTestCounts = (succeeded) => ({ passed: succeeded ? 1 : 0, failed: succeeded ? 0 : 1, skipped: 0 });

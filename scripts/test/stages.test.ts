@@ -1,4 +1,4 @@
-// Splitting the run in two must not lose a stage or hide a failure.
+// Splitting a test run into two commands must not lose a stage or hide a failure.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,19 +7,19 @@ import { runStage } from './run-stage.mjs';
 import { STAGES, selectStages } from './stages.mjs';
 import { summarize } from './summary.mjs';
 
-const selected = (options: Parameters<typeof selectStages>[0]) => selectStages(options).map(({ name }) => name);
+const selectedNames = (options: Parameters<typeof selectStages>[0]) => selectStages(options).map(({ name }) => name);
 
 test('long stages run only with --full or by name', () => {
-  expect(selected({})).toContain('unit:quick');
-  expect(selected({})).not.toContain('unit:long');
+  expect(selectedNames({})).toContain('unit:quick');
+  expect(selectedNames({})).not.toContain('unit:long');
   expect(selectStages({ full: true })).toEqual(STAGES);
-  expect(selected({ only: ['unit,e2e:quick', 'torture'] })).toEqual([
+  expect(selectedNames({ only: ['unit,e2e:quick', 'torture'] })).toEqual([
     'unit:quick',
     'e2e:quick',
     'unit:long',
     'torture',
   ]);
-  expect(() => selected({ only: ['unit,typo'] })).toThrow('"typo"');
+  expect(() => selectedNames({ only: ['unit,typo'] })).toThrow('"typo"');
 });
 
 test('a recorded failure is not run again, and still fails the combined run', async () => {

@@ -13,9 +13,9 @@ export interface ChangeSpec {
   readonly kind: BrowserKind;
   readonly seed: number;
   readonly changes: readonly ChangeName[];
-  /** Seconds from the end of a change to the kill; 0: in the middle of it. */
+  /** Seconds from the end of a change to the kill. 0 kills the browser during the change. */
   readonly delays: readonly number[];
-  /** Rounds of each change with each delay. */
+  /** The number of rounds for each combination of change and delay. */
   readonly rounds: number;
   /** The number of concurrent browsers. */
   readonly jobs: number;
@@ -32,7 +32,7 @@ interface Round {
 const CHANGE_MS = 1_500;
 
 /** Returns one message per failed round. */
-export async function changeRounds(harness: Harness, spec: ChangeSpec): Promise<readonly string[]> {
+export async function runChangeRounds(harness: Harness, spec: ChangeSpec): Promise<readonly string[]> {
   const rounds: Round[] = [];
   for (let i = 0; i < spec.rounds; i++) {
     for (const change of spec.changes) for (const delay of spec.delays) rounds.push({ change, delay });
@@ -68,7 +68,7 @@ async function runRound(
     await first.kill();
     last = new BrowserSession(harness, kind, profile, { kind: 'LookAtLab' });
     const { sight } = await last.waitForMessage('LabSeen');
-    return describeDifference(sight, change, first.has('LabChanged'));
+    return describeDifference(sight, change, first.hasReceived('LabChanged'));
   } catch (thrown) {
     return String(thrown);
   } finally {
@@ -84,10 +84,10 @@ function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: b
   const withoutValues = ({ values: _, ...rest }: ClusterSnapshot): Omit<ClusterSnapshot, 'values'> => rest;
   const side = sides.find((one) => isDeepStrictEqual(withoutValues(seen), withoutValues(one)));
   const allowedValues = side === after ? CHANGES[change].writes : ['first'];
-  const isKnown = ([key, siblings]: [string, readonly unknown[]]): boolean =>
+  const hasExpectedValues = ([key, siblings]: [string, readonly unknown[]]): boolean =>
     isOver
       ? isDeepStrictEqual(siblings, after.values[key])
       : siblings.length < 2 && allowedValues.includes(`${siblings[0] ?? ''}`);
-  if (side !== undefined && Object.entries(seen.values).every(isKnown)) return undefined;
+  if (side !== undefined && Object.entries(seen.values).every(hasExpectedValues)) return undefined;
   return `${JSON.stringify(seen)} instead of ${JSON.stringify(after)}`;
 }

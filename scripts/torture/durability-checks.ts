@@ -1,12 +1,12 @@
 // The durability checks that `npm run torture` runs in each browser. Each prints a summary or throws on the first
 // failure.
 
-import { backendOf, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
+import { detectStorageBackend, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
 import type { BrowserKind } from '../browsers/plain-browser.mjs';
-import { shellOf } from '../find-browser.mjs';
-import { type ChangeSpec, changeRounds } from './change-rounds';
+import { preferHeadlessShell } from '../find-browser.mjs';
+import { type ChangeSpec, runChangeRounds } from './change-rounds';
 import { BrowserSession, type Harness } from './harness';
-import { sigkillRounds } from './sigkill-rounds';
+import { runSigkillRounds } from './sigkill-rounds';
 
 /** Rounds per database, limited so that a failure is easy to narrow down. */
 const ROUNDS_PER_DATABASE = 100;
@@ -28,7 +28,7 @@ export interface Plan {
 }
 
 const browserToKill = ({ inShell }: Plan, kind: BrowserKind): BrowserKind =>
-  inShell && kind.family === 'chromium' ? { ...kind, path: shellOf(kind.path) } : kind;
+  inShell && kind.family === 'chromium' ? { ...kind, path: preferHeadlessShell(kind.path) } : kind;
 
 /** An installed browser and its name. */
 interface TargetBrowser {
@@ -36,7 +36,7 @@ interface TargetBrowser {
   readonly kind: BrowserKind;
 }
 
-export async function terminate(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
+export async function runTerminationChecks(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
   const sum = { rounds: 0, killedWhileOpening: 0, acknowledged: 0, landed: 0 };
   const profile = harness.freshProfile();
   for (let left = plan.terminate, seed = plan.seed; left > 0; left -= ROUNDS_PER_DATABASE, seed++) {
@@ -51,7 +51,7 @@ export async function terminate(harness: Harness, plan: Plan, { name, kind }: Ta
   if (plan.terminate === 0) return;
   if (sum.acknowledged === 0)
     throw new Error(`seed ${plan.seed}: no write was acknowledged, so the round checks nothing`);
-  report(name, `${sum.rounds} writers terminated`, { seed: plan.seed, ...sum });
+  printCheckResult(name, `${sum.rounds} writers terminated`, { seed: plan.seed, ...sum });
 }
 
 export async function runSigkillChecks(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
@@ -61,14 +61,14 @@ export async function runSigkillChecks(harness: Harness, plan: Plan, { name, kin
   const onRound = (round: number): void => {
     if (round % PROGRESS_INTERVAL === 0) console.log(`  ${round} browsers killed`);
   };
-  const result = await sigkillRounds(harness, { kind: browserToKill(plan, kind), profile, seed, rounds, onRound });
+  const result = await runSigkillRounds(harness, { kind: browserToKill(plan, kind), profile, seed, rounds, onRound });
   if (result.acknowledged === 0)
     throw new Error(`seed ${seed}: no write was acknowledged, so the round checks nothing`);
   expectBackend(name, profile);
-  report(name, `${rounds} browsers killed with SIGKILL`, { seed, ...result });
+  printCheckResult(name, `${rounds} browsers killed with SIGKILL`, { seed, ...result });
 }
 
-export async function visitAndReturn(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
+export async function runRevisitChecks(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
   if (!plan.visit) return;
   const profile = harness.freshProfile();
   const visits: number[] = [];
@@ -78,28 +78,35 @@ export async function visitAndReturn(harness: Harness, plan: Plan, { name, kind 
     visits.push(steps.length);
   }
   expectBackend(name, profile);
-  report(name, 'the built page keeps its data across a reload and a SIGKILL', { steps: visits });
+  printCheckResult(name, 'the built page keeps its data across a reload and a SIGKILL', { steps: visits });
 }
 
-export async function change(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
+export async function runClusterChangeChecks(
+  harness: Harness,
+  plan: Plan,
+  { name, kind }: TargetBrowser,
+): Promise<void> {
   const { changes, seed } = plan;
   if (changes.rounds === 0) return;
   const onRound = (done: number, of: number, problem: string | undefined): void => {
     if (problem !== undefined) console.log(`  wrong: ${problem}`);
     if (done % PROGRESS_INTERVAL === 0) console.log(`  ${done} of ${of} browsers killed`);
   };
-  const failures = await changeRounds(harness, { kind: browserToKill(plan, kind), seed, ...changes, onRound });
+  const failures = await runChangeRounds(harness, { kind: browserToKill(plan, kind), seed, ...changes, onRound });
   if (failures.length > 0)
     throw new Error(`${failures.length} clusters were restored incorrectly:\n${failures.join('\n')}`);
   const rounds = changes.rounds * changes.changes.length * changes.delays.length;
-  report(name, `${rounds} browsers killed during cluster changes; every cluster was restored`, { seed, ...changes });
+  printCheckResult(name, `${rounds} browsers killed during cluster changes; every cluster was restored`, {
+    seed,
+    ...changes,
+  });
 }
 
 function expectBackend(name: KindName, profile: string): void {
-  const found = backendOf(profile);
+  const found = detectStorageBackend(profile);
   if (found !== KINDS[name].backend) throw new Error(`its databases are in ${found}, not in ${KINDS[name].backend}`);
 }
 
-function report(name: KindName, what: string, facts: object): void {
+function printCheckResult(name: KindName, what: string, facts: object): void {
   console.log(`${KINDS[name].title}: ${what} ${JSON.stringify(facts)}`);
 }

@@ -11,7 +11,7 @@ import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
 import type { MessageBatch, PageMessage, PageTask, Task } from './page/task';
 
-/** Only catches hangs; a busy machine can be ten times slower. */
+/** This timeout only catches hangs; a busy machine can be ten times slower. */
 const RESPONSE_TIMEOUT_MS = 15 * 60_000;
 
 export class Harness {
@@ -28,7 +28,7 @@ export class Harness {
   static async start(): Promise<Harness> {
     const folder = mkdtempSync(join(tmpdir(), 'ringside-torture-'));
     const pages = join(folder, 'pages');
-    const { build } = await import('vite'); // slow to load, and the memory check needs no page
+    const { build } = await import('vite'); // imported here because it loads slowly and the memory check needs no page
     await build({
       root: join(root, 'scripts', 'torture', 'page'),
       base: './',
@@ -39,7 +39,7 @@ export class Harness {
     });
     if (!ensureBuild() || !existsSync(dist)) throw new Error('The page could not be built.');
     cpSync(dist, join(pages, 'lab'), { recursive: true });
-    rmSync(join(pages, 'lab', 'sw.js')); // each fresh profile would cache the whole site
+    rmSync(join(pages, 'lab', 'sw.js')); // otherwise each fresh profile would cache the whole site
     const harness = new Harness(folder);
     const { port, close } = await serve(pages, 0, (request, response) => harness.#handleReport(request, response));
     harness.#port = port;
@@ -104,7 +104,7 @@ export class BrowserSession {
     this.#browser.ended.then(end, end);
   }
 
-  has(kind: PageMessage['kind']): boolean {
+  hasReceived(kind: PageMessage['kind']): boolean {
     return this.#heard.some((message) => message.kind === kind);
   }
 

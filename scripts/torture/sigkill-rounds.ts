@@ -6,7 +6,7 @@ import { appendFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type RandomStream, randomStream } from '../../src/base/random';
 import { KillChecker } from '../../src/storage/indexeddb/testing/kill-checker';
-import { backendOf } from '../browsers/browser-kinds.mjs';
+import { detectStorageBackend } from '../browsers/browser-kinds.mjs';
 import type { BrowserKind } from '../browsers/plain-browser.mjs';
 import type { Harness } from './harness';
 import type { PageMessage } from './page/task';
@@ -31,7 +31,7 @@ export interface SigkillResult {
   readonly landed: number;
 }
 
-/** Only catches hangs; a busy machine can be ten times slower. */
+/** This timeout only catches hangs; a busy machine can be ten times slower. */
 const RESPONSE_TIMEOUT_MS = 600_000;
 const EARLY = { share: 0.15, maxMs: 2_500 };
 const WRITING_MS = 1_500;
@@ -44,7 +44,7 @@ const TEAR_EVERY = 3;
 const AFTER_TEAR = { most: 5, restMs: 1_000 };
 
 /** Runs the kill rounds. Throws on the first failure. */
-export async function sigkillRounds(harness: Harness, spec: SigkillSpec): Promise<SigkillResult> {
+export async function runSigkillRounds(harness: Harness, spec: SigkillSpec): Promise<SigkillResult> {
   const { seed, rounds } = spec;
   const checkers = { disk: new KillChecker(seed, 'disk'), engine: new KillChecker(seed, 'engine') };
   const random = randomStream(seed, 'sigkills');
@@ -60,7 +60,7 @@ export async function sigkillRounds(harness: Harness, spec: SigkillSpec): Promis
     }
     killed++;
     if (!wroteBefore) killedBeforeWriting++;
-    isTorn = killed % TEAR_EVERY === 1 && backendOf(spec.profile) === 'LevelDB';
+    isTorn = killed % TEAR_EVERY === 1 && detectStorageBackend(spec.profile) === 'LevelDB';
     if (isTorn) tearLastRecord(spec.profile);
     spec.onRound(killed);
   }

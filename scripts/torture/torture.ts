@@ -3,8 +3,14 @@
 
 import { parseArgs } from 'node:util';
 import { lackOfKind } from '../browsers/backend-probe.mjs';
-import { findKind, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
-import { change, type Plan, runSigkillChecks, terminate, visitAndReturn } from './durability-checks';
+import { findBrowserOfKind, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
+import {
+  type Plan,
+  runClusterChangeChecks,
+  runRevisitChecks,
+  runSigkillChecks,
+  runTerminationChecks,
+} from './durability-checks';
 import { Harness } from './harness';
 import { CHANGES, type ChangeName } from './page/lab-changes';
 import { watchMemory } from './write-memory';
@@ -37,12 +43,12 @@ async function runBrowserChecks(): Promise<void> {
   try {
     for (const name of plan.browsers) {
       const skipReason = await lackOfKind(name);
-      const kind = findKind(name);
+      const kind = findBrowserOfKind(name);
       if (skipReason !== undefined || kind === undefined) {
         console.log(`SKIPPED: ${skipReason}`);
         continue;
       }
-      for (const check of [visitAndReturn, terminate, runSigkillChecks, change]) {
+      for (const check of [runRevisitChecks, runTerminationChecks, runSigkillChecks, runClusterChangeChecks]) {
         await runCheck(KINDS[name].title, () => check(harness, plan, { name, kind }));
       }
     }

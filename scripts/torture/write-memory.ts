@@ -20,7 +20,7 @@ export async function watchMemory(writes: number, seed: number, print: (line: st
   setFlagsFromString('--expose-gc');
   const gc: () => void = runInNewContext('gc');
   // ArrayBuffer memory is released only after an event loop turn.
-  const collect = async (): Promise<void> => {
+  const collectGarbage = async (): Promise<void> => {
     for (let i = 0; i < 3; i++) {
       gc();
       await new Promise((resolve) => setTimeout(resolve, 20));
@@ -36,7 +36,7 @@ export async function watchMemory(writes: number, seed: number, print: (line: st
     if (n % WRITES_PER_COMMIT === 0) await engine.commit();
     if (n % A_MILLION !== 0 && n !== writes) continue;
     await engine.commit();
-    await collect();
+    await collectGarbage();
     const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
     heaps.push(heapUsed + arrayBuffers);
     const [heap, resident] = [heapUsed + arrayBuffers, rss].map((bytes) => `${(bytes / 1024 / 1024).toFixed(1)} MiB`);

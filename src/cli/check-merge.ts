@@ -26,28 +26,28 @@ export const run: SubcommandMain = async (args, { usage }) => {
       encoding: { type: 'string' },
     },
   });
-  const reject = (message: string): never => {
+  const rejectArguments = (message: string): never => {
     throw new LabError('bad-arguments', `${message}\n${usage}`);
   };
   const { module, signature, save } = values;
-  const [path = reject('Name one file to check.'), ...extra] = positionals;
-  if (extra.length > 0) reject('Name one file to check, and a module with --module.');
-  if (module === undefined && values.export !== undefined) reject('--export needs --module.');
+  const [path = rejectArguments('Name one file to check.'), ...extra] = positionals;
+  if (extra.length > 0) rejectArguments('Name one file to check, and a module with --module.');
+  if (module === undefined && values.export !== undefined) rejectArguments('--export needs --module.');
   if (module !== undefined && save !== undefined)
-    reject('--save needs mergeFunction, because nodes cannot load a module.');
+    rejectArguments('--save needs mergeFunction, because nodes cannot load a module.');
   const timeoutSeconds = Number(values.timeout);
-  if (!(timeoutSeconds > 0)) reject('--timeout takes a positive number of seconds.');
+  if (!(timeoutSeconds > 0)) rejectArguments('--timeout takes a positive number of seconds.');
 
   const { value } = parseJsonInput(await readText(path, values.encoding), path);
-  const check = (changes: object) => {
+  const checkWith = (changes: object) => {
     const input = isObject(value) ? { ...value, ...(signature !== undefined && { signature }), ...changes } : value;
     return module === undefined
       ? runMergeCheck(input, { page: values.page })
       : checkModule({ input, path: module, exportName: values.export, timeoutSeconds });
   };
-  const first = await check({});
+  const first = await checkWith({});
   const accepted = values.accept ? first.suggestion : undefined;
-  const result = accepted === undefined ? first : await check(accepted);
+  const result = accepted === undefined ? first : await checkWith(accepted);
   const { text, ...report } = result;
   const acceptance =
     accepted === undefined

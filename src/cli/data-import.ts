@@ -46,7 +46,7 @@ export async function readInputFile(
   const formats = Object.keys(INPUT_FORMATS) as InputFormat[];
   const format = formats.find((name) => name === formatName?.toLowerCase());
   if (formatName !== undefined && format === undefined)
-    throw new LabError('usage', `--format is one of ${joinWithAnd(formats)}.`);
+    throw new LabError('usage', `--format must be one of ${joinWithAnd(formats)}.`);
   const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() === true;
   const content = isFolder ? await readFolder(path) : await readBytes(path);
   return withPathInErrors(path, () =>
@@ -78,7 +78,7 @@ function importOptions(file: DataFile, { key, header, numbers }: DataOptions): I
     throw new LabError('usage', '--header takes the number of the header row, or 0 for none');
   const chosen = NUMBERS.find((one) => one === numbers);
   if (numbers !== undefined && chosen === undefined)
-    throw new LabError('usage', `--numbers is one of ${joinWithAnd(NUMBERS)}`);
+    throw new LabError('usage', `--numbers must be one of ${joinWithAnd(NUMBERS)}`);
   const choice = { header: header === undefined ? undefined : Number(header), numbers: chosen };
   if (key === undefined) return choice;
   const { columns } = file.read(choice);

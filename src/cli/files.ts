@@ -8,7 +8,7 @@ import { type JsonText, parseJsonFile } from '../base/text/json-text';
 
 const MAX_INPUT_MIB = 128;
 
-/** Throws LabError `no-file` or `bad-encoding`. */
+/** Reads a text file. Throws LabError `no-file` or `bad-encoding`. */
 export async function readText(path: string, encoding?: string): Promise<string> {
   const bytes = await readBytes(path);
   try {
@@ -22,7 +22,7 @@ export async function readText(path: string, encoding?: string): Promise<string>
 export const parseJsonInput = (text: string, name: string): JsonText =>
   parseJsonFile(text, 'no-json', `${name} cannot be read`);
 
-/** Throws LabError `no-file`. */
+/** Reads a whole file. Throws LabError `no-file`. */
 export async function readBytes(path: string): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let size = 0;
@@ -33,7 +33,7 @@ export async function readBytes(path: string): Promise<Uint8Array> {
       parts.push(part);
     }
   } catch (thrown) {
-    throw new LabError('no-file', `${path} cannot be read: ${reasonOf(thrown, 'file')}.`, { cause: thrown });
+    throw new LabError('no-file', `${path} cannot be read: ${fileErrorReason(thrown, 'file')}.`, { cause: thrown });
   }
   return concatBytes(parts);
 }
@@ -45,17 +45,19 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
 };
 
-/** `missing` is what does not exist if the path is not found. */
-function reasonOf(thrown: unknown, missing: 'file' | 'folder'): string {
+/** Describes a file system error. `missing` names what does not exist if the path is not found. */
+function fileErrorReason(thrown: unknown, missing: 'file' | 'folder'): string {
   const { code = '' } = thrown as NodeJS.ErrnoException;
   return code === 'ENOENT' ? `there is no such ${missing}` : (REASONS[code] ?? thrownMessage(thrown));
 }
 
-/** Throws LabError `not-written`. */
+/** Writes a file. Throws LabError `not-written`. */
 export async function writeText(path: string, text: string | Uint8Array): Promise<void> {
   try {
     await writeFile(path, text);
   } catch (thrown) {
-    throw new LabError('not-written', `${path} cannot be written: ${reasonOf(thrown, 'folder')}.`, { cause: thrown });
+    throw new LabError('not-written', `${path} cannot be written: ${fileErrorReason(thrown, 'folder')}.`, {
+      cause: thrown,
+    });
   }
 }

@@ -19,7 +19,7 @@ export async function readUploads(
   options: CollectOptions,
 ): Promise<readonly CollectedFile[]> {
   const entries: FileEntry[] = [];
-  const add = async (path: string, mayDescend: boolean): Promise<void> => {
+  const addPath = async (path: string, mayDescend: boolean): Promise<void> => {
     if (entries.length >= MAX_FILES) throw downloadTooLarge();
     // If listing or `stat` fails, `readBytes` reports the cause.
     const children = mayDescend ? await readdir(path, { withFileTypes: true }).catch(() => undefined) : undefined;
@@ -34,8 +34,8 @@ export async function readUploads(
       return;
     }
     for (const child of children.sort((a, b) => (a.name < b.name ? -1 : 1)))
-      await add(join(path, child.name), child.isDirectory());
+      await addPath(join(path, child.name), child.isDirectory());
   };
-  for (const path of paths) await add(path, true);
+  for (const path of paths) await addPath(path, true);
   return collectFiles(entries, options);
 }

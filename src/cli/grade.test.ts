@@ -76,7 +76,7 @@ it('rejects an oversized submission without reading it', async () => {
   truncateSync(path, 400 * 2 ** 20);
   const before = process.resourceUsage().maxRSS;
   expect(await readUploads([path], {})).toMatchObject([{ text: { problem: 'It is larger than 8 MiB.' } }]);
-  expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // KiB
+  expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // maxRSS is in KiB
 });
 
 it('gives Gradescope the results so far at the deadline', { tags: 'long' }, async () => {

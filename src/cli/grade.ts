@@ -36,7 +36,7 @@ const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
 const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'gradescope'] as const;
 const NEEDS_ASSIGNMENT = 'It is a submission for an assignment. Grade it with --assignment and the teacher’s file.';
 
-const parse = (args: readonly string[]) =>
+const parseGradeArguments = (args: readonly string[]) =>
   parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -56,10 +56,10 @@ const parse = (args: readonly string[]) =>
     },
   });
 
-type Arguments = ReturnType<typeof parse>;
+type Arguments = ReturnType<typeof parseGradeArguments>;
 
 export const run: SubcommandMain = async (args, { usage }) => {
-  const parsed = parse(args);
+  const parsed = parseGradeArguments(args);
   const { positionals, values } = parsed;
   if (positionals.length === 0 && values.gradescope === undefined) throw new LabError('usage', usage);
   if (![',', ';', '\t'].includes(values.separator))
@@ -81,7 +81,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
 
 /** Student text must not send escape sequences to the terminal. */
 const stripControlCharacters = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
-const report = (line: string): void => console.error(stripControlCharacters(line));
+const printError = (line: string): void => console.error(stripControlCharacters(line));
 
 async function writeTable(table: string, path: string | undefined): Promise<void> {
   if (path === undefined) process.stdout.write(process.stdout.isTTY ? stripControlCharacters(table) : table);
@@ -95,7 +95,7 @@ async function gradeResults({ positionals, values }: Arguments, pool: JobRunner)
     if (typeof text === 'string')
       files.push({ file: path, text: formatOf(text) === 'submission' ? { problem: NEEDS_ASSIGNMENT } : text });
     else if (text.isUnrelated && participant === undefined && !positionals.includes(path))
-      report(`ignored: ${path}: ${text.problem}`);
+      printError(`ignored: ${path}: ${text.problem}`);
     else files.push({ file: path, text });
   }
   if (files.length === 0) throw new LabError('usage', `No results found in ${positionals.join(', ')}.`);
@@ -108,7 +108,7 @@ async function gradeResults({ positionals, values }: Arguments, pool: JobRunner)
   });
   await writeTable(table, values.save);
   if (verdicts.some(({ exercise }) => exercise !== '')) return;
-  report(`No file could be graded. ${verdicts[0]?.file}: ${verdicts[0]?.reason}`);
+  printError(`No file could be graded. ${verdicts[0]?.file}: ${verdicts[0]?.reason}`);
   process.exitCode = 1;
 }
 
@@ -128,21 +128,21 @@ async function gradeAssignment(
   reportClass(gradebook);
   if (sheet === undefined || column === undefined) return;
   const { text, filled, notes } = fillSheet(sheet, column, graded);
-  for (const note of notes) report(note);
+  for (const note of notes) printError(note);
   if (filled === 0) throw sheetError('no row gets a grade, for the reasons above');
   const path = `${values.sheet?.replace(/\.csv$/i, '')}-graded.csv`;
   await writeText(path, text);
-  report(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
+  printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
 }
 
 function reportClass(gradebook: Gradebook): void {
   const { files, students } = gradebook;
   const skipped = files.filter(({ status }) => status !== 'graded');
-  report(`Graded ${files.length - skipped.length} of ${files.length} files.`);
-  for (const { path, status, note } of skipped) report(`${status}: ${path}: ${note}`);
+  printError(`Graded ${files.length - skipped.length} of ${files.length} files.`);
+  for (const { path, status, note } of skipped) printError(`${status}: ${path}: ${note}`);
   for (const student of students) {
-    if (student.points === undefined) report(`needs review: ${studentLabel(student)}`);
-    if (student.flags.length > 0) report(`flagged: ${studentLabel(student)}: ${student.flags.join(' ')}`);
+    if (student.points === undefined) printError(`needs review: ${studentLabel(student)}`);
+    if (student.flags.length > 0) printError(`flagged: ${studentLabel(student)}: ${student.flags.join(' ')}`);
   }
-  for (const { title, text } of classSummary(gradebook)) report(`${title}: ${text}`);
+  for (const { title, text } of classSummary(gradebook)) printError(`${title}: ${text}`);
 }

@@ -30,7 +30,7 @@ const OUT_OF_TIME: Outcome = {
 };
 
 interface Limits {
-  /** For one item. */
+  /** The time limit for one item. */
   readonly timeoutSeconds: number;
   /** The default time limit for the whole submission. */
   readonly deadlineSeconds: number;
@@ -38,18 +38,18 @@ interface Limits {
 
 export async function gradeForGradescope(assignment: Assignment, folder: string, limits: Limits): Promise<void> {
   const path = join(folder, 'results', 'results.json');
-  const save = async (results: object): Promise<void> => {
+  const saveResults = async (results: object): Promise<void> => {
     await mkdir(join(folder, 'results'), { recursive: true });
     await writeText(`${path}.tmp`, JSON.stringify({ ...PLAIN_TEXT, ...results }, undefined, 2));
     await rename(`${path}.tmp`, path); // a killed grader must not leave half a file
   };
   try {
     for await (const gradebook of gradeItemByItem(assignment, folder, limits))
-      await save(await resultsOf(gradebook, folder));
+      await saveResults(await gradescopeResults(gradebook, folder));
   } catch (thrown) {
     // Other errors are not the student's mistake, so Gradescope should report a failed autograder.
     if (!(thrown instanceof LabError && ['bad-result', 'bad-archive'].includes(thrown.code))) throw thrown;
-    await save({ score: 0, output: thrown.message });
+    await saveResults({ score: 0, output: thrown.message });
   }
 }
 
@@ -73,7 +73,10 @@ async function* gradeItemByItem(assignment: Assignment, folder: string, limits: 
   }
 }
 
-async function resultsOf({ students: [student, second], ...roster }: Gradebook, folder: string): Promise<object> {
+async function gradescopeResults(
+  { students: [student, second], ...roster }: Gradebook,
+  folder: string,
+): Promise<object> {
   if (student === undefined || second !== undefined)
     throw new LabError('bad-result', 'The upload has submissions with different names and ids. Upload only your own.');
   const flags = [...(await identityFlags(student, folder)), ...student.flags];
@@ -95,7 +98,7 @@ async function resultsOf({ students: [student, second], ...roster }: Gradebook, 
 
 /** An autograder sees one submission at a time, so it can only compare the file with the account that uploaded it. */
 async function identityFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
-  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}'); // absent in a local trial
+  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}'); // the file is absent in a local trial
   const { users } = parseFile(text, metadataSchema, 'no-json', 'submission metadata');
   if (users.length === 0) return [];
   const ids = users

@@ -36,8 +36,11 @@ export async function printHistoryReport(
   const checked = await withPathInErrors(path, () => check?.(initial));
   const { valid, linearizable, message, assumptions = [] } = checked?.verdict ?? {};
   const notes = [...assumptions, ...file.notes];
-  const totals = summarise(file.executions);
-  const executions = file.executions.map((execution) => ({ name: execution.name, ...summarise([execution]) }));
+  const totals = summariseExecutions(file.executions);
+  const executions = file.executions.map((execution) => ({
+    name: execution.name,
+    ...summariseExecutions([execution]),
+  }));
   const print = (line: string): void => {
     if (!json) console.log(line);
   };
@@ -78,12 +81,12 @@ export async function printHistoryReport(
   if (json) console.log(JSON.stringify(report, undefined, 2));
 }
 
-const summarise = (executions: readonly Execution[]) => ({
+const summariseExecutions = (executions: readonly Execution[]) => ({
   events: executions.reduce((sum, { diagram }) => sum + diagram.rows.length, 0),
   hosts: [...new Set(executions.flatMap(({ diagram }) => diagram.hosts))],
 });
 
-const sizeText = ({ events, hosts }: ReturnType<typeof summarise>): string =>
+const sizeText = ({ events, hosts }: ReturnType<typeof summariseExecutions>): string =>
   `${countOf(events, 'event')} of ${countOf(hosts.length, 'host')}`;
 
 /** Reports progress on stderr. Ctrl+C keeps the smallest counterexample so far. */

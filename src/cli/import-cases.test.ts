@@ -26,7 +26,7 @@ const CASES = (JSON.parse(readFileSync(casePath('expected.json'), 'utf8')) as Ca
   ({ fault, args }) => ['F3', 'F6', 'F7', 'F8', 'F9', 'F12'].includes(fault) && args !== undefined,
 );
 
-async function lab(...args: readonly string[]) {
+async function runLab(...args: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
     await run(
@@ -41,7 +41,7 @@ async function lab(...args: readonly string[]) {
 }
 
 it.each(CASES)('$file gives its expected result and states its format', async ({ args = [], ...expected }) => {
-  const { exit, output } = await lab(...args);
+  const { exit, output } = await runLab(...args);
   expect(output).toMatch(/^Format: /m);
   if (expected.exit !== undefined) expect(exit).toBe(expected.exit);
   // The cases use the wording of the release that they were recorded on.
@@ -63,20 +63,20 @@ it.each([
   ['initial-value.edn --initial 0', 'Linearizable: checked 3 operations'],
   ['run-jepsen.log --budget 0', 'Minimisation ran out of time. Only the first invalid operation is marked.'],
 ])('lab %s', async (command, text) => {
-  expect((await lab(...command.split(' '))).output).toContain(text);
+  expect((await runLab(...command.split(' '))).output).toContain(text);
 });
 
 it.each([
   ['dynamodb-scan.json --format json', 'Nothing was imported from dynamodb-scan.json:\n  item 1: it has no key'],
   ['fenced.csv --format riak', 'it is not a multipart/mixed response'],
-  ['fenced.csv --format xml', '--format is one of csv, json'],
+  ['fenced.csv --format xml', '--format must be one of csv, json'],
   ['history.json --initial [', 'the initial value must be one EDN value'],
 ])('lab %s fails', async (command, message) => {
-  await expect(lab(...command.split(' '))).rejects.toThrow(message);
+  await expect(runLab(...command.split(' '))).rejects.toThrow(message);
 });
 
 it('prints one JSON document with the verdict and the counterexample', async () => {
-  const report = JSON.parse((await lab('history.json', '--json')).output);
+  const report = JSON.parse((await runLab('history.json', '--json')).output);
   expect(report).toMatchObject({
     linearizable: false,
     sentence: expect.stringContaining('read 1'),

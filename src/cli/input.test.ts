@@ -10,15 +10,15 @@ import { parseJsonInput, readText } from './files';
 const folder = mkdtempSync(join(tmpdir(), 'input-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const saved = (bytes: Uint8Array | string): string => {
+const saveScript = (bytes: Uint8Array | string): string => {
   const path = join(folder, 'script.json');
   writeFileSync(path, bytes);
   return path;
 };
 
 test('decodes a file in its encoding, or rejects it with an error that names the file', async () => {
-  expect(await readText(saved('\ufeff{}'))).toBe('{}');
-  const latin1 = saved(Buffer.from('{ "a": "Zoë" }', 'latin1'));
+  expect(await readText(saveScript('\ufeff{}'))).toBe('{}');
+  const latin1 = saveScript(Buffer.from('{ "a": "Zoë" }', 'latin1'));
   expect(await readText(latin1, 'latin1')).toBe('{ "a": "Zoë" }');
   await expect(readText(latin1)).rejects.toThrow(
     `${latin1} cannot be read: it is not in UTF-8. If line 1 should have “Zoë”`,
@@ -31,7 +31,7 @@ test('decodes a file in its encoding, or rejects it with an error that names the
 });
 
 test('exits silently when the output pipe is closed', async () => {
-  const script = saved(JSON.stringify({ steps: Array.from({ length: 50 }, () => ({ get: 'k' })) }));
+  const script = saveScript(JSON.stringify({ steps: Array.from({ length: 50 }, () => ({ get: 'k' })) }));
   const run = spawn(process.execPath, ['--import', 'tsx', 'src/cli/npm-run.ts', 'lab', script, '--json']);
   run.stdout.destroy();
   let complaint = '';

@@ -10,7 +10,7 @@ export const pageFolder = (): string =>
 
 export const run: SubcommandMain = async (args, { usage }) => {
   const options = pageOptions([...args]);
-  if (options === undefined) throw new LabError('usage', `${usage}, N from 0 (any free port) to 65535.`);
+  if (options === undefined) throw new LabError('usage', `${usage}, where N is from 0 (any free port) to 65535.`);
   await servePage(pageFolder(), options).catch((thrown: unknown) => {
     throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
   });

@@ -34,7 +34,7 @@ import type { SubcommandMain } from './subcommand';
 
 const EXPORT_FORMATS = Object.keys(EXPORTERS) as readonly ExportFormat[];
 
-/** `--csv FILE`, `--perfetto FILE` … */
+/** The export options, such as `--csv FILE` and `--perfetto FILE`. */
 const EXPORTS = Object.fromEntries(EXPORT_FORMATS.map((kind) => [kind, { type: 'string' }])) as Record<
   ExportFormat,
   { readonly type: 'string' }
@@ -79,7 +79,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     await printHistoryReport(path, file, values);
     return;
   }
-  const { lab, saved, data, lines, hasFailed } = await play({ path, linked, file }, givenSeed, values);
+  const { lab, saved, data, lines, hasFailed } = await playInput({ path, linked, file }, givenSeed, values);
   const { seed } = lab;
   const traceHash = await lab.traceHash();
   if (values.save !== undefined) await writeText(values.save, runText(await captureRun(lab)));
@@ -166,7 +166,7 @@ interface Input {
   readonly file: DetectedFile | undefined;
 }
 
-async function play(
+async function playInput(
   { path, linked, file }: Input,
   givenSeed: number | undefined,
   given: InputOptions,

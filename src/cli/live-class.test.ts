@@ -24,6 +24,7 @@ it('normalises the public address, or explains the expected format', () => {
 });
 
 it('accepts the public origin behind a proxy that rewrites the host, and no other', () => {
-  const from = (origin: string) => isAllowedOrigin({ origin, host: '127.0.0.1:4173' }, 'https://example.edu/db/');
-  expect(['https://example.edu', 'https://other.example.edu'].map(from)).toEqual([true, false]);
+  const isAllowedFrom = (origin: string) =>
+    isAllowedOrigin({ origin, host: '127.0.0.1:4173' }, 'https://example.edu/db/');
+  expect(['https://example.edu', 'https://other.example.edu'].map(isAllowedFrom)).toEqual([true, false]);
 });

@@ -8,7 +8,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import type { MergeReport } from '../analysis/merging/checker/report';
 import { LabError, thrownMessage } from '../base/lab-error';
-import { spawnThread, tsxApi } from './thread';
+import { resolveTsxApi, spawnThread } from './thread';
 
 const ROLE = 'ringside-merge-checker';
 const POLL_MS = 100;
@@ -24,15 +24,18 @@ export interface ModuleJob {
 
 interface ThreadData extends ModuleJob {
   readonly role: typeof ROLE;
-  /** 0 while the module loads. Then it rises before and after each call, so it is even during one. */
+  /**
+   * The call counter: 0 while the module loads. It is then incremented before and after each call, so it is even during
+   * one.
+   */
   readonly calls: Int32Array;
 }
 
 type Reply = { readonly report: MergeReport } | { readonly error: string };
 
-if (workerData?.role === ROLE) void serve(workerData);
+if (workerData?.role === ROLE) void serveCheck(workerData);
 
-async function serve({ input, path, exportName, calls }: ThreadData): Promise<void> {
+async function serveCheck({ input, path, exportName, calls }: ThreadData): Promise<void> {
   const reply = (message: Reply) => parentPort?.postMessage(message);
   // Keeps the thread alive while a promise is pending, so that the timeout reports it.
   parentPort?.on('message', () => {});
@@ -55,7 +58,7 @@ async function importModule(path: string): Promise<object> {
   const file = resolve(path);
   if (!existsSync(file)) throw new LabError('no-file', `${path} cannot be loaded: there is no such file.`);
   const url = pathToFileURL(file).href;
-  const tsx = tsxApi(url) ?? tsxApi(import.meta.url);
+  const tsx = resolveTsxApi(url) ?? resolveTsxApi(import.meta.url);
   try {
     if (tsx !== undefined) {
       createRequire(tsx)('tsx/cjs/api').register();

@@ -58,7 +58,7 @@ export async function serve(folder, port, onPost, { host, isPortFixed, onUpgrade
       throw new Error(`Port ${port} ${bound}. Free it, or choose another one with --port.`);
     if (port !== 0) console.log(`Port ${candidate} ${bound}; trying ${candidate + 1}.`);
   }
-  throw new Error(`No port from ${port} on can be used. Choose another one with --port, such as --port 8080.`);
+  throw new Error(`No port from ${port} upwards is available. Choose another one with --port, such as --port 8080.`);
 }
 
 /** @param {string | undefined} host */
@@ -78,7 +78,7 @@ async function addressesFor(host) {
  * @returns {Promise<{ port: number, close: () => void } | string>} the server, or the reason the port is unavailable
  */
 async function listenOnAllHosts(newServer, hosts, wanted) {
-  if (BROWSER_BLOCKED_PORTS.includes(wanted)) return 'is one that browsers refuse to open';
+  if (BROWSER_BLOCKED_PORTS.includes(wanted)) return 'is blocked by browsers';
   /** @type {import('node:http').Server[]} */
   const servers = [];
   const close = () => {
@@ -101,7 +101,7 @@ async function listenOnAllHosts(newServer, hosts, wanted) {
       if (code === 'EADDRNOTAVAIL') throw new Error(`${host} is not an address of this computer. Use 0.0.0.0 for all.`);
       if (code === 'EACCES' && port >= FIRST_UNPRIVILEGED_PORT) return 'is reserved by the system'; // Windows reserves port ranges
       if (code === 'EACCES')
-        throw new Error(`Port ${port} is for administrators only. Choose one from 1024 on, such as --port 8080.`);
+        throw new Error(`Port ${port} needs administrator rights. Choose port 1024 or higher, such as --port 8080.`);
       throw new Error(`Port ${port} cannot be used (${message}). Choose another one, such as --port 8080.`);
     }
   }

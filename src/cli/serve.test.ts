@@ -63,20 +63,20 @@ test('revalidates the page and caches hashed assets as immutable', async () => {
 });
 
 test("redirects to the page's canonical URL so that relative asset paths resolve", async () => {
-  const target = async (path: string) => {
+  const redirectTarget = async (path: string) => {
     const { status, headers } = await get(path);
     expect(status).toBe(302);
     return new URL(String(headers.location), `http://localhost${path}`).href;
   };
-  expect(await target('/some')).toBe('http://localhost/');
-  expect(await target('/some/deep/view?x=1')).toBe('http://localhost/?x=1');
-  expect(await target('/some/deep/')).toBe('http://localhost/');
-  expect(await target('/a%2Fb/c')).toBe('http://localhost/');
-  expect(await target('/course/week-1?x=1')).toBe('http://localhost/course/week-1/?x=1');
-  expect(await target('/%23run=1a-b_c')).toBe('http://localhost/#run=1a-b_c');
-  expect(await target(`/%23run=1${'a'.repeat(2000)}`)).toBe(`http://localhost/#run=1${'a'.repeat(2000)}`);
-  expect(await target('/index.html/behind')).toBe('http://localhost/');
-  expect(await target('/course/%2523run%253D1abc')).toBe('http://localhost/#run%253D1abc');
+  expect(await redirectTarget('/some')).toBe('http://localhost/');
+  expect(await redirectTarget('/some/deep/view?x=1')).toBe('http://localhost/?x=1');
+  expect(await redirectTarget('/some/deep/')).toBe('http://localhost/');
+  expect(await redirectTarget('/a%2Fb/c')).toBe('http://localhost/');
+  expect(await redirectTarget('/course/week-1?x=1')).toBe('http://localhost/course/week-1/?x=1');
+  expect(await redirectTarget('/%23run=1a-b_c')).toBe('http://localhost/#run=1a-b_c');
+  expect(await redirectTarget(`/%23run=1${'a'.repeat(2000)}`)).toBe(`http://localhost/#run=1${'a'.repeat(2000)}`);
+  expect(await redirectTarget('/index.html/behind')).toBe('http://localhost/');
+  expect(await redirectTarget('/course/%2523run%253D1abc')).toBe('http://localhost/#run%253D1abc');
   expect((await get('/course/week-1/')).body).toBe('<p>another page</p>');
 });
 
@@ -145,15 +145,15 @@ test('serves the page on IPv4 and IPv6 loopback', async () => {
 });
 
 test('skips a port that browsers block', async () => {
-  expect((await serveAnyway(4190)).said[0]).toBe('Port 4190 is one that browsers refuse to open; trying 4191.');
+  expect((await serveAnyway(4190)).said[0]).toBe('Port 4190 is blocked by browsers; trying 4191.');
   // Node's fetch applies the same port blocklist before it connects. This dispatcher never opens a connection.
-  const refuses = (port: number) =>
+  const isPortBlocked = (port: number) =>
     fetch(`http://localhost:${port}/`, { dispatcher: unconnected } as RequestInit).catch(
       (thrown: TypeError) => (thrown.cause as Error).message === 'bad port',
     );
   for (const port of BROWSER_BLOCKED_PORTS) {
-    expect(await refuses(port), String(port)).toBe(true);
-    if (!BROWSER_BLOCKED_PORTS.includes(port + 1)) expect(await refuses(port + 1), String(port + 1)).toBe(false);
+    expect(await isPortBlocked(port), String(port)).toBe(true);
+    if (!BROWSER_BLOCKED_PORTS.includes(port + 1)) expect(await isPortBlocked(port + 1), String(port + 1)).toBe(false);
   }
 });
 
@@ -164,7 +164,7 @@ test('rejects with a readable message when access to the port is denied', async 
   });
   try {
     await expect(serve(parent, 80)).rejects.toThrow(
-      'Port 80 is for administrators only. Choose one from 1024 on, such as --port 8080.',
+      'Port 80 needs administrator rights. Choose port 1024 or higher, such as --port 8080.',
     );
   } finally {
     deny.mockRestore();

@@ -2,7 +2,7 @@
 
 /** How the subcommand was invoked, for messages that suggest a command to run. */
 export interface Invocation {
-  /** For example `ringside-lab swarm`. */
+  /** The command as the user typed it, such as `ringside-lab swarm`. */
   readonly as: string;
   readonly usage: string;
 }

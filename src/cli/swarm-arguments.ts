@@ -39,21 +39,21 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     quorums: { type: 'boolean' } as const,
   };
   const { values } = parseArgs({ args: [...args], options });
-  const reject = (option: string, takes: string): never => {
+  const rejectOption = (option: string, takes: string): never => {
     throw new LabError('bad-arguments', `--${option} takes ${takes}. ${called.usage}`);
   };
   const [, first = '', last = first] = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds ?? DEFAULT_SEEDS) ?? [];
-  if (first === '' || Number(last) < Number(first)) reject('seeds', 'a seed or a range of them, such as 1..200');
+  if (first === '' || Number(last) < Number(first)) rejectOption('seeds', 'a seed or a range of them, such as 1..200');
   const jobs = values.jobs === undefined ? availableParallelism() : wholeNumber(values.jobs);
-  if (!(jobs >= 1 && jobs <= MAX_JOBS)) reject('jobs', `a whole number from 1 to ${MAX_JOBS}`);
+  if (!(jobs >= 1 && jobs <= MAX_JOBS)) rejectOption('jobs', `a whole number from 1 to ${MAX_JOBS}`);
   const operations = wholeNumber(values.operations ?? DEFAULT_OPERATIONS);
-  if (Number.isNaN(operations)) reject('operations', 'a whole number');
+  if (Number.isNaN(operations)) rejectOption('operations', 'a whole number');
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
-  if (values.minutes === '' || !(minutes >= 0)) reject('minutes', 'a number of minutes, such as 0.5');
+  if (values.minutes === '' || !(minutes >= 0)) rejectOption('minutes', 'a number of minutes, such as 0.5');
   const scenario = (['all', ...SCENARIO_NAMES] as const).find((name) => name === values.scenario);
   if (values.scenario !== undefined && (scenario === undefined || values.quorums))
-    reject('scenario', `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums`);
-  const config = values.config === undefined ? undefined : await configFrom(values.config);
+    rejectOption('scenario', `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums`);
+  const config = values.config === undefined ? undefined : await readConfig(values.config);
   return {
     first: Number(first),
     last: values.minutes !== undefined && values.seeds === undefined ? Number.MAX_SAFE_INTEGER : Number(last),
@@ -72,7 +72,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
 /** Parses a non-negative integer; returns NaN for anything else. */
 export const wholeNumber = (text: string): number => (/^\d{1,15}$/.test(text) ? Number(text) : Number.NaN);
 
-async function configFrom(given: string): Promise<SettingsInput> {
+async function readConfig(given: string): Promise<SettingsInput> {
   const isText = given.trimStart().startsWith('{');
   const { value, where } = isText ? parseJsonInput(given, '--config') : parseJsonInput(await readText(given), given);
   const config = value as SettingsInput;

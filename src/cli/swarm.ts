@@ -21,7 +21,7 @@ const MAX_PRINTED_FINDINGS = 3;
 export const run: SubcommandMain = async (args, called) => {
   const given = await parseSwarmArguments(args, called);
   if (given.minimise !== undefined) await minimiseAndWrite(given, given.minimise);
-  else if (given.plan !== undefined) await replay(given.plan, called);
+  else if (given.plan !== undefined) await replayPlanFile(given.plan, called);
   else await runSwarm(given);
 };
 
@@ -76,7 +76,7 @@ function runSeeds(
 }
 
 /** Worker thread entry point: runs each seed it receives and posts the report. */
-function serve(): void {
+function serveSeeds(): void {
   parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData as PlanOptions)));
 }
 
@@ -112,7 +112,7 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
   const file = `swarm-${plan.seed}.json`;
   console.log(planText(smallest)); // print first, so that a failed write cannot lose hours of work
   await writeText(file, planText(smallest));
-  console.log(`From ${plan.steps.length} steps to ${smallest.steps.length}, written to ${file}.`);
+  console.log(`Minimised from ${plan.steps.length} steps to ${smallest.steps.length} and written to ${file}.`);
   printFindings(checkPlan(smallest).findings, 'still', `${given.called.as} --plan ${file}`);
 }
 
@@ -120,7 +120,7 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
 const planText = ({ steps, ...rest }: Plan): string =>
   `${JSON.stringify(rest).slice(0, -1)},"steps":[\n${steps.map((step) => JSON.stringify(step)).join(',\n')}\n]}\n`;
 
-async function replay(path: string, { as }: Invocation): Promise<void> {
+async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
   const { findings, requests, events } = runAndReport(await readPlanFile(path));
   console.log(`${requests} requests, ${events} events`);
   if (findings.length === 0) console.log('No violations found.');
@@ -130,7 +130,7 @@ async function replay(path: string, { as }: Invocation): Promise<void> {
   }
 }
 
-if (!isMainThread) serve();
+if (!isMainThread) serveSeeds();
 
 /** Aggregates the swarm's per-seed results and formats the summary. */
 class SwarmReport {

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker, type WorkerOptions } from 'node:worker_threads';
 
 /** The URL of tsx's ES module API, the only build that can register a loader. Undefined if `from` cannot import tsx. */
-export function tsxApi(from: string): string | undefined {
+export function resolveTsxApi(from: string): string | undefined {
   try {
     return pathToFileURL(createRequire(from).resolve('tsx/esm/api').replace(/cjs$/, 'mjs')).href;
   } catch {
@@ -14,6 +14,6 @@ export function tsxApi(from: string): string | undefined {
 
 export function spawnThread(url: string, options: WorkerOptions): Worker {
   if (!url.endsWith('.ts')) return new Worker(new URL(url), { ...options, execArgv: [] });
-  const source = `import(${JSON.stringify(tsxApi(url))}).then(({ register }) => register() && import(${JSON.stringify(url)}))`;
+  const source = `import(${JSON.stringify(resolveTsxApi(url))}).then(({ register }) => register() && import(${JSON.stringify(url)}))`;
   return new Worker(source, { ...options, execArgv: [], eval: true });
 }

@@ -3,7 +3,7 @@ import type { CartOperation } from '../classroom/client/student-client';
 import { SUGGESTED_ITEMS, seatOf } from '../classroom/wire/cart';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Side } from '../classroom/wire/schemas';
-import { button, create, element, setChildren, setText } from './dom';
+import { createButton, element, newElement, setChildren, setText } from './dom';
 
 interface CartViewProps {
   readonly sides: readonly Side[];
@@ -30,14 +30,14 @@ export function renderCart({ sides, view, isSending, request }: CartViewProps): 
   const conflict = `The cart has ${cart?.siblings} siblings. Your next edit merges them by union.`;
   setText('siblings', (cart?.siblings ?? 0) > 1 ? conflict : '');
   setChildren('suggestions', [], () =>
-    SUGGESTED_ITEMS.map((item) => button(`+ ${item}`, () => request({ op: 'add', item }))),
+    SUGGESTED_ITEMS.map((item) => createButton(`+ ${item}`, () => request({ op: 'add', item }))),
   );
   const itemRow = (item: string, note: string): HTMLElement => {
     const text = state.hidesText && !SUGGESTED_ITEMS.includes(item) ? '(hidden)' : item;
-    const remove = button('Remove', () => request({ op: 'remove', item }));
+    const remove = createButton('Remove', () => request({ op: 'remove', item }));
     remove.setAttribute('aria-label', `Remove ${text}`);
-    const line = create('li');
-    line.append(create('bdi', text), create('small', note), remove);
+    const line = newElement('li');
+    line.append(newElement('bdi', text), newElement('small', note), remove);
     return line;
   };
   setChildren('items', [cart, state.hidesText], () => [

@@ -12,11 +12,11 @@ export function setText(id: string, text: string): void {
   if (element(id).textContent !== text) element(id).textContent = text;
 }
 
-export const create = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, text = ''): HTMLElementTagNameMap[Tag] =>
+export const newElement = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, text = ''): HTMLElementTagNameMap[Tag] =>
   Object.assign(document.createElement(tag), { textContent: text });
 
-export const button = (text: string, onclick: () => void): HTMLButtonElement =>
-  Object.assign(create('button', text), { type: 'button', onclick });
+export const createButton = (text: string, onclick: () => void): HTMLButtonElement =>
+  Object.assign(newElement('button', text), { type: 'button', onclick });
 
 const rendered = new Map<string, string>();
 

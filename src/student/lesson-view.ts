@@ -2,7 +2,7 @@
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Activity, Poll } from '../classroom/wire/schemas';
 import { answerLetter } from '../course/lessons/lesson-text';
-import { button, create, element, setChildren, setText } from './dom';
+import { createButton, element, newElement, setChildren, setText } from './dom';
 
 interface LessonViewProps {
   readonly activity: Extract<Activity, { kind: 'lesson' }>;
@@ -34,13 +34,13 @@ export function renderLesson({ activity, view, isSending, vote }: LessonViewProp
 }
 
 function answerButton({ answers, counts, correct }: Poll, index: number, vote: () => void): HTMLButtonElement {
-  const answer = button(`${answerLetter(index)}. ${answers[index]}`, vote);
+  const answer = createButton(`${answerLetter(index)}. ${answers[index]}`, vote);
   if (counts === undefined) return answer;
   const total = counts.reduce((a, b) => a + b, 0);
   const percent = Math.round((100 * (counts[index] ?? 0)) / Math.max(1, total));
   answer.style.setProperty('--share', `${percent}%`);
   answer.dataset.correct = String(index === correct);
-  answer.append(create('strong', `${index === correct ? '✓ ' : ''}${percent}%`));
+  answer.append(newElement('strong', `${index === correct ? '✓ ' : ''}${percent}%`));
   return answer;
 }
 

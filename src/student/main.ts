@@ -27,7 +27,7 @@ function saveToken(token: string | undefined): void {
   }
 }
 
-const input = (id: string): HTMLInputElement => element(id);
+const inputById = (id: string): HTMLInputElement => element(id);
 
 /** The invitation from the QR code. A token begins with its room's invitation. */
 let invitation = /^#([0-9a-f]{32})$/.exec(window.location.hash)?.[1];
@@ -40,7 +40,7 @@ function connect(credentials: Credentials): void {
     const { status, view } = client ?? {};
     if (view !== undefined) saveToken(view.token);
     if (typeof status === 'object') {
-      // The class of an earlier visit has ended, which is not worth an error.
+      // An earlier visit's class has ended, which does not need an error message.
       const isStale = status.closed === 'ended' && view === undefined && 'token' in credentials && !invitation;
       setText('error', isStale ? '' : REJECTIONS[status.closed]);
       if (status.closed === 'ended') invitation = undefined;
@@ -52,7 +52,7 @@ function connect(credentials: Credentials): void {
   render();
 }
 
-function send(action: Promise<void> | undefined): void {
+function trackAction(action: Promise<void> | undefined): void {
   setText('error', '');
   unacknowledged += 1;
   render();
@@ -64,7 +64,7 @@ function send(action: Promise<void> | undefined): void {
     });
 }
 
-const request = (operation: CartOperation): void => send(client?.request(operation));
+const request = (operation: CartOperation): void => trackAction(client?.request(operation));
 
 let shownVersion = 0;
 
@@ -78,31 +78,31 @@ function render(): void {
   setText('student-name', view?.name ?? '');
   element('join').hidden = client !== undefined;
   element('code-field').hidden = invitation !== undefined;
-  input('code').required = invitation === undefined;
+  inputById('code').required = invitation === undefined;
   for (const kind of ['waiting', 'lesson', 'cart']) element(kind).hidden = activity?.kind !== kind;
   if (view === undefined || activity === undefined) return;
   if (view.state.version !== shownVersion) setText('error', ''); // a rejection applies only to the state that caused it
   shownVersion = view.state.version;
   if (activity.kind === 'cart') renderCart({ sides: activity.sides, view, isSending, request });
   if (activity.kind === 'lesson')
-    renderLesson({ activity, view, isSending, vote: (poll, choice) => send(client?.vote(poll, choice)) });
+    renderLesson({ activity, view, isSending, vote: (poll, choice) => trackAction(client?.vote(poll, choice)) });
 }
 
-input('name').maxLength = MAX_NAME_LENGTH;
-input('item').maxLength = MAX_ITEM_LENGTH;
+inputById('name').maxLength = MAX_NAME_LENGTH;
+inputById('item').maxLength = MAX_ITEM_LENGTH;
 element('join').onsubmit = (event) => {
   event.preventDefault();
-  connect({ code: invitation ?? input('code').value, name: input('name').value });
+  connect({ code: invitation ?? inputById('code').value, name: inputById('name').value });
 };
 element('add').onsubmit = (event) => {
   event.preventDefault();
-  const item = input('item').value.trim();
+  const item = inputById('item').value.trim();
   if (item !== '') request({ op: 'add', item });
-  input('item').value = '';
+  inputById('item').value = '';
 };
 element('refresh').onclick = () => request({ op: 'read' });
 document.addEventListener('visibilitychange', () => void client?.sync());
-window.addEventListener('hashchange', () => window.location.reload()); // another class's QR code
+window.addEventListener('hashchange', () => window.location.reload()); // the user scanned another class's QR code
 
 const token = savedToken();
 if (token?.startsWith(invitation ?? '')) connect({ token });

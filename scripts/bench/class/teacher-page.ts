@@ -2,7 +2,7 @@
 import { chromium } from 'playwright';
 import { startClassProcess } from '../../../src/classroom/testing/class-process';
 import { watchedStudent } from '../../../src/classroom/testing/failover';
-import { classBar, press, startTeaching, waitForText } from '../../browsers/live-class';
+import { classBar, clickButton, startTeaching, waitForText } from '../../browsers/live-class';
 import { pageLaunchOptions } from '../../find-browser.mjs';
 
 export async function measureTeacherPage(command: readonly string[], size: number) {
@@ -13,9 +13,9 @@ export async function measureTeacherPage(command: readonly string[], size: numbe
   const students = Array.from({ length: size }, (_, i) => watchedStudent(server.url, code, `Student ${i}`));
   try {
     await Promise.all(students.map(({ joined }) => joined));
-    for (const button of ['Continue', 'Open the shared cart', 'Split the room']) await press(teacher, button);
+    for (const button of ['Continue', 'Open the shared cart', 'Split the room']) await clickButton(teacher, button);
     await waitForText(classBar(teacher), 'Side A');
-    // A string, because tsx adds helper calls to named functions.
+    // The script is a string, because tsx adds helper calls to named functions.
     await teacher.evaluate(`{
       window.frames_ = [];
       const record = (at) => { window.frames_.push(at); requestAnimationFrame(record); };
@@ -30,7 +30,7 @@ export async function measureTeacherPage(command: readonly string[], size: numbe
     await Promise.all(students.map(({ client, when }) => when(() => client.view?.response !== undefined)));
     const seconds = (performance.now() - start) / 1000;
     const frames = await teacher.evaluate<number[]>('window.frames_');
-    await press(teacher, 'Freeze and heal');
+    await clickButton(teacher, 'Freeze and heal');
     await waitForText(classBar(teacher), 'Split the room');
     const itemsAfterHeal = await teacher.evaluate(async () => {
       await window.ringside?.runFor(20_000);

@@ -14,7 +14,7 @@ import { randomSecret } from '../../../src/classroom/wire/random-secret';
 const ROUNDS = 15;
 
 /** Starts `send` for every student, evenly over `spreadMs`, and returns the latencies. */
-const round = (students: number, spreadMs: number, send: (index: number) => Promise<unknown>): Promise<number[]> =>
+const timeRound = (students: number, spreadMs: number, send: (index: number) => Promise<unknown>): Promise<number[]> =>
   Promise.all(
     Array.from({ length: students }, async (_, index) => {
       if (spreadMs > 0) await sleep((index * spreadMs) / students);
@@ -45,13 +45,13 @@ export async function measureVotes(command: readonly string[], size: number) {
 
   let id = 0;
   let peakMb = 0;
-  const compare = async (spreadMs: number) => {
+  const compareLatencies = async (spreadMs: number) => {
     const p99s = { vote: [] as number[], echo: [] as number[] };
     for (let i = 0; i < ROUNDS; i++) {
       const poll = pollWithId(++id);
       await teacher.publish({ activity: lessonWith(poll) });
       await sleep(400);
-      const votes = await round(size, spreadMs, (index) => {
+      const votes = await timeRound(size, spreadMs, (index) => {
         const counted = deferred();
         awaited.set(`${index}/${poll.id}`, counted.resolve);
         void students[index]?.client.vote(poll.id, index % 3);
@@ -59,7 +59,7 @@ export async function measureVotes(command: readonly string[], size: number) {
       });
       if (teacher.tally(poll).reduce((a, b) => a + b) !== size) throw new Error('The tally is wrong.');
       await sleep(400);
-      const echoes = await round(size, spreadMs, async (index) =>
+      const echoes = await timeRound(size, spreadMs, async (index) =>
         sockets[index]?.emitWithAck('echo', { seq: id, poll: id, choice: index % 3 }),
       );
       p99s.vote.push(quantile(votes, 0.99) ?? 0);
@@ -70,7 +70,7 @@ export async function measureVotes(command: readonly string[], size: number) {
     const worst = Math.max(...p99s.vote).toFixed(1);
     return `p99 ${vote.toFixed(1)} ms (worst round ${worst}), echo ${bare.toFixed(1)} ms, ratio ${(vote / bare).toFixed(2)}`;
   };
-  const results = { 'all at once': await compare(0), 'within one second': await compare(1000) };
+  const results = { 'all at once': await compareLatencies(0), 'within one second': await compareLatencies(1000) };
   for (const client of [teacher, ...sockets, ...students.map((student) => student.client)]) client.close();
   echo.kill();
   await server.kill();

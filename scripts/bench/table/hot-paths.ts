@@ -26,7 +26,7 @@ const ROUNDS = 5;
 const KEYS = 50_000; // larger than either implementation's cache
 
 /** Interleaves the two implementations so that machine noise affects both equally. */
-function compare(calls: number, ours: (call: number) => void, theirs: (call: number) => void) {
+function compareSpeeds(calls: number, ours: (call: number) => void, theirs: (call: number) => void) {
   const nanosecondsPerCall = (work: (call: number) => void): number => {
     const started = cpuSeconds();
     for (let call = 0; call < calls; call++) work(call);
@@ -40,14 +40,14 @@ function compare(calls: number, ours: (call: number) => void, theirs: (call: num
 let sink: unknown;
 
 /** Measures token owner lookup. Key hashing is excluded for both implementations. */
-export function ringLookup(nodes: number, tokensPerNode = 16): HotPath {
+export function benchRingLookup(nodes: number, tokensPerNode = 16): HotPath {
   const ring = createRing(settingsFrom({ nodes, tokensPerNode, n: Math.min(3, nodes) }));
   const names = Object.fromEntries(ring.nodes.map((node) => [node, { vnodes: tokensPerNode }]));
   const hashRing = new HashRing(names, 'md5', { replicas: 1, 'vnode count': tokensPerNode });
   const keys = Array.from({ length: KEYS }, (_, i) => `cart:${i}`);
   const tokens = keys.map(tokenOf);
   const values = keys.map((key) => hashRing.hashValue(key));
-  const times = compare(
+  const times = compareSpeeds(
     KEYS,
     (call) => {
       sink = ring.ownerOf(tokens[call] as bigint);
@@ -59,7 +59,7 @@ export function ringLookup(nodes: number, tokensPerNode = 16): HotPath {
   return { name: 'owner of a token', n: ring.tokens.length, ...times, packageName: 'hashring' };
 }
 
-export function clockComparison(pairs: number): HotPath {
+export function benchClockComparison(pairs: number): HotPath {
   const sampleClock = (step: number): Clock =>
     Array.from({ length: pairs }, (_, i) => ({ actor: `n${i}`, counter: 5 + ((i * step) % 3), timeMs: 0 })).sort(
       (a, b) => (a.actor < b.actor ? -1 : 1),
@@ -71,7 +71,7 @@ export function clockComparison(pairs: number): HotPath {
   ]) as [Clock, Clock][];
   const toCounterObject = (one: Clock) => Object.fromEntries(one.map(({ actor, counter }) => [actor, counter]));
   const theirs = clocks.map(([a, b]) => [toCounterObject(a), toCounterObject(b)] as const);
-  const times = compare(
+  const times = compareSpeeds(
     100_000,
     (call) => {
       const [a, b] = clocks[call & 63] as [Clock, Clock];
@@ -86,12 +86,12 @@ export function clockComparison(pairs: number): HotPath {
 }
 
 /** Measures the cost per write. The root is computed once per batch, because a node needs it only every few seconds. */
-export function merkleUpdate(keyCount: number): HotPath {
+export function benchMerkleUpdate(keyCount: number): HotPath {
   const settings = settingsFrom({ nodes: 3 });
   const ring = createRing(settings);
   const [range] = rangesOf(ring, 3).ofNode(ring.nodes[0] as never);
   const index = new MerkleIndex(settings);
-  const setOf = (counter: number) => ({
+  const versionSetWith = (counter: number) => ({
     clock: [{ actor: 'n1', counter, timeMs: counter }],
     siblings: [{ dot: { actor: 'n1', counter }, digest: `digest ${counter}` }],
   });
@@ -99,10 +99,10 @@ export function merkleUpdate(keyCount: number): HotPath {
   const digest = (text: string): string => hexOf(sha256(utf8(text)));
   const tree = new IMT(([left, right]) => digest(`${left}${right}`), 17, '0', 2, keys.map(digest));
   let counter = 0;
-  const times = compare(
+  const times = compareSpeeds(
     keyCount,
     (call) => {
-      index.put(keys[call] as string, setOf(++counter) as never, 100);
+      index.put(keys[call] as string, versionSetWith(++counter) as never, 100);
       if (call === keyCount - 1 && range !== undefined) sink = index.treeFor(ring, range).tree.hash(0, 0);
     },
     (call) => {

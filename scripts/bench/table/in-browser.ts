@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 import { createAndPut, openPage } from '../page-startup';
 import type { limits } from './limits-page';
-import { loadOnPage } from './load-on-page';
+import { measureLoadOnPage } from './load-on-page';
 import type { Point, Series } from './series';
 
 declare global {
@@ -47,14 +47,14 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
       limitName: 'bare workers',
       goal: { n: 64, value: 3 },
     },
-    ...(await loadOnPage(page, 'workers', { operations, windows })),
-    ...(await loadOnPage(page, 'in-process')),
-    await frameWork(page),
+    ...(await measureLoadOnPage(page, 'workers', { operations, windows })),
+    ...(await measureLoadOnPage(page, 'in-process')),
+    await measureFrameWork(page),
   ];
 }
 
 /** Measures main-thread time per frame during real-time playback. */
-async function frameWork(page: Page): Promise<Series> {
+async function measureFrameWork(page: Page): Promise<Series> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
   const busySeconds = async (): Promise<number> => {
@@ -74,12 +74,12 @@ async function frameWork(page: Page): Promise<Series> {
         new Promise<number>((resolve) => {
           const end = performance.now() + 1000 * seconds;
           let count = 0;
-          const tick = (now: number): void => {
+          const onFrame = (now: number): void => {
             count++;
-            if (now < end) requestAnimationFrame(tick);
+            if (now < end) requestAnimationFrame(onFrame);
             else resolve(count);
           };
-          requestAnimationFrame(tick);
+          requestAnimationFrame(onFrame);
         }),
       FRAME_SECONDS,
     );

@@ -9,7 +9,7 @@ import { create } from '../../../src/lab/node-lab';
 import { prepareBoot } from '../../../src/protocol/boot';
 import { settingsFrom } from '../../../src/protocol/settings';
 import { cpuSeconds } from '../variants';
-import { clockComparison, didWork, type HotPath, merkleUpdate, ringLookup } from './hot-paths';
+import { benchClockComparison, benchMerkleUpdate, benchRingLookup, didWork, type HotPath } from './hot-paths';
 import type { Point, Series } from './series';
 
 interface ManyNodes {
@@ -56,7 +56,7 @@ function runFor(run: ClusterRun, labSeconds: number): number {
 
 const LAB_SECONDS = 2;
 
-function nodesInProcess(): readonly Series[] {
+function measureNodeScaling(): readonly Series[] {
   const runs = [100, 1000, 10_000].map((nodes) => runManyNodes(nodes, LAB_SECONDS));
   const common = { per: 'nodes', better: 'less' } as const;
   return [
@@ -83,7 +83,7 @@ function nodesInProcess(): readonly Series[] {
   ];
 }
 
-function hotPath(per: string, goal: number, runs: readonly HotPath[]): Series {
+function hotPathSeries(per: string, goal: number, runs: readonly HotPath[]): Series {
   const [first] = runs;
   const last = runs.at(-1);
   assert(first !== undefined && last !== undefined && didWork(), 'at least one measurement is required');
@@ -98,7 +98,7 @@ function hotPath(per: string, goal: number, runs: readonly HotPath[]): Series {
   };
 }
 
-async function firstView(): Promise<Series> {
+async function measureFirstView(): Promise<Series> {
   const points: Point[] = [];
   for (const puts of [2000, 20_000]) {
     const lab = await create({}, { seed: 1 });
@@ -123,8 +123,8 @@ const printSeries = (...all: readonly Series[]): void => {
   for (const series of all) console.log(JSON.stringify(series));
 };
 
-printSeries(...nodesInProcess()); // must run first, because it measures process-wide memory
-printSeries(hotPath('tokens', 250, [ringLookup(5), ringLookup(100), ringLookup(10_000)]));
-printSeries(hotPath('pairs', 150, [clockComparison(1), clockComparison(3), clockComparison(10)]));
-printSeries(hotPath('keys', 5000, [merkleUpdate(100), merkleUpdate(1000), merkleUpdate(5000)]));
-printSeries(await firstView());
+printSeries(...measureNodeScaling()); // must run first, because it measures process-wide memory
+printSeries(hotPathSeries('tokens', 250, [benchRingLookup(5), benchRingLookup(100), benchRingLookup(10_000)]));
+printSeries(hotPathSeries('pairs', 150, [benchClockComparison(1), benchClockComparison(3), benchClockComparison(10)]));
+printSeries(hotPathSeries('keys', 5000, [benchMerkleUpdate(100), benchMerkleUpdate(1000), benchMerkleUpdate(5000)]));
+printSeries(await measureFirstView());

@@ -115,13 +115,13 @@ async function databaseRecords(count: number): Promise<number> {
  */
 async function bareWindows(count: number, { writers = 5, peers = 4, bytes = 4096 } = {}): Promise<number> {
   const names = ['a', 'b', 'c', 'd', 'e'];
-  const start = async (name: string): Promise<Worker> => {
+  const startBareNode = async (name: string): Promise<Worker> => {
     const worker = newWorker(BARE_NODE);
     const pairs = names.filter((other) => other !== name).map((other) => [name, other].sort().join());
     await callWorker(worker, { name, pairs });
     return worker;
   };
-  const workers = await Promise.all(names.map(start));
+  const workers = await Promise.all(names.map(startBareNode));
   const started = performance.now();
   for (let window = 0; window < count; window++)
     await Promise.all(

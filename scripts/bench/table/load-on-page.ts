@@ -24,13 +24,17 @@ const WARM_UP_MS = 2000;
 /** The minimum latency of the default links. */
 const WINDOW_MS = 5;
 
-export async function loadOnPage(page: Page, executor: ExecutorName, limits?: LoadLimits): Promise<readonly Series[]> {
+export async function measureLoadOnPage(
+  page: Page,
+  executor: ExecutorName,
+  limits?: LoadLimits,
+): Promise<readonly Series[]> {
   const where = executor === 'workers' ? 'five workers' : 'a simulation in the page';
-  const metricsOnly = await runsOf(page, executor, 'counts', [1, 64, 512]);
-  const traced = await runsOf(page, executor, 'all', [10, 64, 512]);
+  const metricsOnly = await measureRuns(page, executor, 'counts', [1, 64, 512]);
+  const traced = await measureRuns(page, executor, 'all', [10, 64, 512]);
   const operations = withGoal(10_000, seriesOf(`quorum operations, metrics only, ${where}`, metricsOnly, 'operations'));
   const windows = seriesOf('windows of lab time under that load', metricsOnly, 'windows');
-  const framesOf = (runs: readonly Run[], load: string): Series[] => [
+  const frameSeries = (runs: readonly Run[], load: string): Series[] => [
     withGoal(30, seriesOf(`frames, ${load}, ${where}`, runs, 'frames')),
     {
       ...withGoal(100, seriesOf(`longest frame, ${load}, ${where}`, runs, 'worstFrameMs')),
@@ -45,9 +49,9 @@ export async function loadOnPage(page: Page, executor: ExecutorName, limits?: Lo
           withLimit(limits.operations, 'BroadcastChannel in batches, or IndexedDB', operations),
           withLimit(limits.windows, 'bare windows', windows),
         ]),
-    ...framesOf(metricsOnly, 'counted'),
+    ...frameSeries(metricsOnly, 'counted'),
     seriesOf(`quorum operations, fully traced, ${where}`, traced, 'operations'),
-    ...framesOf(traced, 'fully traced'),
+    ...frameSeries(traced, 'fully traced'),
   ];
 }
 
@@ -67,7 +71,7 @@ const withLimit = (limit: number, limitName: string, series: Series): Series => 
   points: series.points.map((point) => ({ ...point, limit })),
 });
 
-async function runsOf(
+async function measureRuns(
   page: Page,
   executor: ExecutorName,
   trace: Plan['trace'],
@@ -105,12 +109,12 @@ async function runInPage({ executor, warmUpMs, ...load }: Plan) {
   const started = performance.now();
   let last = started;
   let isOver = false;
-  const tick = (now: number): void => {
+  const onFrame = (now: number): void => {
     frames.push(now - last);
     last = now;
-    if (!isOver) requestAnimationFrame(tick);
+    if (!isOver) requestAnimationFrame(onFrame);
   };
-  requestAnimationFrame(tick);
+  requestAnimationFrame(onFrame);
   const { requests } = await lab.load(load);
   isOver = true;
   return { requests, seconds: (performance.now() - started) / 1000, frames };

@@ -1,6 +1,6 @@
 // Renders the benchmark results as HTML: each metric plotted against n, with its baseline and goal.
 import { line, scaleLinear, scaleLog } from 'd3';
-import { isReached, numberText, type Point, pointOf, ratioOf, type Series } from './series';
+import { headlinePoint, isGoalReached, numberText, type Point, ratioToLimit, type Series } from './series';
 
 const [WIDTH, HEIGHT, LEFT, BOTTOM] = [360, 200, 56, 24];
 
@@ -22,11 +22,11 @@ export const plotsPage = (all: readonly Series[], machine: string): string => `<
 <h1>Measurements</h1>
 <p>${escapeXml(machine)}</p>
 <p><span style="color:var(--ours)">●</span> measured <span style="color:var(--limit)">○</span> machine limit or best package <span style="color:var(--goal)">◇</span> target</p>
-<main>${all.map(plot).join('')}</main>
+<main>${all.map(plotHtml).join('')}</main>
 </html>
 `;
 
-function plot(series: Series): string {
+function plotHtml(series: Series): string {
   const { name, unit, points, goal, limitName } = series;
   const values = points.flatMap(({ value, limit = value }) => [value, limit]).concat(goal?.value ?? []);
   const counts = points.map(({ n }) => n);
@@ -42,11 +42,11 @@ function plot(series: Series): string {
       .defined((point) => heightOf(point) !== undefined)
       .x(({ n }) => x(n))
       .y((point) => y(heightOf(point) ?? 1))(points) ?? '';
-  const mark = (n: number, value: number, shape: string, ink: string, title: string): string =>
+  const markerSvg = (n: number, value: number, shape: string, ink: string, title: string): string =>
     `<text x="${x(n)}" y="${y(value)}" dy=".35em" text-anchor="middle" fill="var(--${ink})" font-size="15">${shape}<title>${escapeXml(title)}</title></text>`;
   const marks = points.map(({ n, value, limit }) => [
-    limit === undefined ? '' : mark(n, limit, '○', 'limit', `${numberText(limit)} ${limitName}`),
-    mark(n, value, '●', 'ours', `${numberText(value)} ${unit}`),
+    limit === undefined ? '' : markerSvg(n, limit, '○', 'limit', `${numberText(limit)} ${limitName}`),
+    markerSvg(n, value, '●', 'ours', `${numberText(value)} ${unit}`),
   ]);
   return `<figure><figcaption><strong>${escapeXml(name)}</strong>, ${escapeXml(unit)}<small>${escapeXml(seriesNote(series))}</small></figcaption>
 <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escapeXml(`${name}: ${seriesNote(series)}`)}">
@@ -55,20 +55,20 @@ ${counts.map((n) => `<text x="${x(n)}" y="${HEIGHT - 6}" text-anchor="middle">${
 <path d="${pathOf(({ limit }) => limit)}" stroke="var(--limit)" stroke-dasharray="4 3"/>
 <path d="${pathOf(({ value }) => value)}" stroke="var(--ours)"/>
 ${marks.flat().join('')}
-${goal === undefined ? '' : mark(goal.n, goal.value, '◇', 'goal', `target: ${numberText(goal.value)} ${unit}`)}
+${goal === undefined ? '' : markerSvg(goal.n, goal.value, '◇', 'goal', `target: ${numberText(goal.value)} ${unit}`)}
 </svg></figure>`;
 }
 
 function seriesNote(series: Series): string {
-  const point = pointOf(series);
+  const point = headlinePoint(series);
   if (point === undefined) return '';
   const { per, unit, goal, limitName, better } = series;
-  const ratio = ratioOf(series, point);
+  const ratio = ratioToLimit(series, point);
   return [
     `${numberText(point.value)} ${unit} with ${numberText(point.n)} ${per}`,
     ...(goal === undefined
       ? []
-      : [`target ${numberText(goal.value)}: ${isReached(series, point.value) ? 'reached' : 'missed'}`]),
+      : [`target ${numberText(goal.value)}: ${isGoalReached(series, point.value) ? 'reached' : 'missed'}`]),
     ...(ratio === undefined ? [] : [`${numberText(ratio)}× ${better === 'less' ? '' : 'below '}${limitName}`]),
   ].join('; ');
 }

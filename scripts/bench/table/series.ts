@@ -20,14 +20,14 @@ export interface Series {
 }
 
 /** Returns how many times worse the value is than the baseline; 1 means equal. */
-export const ratioOf = ({ better }: Series, { value, limit }: Point): number | undefined =>
+export const ratioToLimit = ({ better }: Series, { value, limit }: Point): number | undefined =>
   limit === undefined ? undefined : better === 'less' ? value / limit : limit / value;
 
-export const isReached = ({ better, goal }: Series, value: number): boolean | undefined =>
+export const isGoalReached = ({ better, goal }: Series, value: number): boolean | undefined =>
   goal === undefined ? undefined : better === 'less' ? value <= goal.value : value >= goal.value;
 
 /** Returns the point at the goal's n, or else the point with the largest n. */
-export const pointOf = ({ points, goal }: Series): Point | undefined =>
+export const headlinePoint = ({ points, goal }: Series): Point | undefined =>
   points.find(({ n }) => n === goal?.n) ?? points.at(-1);
 
 export const numberText = (value: number): string =>
@@ -35,11 +35,11 @@ export const numberText = (value: number): string =>
 
 export function tableText(all: readonly Series[]): string {
   const rows = all.flatMap((series) => {
-    const point = pointOf(series);
+    const point = headlinePoint(series);
     if (point === undefined) return [];
     const { name, per, unit, goal, limitName } = series;
-    const reached = isReached(series, point.value);
-    const ratio = ratioOf(series, point);
+    const reached = isGoalReached(series, point.value);
+    const ratio = ratioToLimit(series, point);
     return [
       [
         `${name}, ${point.n.toLocaleString('en')} ${per}`,

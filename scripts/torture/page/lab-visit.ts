@@ -20,7 +20,7 @@ export async function visitLab(again: boolean): Promise<readonly string[]> {
     await visit.lab.start('n3');
     await visit.waitUntil('n3 is shown live', () => visit.countElements('[data-state=live]') === NODES);
     await visit.expectValues('kept', ['one'], 'n3');
-    await visit.putByHand('typed', 'by hand');
+    await visit.putThroughForm('typed', 'by hand');
     await visit.load();
   }
   await visit.expectValues('kept', ['one']);
@@ -65,7 +65,7 @@ class Visit {
   }
 
   /** Submits a put through the client form and waits for the UI to show success. */
-  async putByHand(key: string, value: string): Promise<void> {
+  async putThroughForm(key: string, value: string): Promise<void> {
     const form = this.#document.querySelector('form[aria-label=Client]');
     const [keyField, valueField] = form?.querySelectorAll<HTMLInputElement>('input, textarea') ?? [];
     const button = [...(form?.querySelectorAll('button') ?? [])].find(

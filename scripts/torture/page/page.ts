@@ -9,7 +9,7 @@ import { visitLab } from './lab-visit';
 import { RemoteEngine } from './remote-engine';
 import type { MessageBatch, PageMessage, PageTask } from './task';
 
-/** Only catches hangs; a busy machine can be ten times slower. */
+/** This timeout only catches hangs; a busy machine can be ten times slower. */
 const TIMEOUT_MS = 600_000;
 const POLL_INTERVAL_MS = 20;
 

@@ -42,13 +42,13 @@ export class RemoteEngine {
     this.#engine = await openEngine(disk, { memtableBytes: this.memtableBytes, onEvent });
   }
 
-  /** Writes one after the other, each acknowledged before the next. */
+  /** Writes values sequentially, waiting for each acknowledgement. */
   async fill({ writes, valueBytes }: FillSpec): Promise<FillResult> {
     for (let i = 0; i < writes; i++) {
       this.#events = [];
       const n = this.#next++;
       const [key, value] = [`key ${n % KEYS}`, `${n} ${randomText(valueBytes)}`];
-      const code = await codeOf(async () => {
+      const code = await errorCodeOf(async () => {
         await this.#here.append([{ key: utf8(key), value: utf8(value) }]);
         await this.#here.commit();
       });
@@ -63,12 +63,12 @@ export class RemoteEngine {
 
   /** Attempts a write. Returns its error code, or undefined on success. */
   writeErrorCode(): Promise<string | undefined> {
-    return codeOf(() => this.#here.append([{ key: utf8('refused'), value: utf8('') }]));
+    return errorCodeOf(() => this.#here.append([{ key: utf8('refused'), value: utf8('') }]));
   }
 
   /** Commits pending writes. Returns the error code, or undefined on success. */
   commit(): Promise<string | undefined> {
-    return codeOf(() => this.#here.commit());
+    return errorCodeOf(() => this.#here.commit());
   }
 
   /**
@@ -97,7 +97,7 @@ const randomText = (bytes: number): string =>
     byte.toString(16).padStart(2, '0'),
   ).join('');
 
-async function codeOf(run: () => unknown): Promise<string | undefined> {
+async function errorCodeOf(run: () => unknown): Promise<string | undefined> {
   try {
     await run();
     return undefined;

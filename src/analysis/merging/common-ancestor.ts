@@ -7,7 +7,7 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
 import { commonAncestors } from '../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../trace/views/views';
-import { type MergeOrder, mergeInOrder, ordersOf, threeWay } from './merge-order';
+import { type MergeOrder, mergeInOrder, mergeOrders, threeWay } from './merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */
@@ -30,16 +30,16 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
   const key = read === undefined ? undefined : versions.get(read.key);
   const ids = read?.siblings?.map(({ dot }) => versionId(dot)) ?? [];
   if (key === undefined || ids.length < 2) return undefined;
-  const base = baseOf(lab, key, ids);
-  const orders = ordersOf(ids.length).map((order) =>
-    orderOf(
+  const base = findCommonAncestor(lab, key, ids);
+  const orders = mergeOrders(ids.length).map((order) =>
+    findMergeOrder(
       lab,
       key,
       order.map((i) => ids[i] as string),
     ),
   );
   const [first] = orders;
-  if (base === undefined || first === undefined || !orders.every(isKnown)) return undefined;
+  if (base === undefined || first === undefined || !orders.every(isKnownOrder)) return undefined;
   const together = mergeInOrder(first, threeWay);
   const latest = ids
     .flatMap((id) => key.versions.get(id) ?? [])
@@ -52,19 +52,24 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
   };
 }
 
-const isKnown = (order: MergeOrder | undefined): order is MergeOrder => order !== undefined;
+const isKnownOrder = (order: MergeOrder | undefined): order is MergeOrder => order !== undefined;
 
-function orderOf(lab: ObservableLab, key: KeyView, ids: readonly string[]): MergeOrder | undefined {
+function findMergeOrder(lab: ObservableLab, key: KeyView, ids: readonly string[]): MergeOrder | undefined {
   const [first, ...others] = ids.map((id) => writtenValueOf(lab, key.versions.get(id)));
   const rest = others.flatMap((sibling, i) => {
-    const base = baseOf(lab, key, ids.slice(0, i + 1), ids[i + 1]);
+    const base = findCommonAncestor(lab, key, ids.slice(0, i + 1), ids[i + 1]);
     return sibling === undefined || base === undefined ? [] : { base: base.part, sibling: sibling.part };
   });
   return first === undefined || rest.length < others.length ? undefined : { first: first.part, rest };
 }
 
 /** Returns the common ancestor of `ids` or, given `next`, of `next` and the merge of `ids`. */
-function baseOf(lab: ObservableLab, key: KeyView, ids: readonly string[], next?: string): WrittenValue | undefined {
+function findCommonAncestor(
+  lab: ObservableLab,
+  key: KeyView,
+  ids: readonly string[],
+  next?: string,
+): WrittenValue | undefined {
   const sides = next === undefined ? ids.map((id) => [id]) : [ids, [next]];
   const [ancestor, ...more] = commonAncestors(sides, key.versions);
   if (more.length > 0) return undefined;

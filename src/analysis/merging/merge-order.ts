@@ -9,7 +9,7 @@ export interface MergeOrder {
 }
 
 /** Every rotation and its reverse, which for up to three siblings is every permutation. */
-export function ordersOf(count: number): readonly (readonly number[])[] {
+export function mergeOrders(count: number): readonly (readonly number[])[] {
   const rotations = Array.from({ length: count }, (_, by) =>
     Array.from({ length: count }, (_unused, i) => (i + by) % count),
   );
@@ -19,7 +19,7 @@ export function ordersOf(count: number): readonly (readonly number[])[] {
 
 /** Applies to siblings that all have the same base. */
 export const ordersWithBase = ({ base, siblings }: Conflict): readonly MergeOrder[] =>
-  ordersOf(siblings.length).map((order) => {
+  mergeOrders(siblings.length).map((order) => {
     const [first, ...others] = order.map((i) => siblings[i]);
     return { first, rest: others.map((sibling) => ({ base, sibling })) };
   });

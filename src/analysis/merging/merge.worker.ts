@@ -3,7 +3,7 @@ import { serveWorker } from '../../lab/workers/worker-rpc';
 import { compileCustomMerge, consoleOutput } from '../../sandbox/merge-function';
 import type { MergeCheckInput } from './checker/check-input';
 import { runMergeCheck } from './checker/check-merge';
-import { type Preview, type PreviewRequest, previewOf } from './preview';
+import { buildPreview, type Preview, type PreviewRequest } from './preview';
 
 const api = {
   /** Calls `onStart` once the sandbox has loaded, just before the function runs. */
@@ -12,7 +12,7 @@ const api = {
     await onStart();
     const [order] = orders;
     const logs = await consoleOutput(text, order?.rest[0]?.base, [order?.first, order?.rest[0]?.sibling]);
-    return { ...previewOf(merge, orders, root), logs };
+    return { ...buildPreview(merge, orders, root), logs };
   },
   check: (input: MergeCheckInput, onProgress: (fraction: number) => void) => runMergeCheck(input, { onProgress }),
 };

@@ -133,11 +133,11 @@ const removableMergeCode = (merge: string, policy?: RemovalPolicy): string =>
   `${policy === 'update-wins' ? 'updateWins' : 'removeWins'}(${merge})`;
 
 function nullableMergeCode(field: Field, values: readonly OptionalJson[], indent: string): string {
-  const merge = mergeOf(field, indent);
+  const merge = mergeCode(field, indent);
   return merge !== 'register' && (field.spec.nullable || values.includes(null)) ? `removeWins(${merge}, null)` : merge;
 }
 
-function rankOf({ spec, samples }: Field, value: string): string {
+function rankCode({ spec, samples }: Field, value: string): string {
   if (spec.values !== undefined) return `${JSON.stringify(spec.values)}.indexOf(${value})`;
   if (samples.some(isHlc)) {
     const parts = hlcFields(samples[0])?.map((name) => `${value}[${JSON.stringify(name)}]`);
@@ -147,7 +147,7 @@ function rankOf({ spec, samples }: Field, value: string): string {
   return samples.some((one) => / /.test(String(one))) ? `parseTime(${value})` : `Date.parse(${value})`;
 }
 
-function mergeOf(field: Field, indent: string): string {
+function mergeCode(field: Field, indent: string): string {
   const { spec, samples, children, item } = field;
   const entries = samples.map((sample) => entriesOf(spec, sample));
   const mergeItem =
@@ -180,9 +180,9 @@ function mergeOf(field: Field, indent: string): string {
     case 'min':
     case 'version':
     case 'timestamp':
-      return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${rankOf(field, 'value')})`;
+      return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${rankCode(field, 'value')})`;
     case 'lww':
-      return `greatest((item) => ${rankOf(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
+      return `greatest((item) => ${rankCode(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
     case 'map':
       return `record({}, ${mergeItem})`;
     case 'set':
@@ -205,7 +205,7 @@ function mergeOf(field: Field, indent: string): string {
         const path = spec.by?.includes('*') ? clockPath(field, name) : undefined;
         if (path === undefined) return [];
         const clock = fieldAt(field, path) ?? fieldAt(field, spec.by?.slice(0, -2) ?? '')?.item ?? field;
-        return `${indent}  ${JSON.stringify(name)}: (item) => ${accessorCode(path)} && ${rankOf(clock, accessorCode(path))},\n`;
+        return `${indent}  ${JSON.stringify(name)}: (item) => ${accessorCode(path)} && ${rankCode(clock, accessorCode(path))},\n`;
       });
       return ranks.length === 0 ? merge : `laterFields({\n${ranks.join('')}${indent}}, ${merge})`;
     }

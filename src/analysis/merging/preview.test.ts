@@ -6,10 +6,10 @@ import { mergeInOrder, ordersWithBase, threeWay } from './merge-order';
 import type { Conflict } from './model/field';
 import { resolveModel } from './model/resolve-model';
 import { templateFor } from './model-template';
-import { previewOf } from './preview';
+import { buildPreview } from './preview';
 
 const preview = async (text: string, conflict: Conflict = { base: undefined, siblings: [1, 2] }) =>
-  previewOf(await compileCustomMerge(text), ordersWithBase(conflict), resolveModel(conflict, {}));
+  buildPreview(await compileCustomMerge(text), ordersWithBase(conflict), resolveModel(conflict, {}));
 
 it.each<[string, OptionalJson]>([
   [

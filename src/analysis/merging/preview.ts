@@ -18,7 +18,7 @@ export interface Preview {
   readonly logs?: readonly string[];
 }
 
-export function previewOf(merge: CustomMerge, orders: readonly MergeOrder[], root: Field): Preview {
+export function buildPreview(merge: CustomMerge, orders: readonly MergeOrder[], root: Field): Preview {
   const [result, ...others] = orders.map((order) => mergeInOrder(order, merge));
   const [order] = orders;
   if (result === undefined || order === undefined) throw new Error('broken invariant: there are siblings to merge');

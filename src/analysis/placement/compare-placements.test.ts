@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { comparePlacements, type PlacementStats } from './compare-placements';
 import type { PlacementStart, PlacementStep } from './hypothetical-cluster';
 
-function moved(start: PlacementStart, ...steps: PlacementStep[]): Record<string, number> {
+function movedKeysByPlacement(start: PlacementStart, ...steps: PlacementStep[]): Record<string, number> {
   const { placements, keyCount } = comparePlacements(start, steps);
   return Object.fromEntries(placements.map((each) => [each.placement, each.moved / keyCount]));
 }
@@ -21,7 +21,7 @@ describe('comparePlacements', () => {
   });
 
   it('moves four of five keys under modulo when a fifth node joins, and about one of five on an even ring', () => {
-    const shares = moved({ nodes: 4, keys: 2000, tokensPerNode: 256 }, { do: 'add' });
+    const shares = movedKeysByPlacement({ nodes: 4, keys: 2000, tokensPerNode: 256 }, { do: 'add' });
     expect(shares.modulo).toBeCloseTo(0.8, 1);
     expect(shares['virtual-nodes']).toBeCloseTo(0.2, 1);
     expect(shares['equal-partitions']).toBeCloseTo(0.2, 1);
@@ -61,12 +61,12 @@ describe('comparePlacements', () => {
   });
 
   it('a change in token count affects only virtual nodes, and dropping the step undoes it', () => {
-    expect(moved({ nodes: 3, tokensPerNode: 1 }, { do: 'tokens', perNode: 16 })).toMatchObject({
+    expect(movedKeysByPlacement({ nodes: 3, tokensPerNode: 1 }, { do: 'tokens', perNode: 16 })).toMatchObject({
       modulo: 0,
       'consistent-hash': 0,
       'virtual-nodes': expect.toSatisfy((share: number) => share > 0.1),
       'equal-partitions': 0,
     });
-    expect(Object.values(moved({ nodes: 3 }))).toEqual([0, 0, 0, 0]);
+    expect(Object.values(movedKeysByPlacement({ nodes: 3 }))).toEqual([0, 0, 0, 0]);
   });
 });

@@ -49,27 +49,27 @@ const DEFAULT_KEY_COUNT = 600;
 export function comparePlacements(start: PlacementStart, steps: readonly PlacementStep[]): PlacementComparison {
   const cluster = buildHypotheticalCluster(start, steps);
   const before = buildHypotheticalCluster(start, steps.slice(0, -1));
-  const tokens = keysOf(start).map(tokenOf);
+  const tokens = sampleKeys(start).map(tokenOf);
   return {
     cluster,
     keyCount: tokens.length,
-    placements: PLACEMENTS.map((placement) => statsOf(placement, before, cluster, tokens)),
+    placements: PLACEMENTS.map((placement) => placementStats(placement, before, cluster, tokens)),
   };
 }
 
-function keysOf({ keys = DEFAULT_KEY_COUNT }: PlacementStart): readonly string[] {
+function sampleKeys({ keys = DEFAULT_KEY_COUNT }: PlacementStart): readonly string[] {
   if (typeof keys !== 'number') return keys.slice(0, MAX_PLACED_KEYS);
   return Array.from({ length: Math.min(keys, MAX_PLACED_KEYS) }, (_, i) => `key-${i + 1}`);
 }
 
-function statsOf(
+function placementStats(
   placement: PlacementName,
   before: HypotheticalCluster,
   { members, ...cluster }: HypotheticalCluster,
   tokens: readonly bigint[],
 ): PlacementStats {
-  const old = ringOf(placement, before);
-  const ring = ringOf(placement, { members, ...cluster });
+  const old = hypotheticalRing(placement, before);
+  const ring = hypotheticalRing(placement, { members, ...cluster });
   const counts = new Map<NodeId, number>();
   const keys = tokens.map((token) => {
     const owner = ring.ownerOf(token);
@@ -77,13 +77,15 @@ function statsOf(
     return { token, owner, moved: old.ownerOf(token) !== owner };
   });
   const loads = members.map(({ id, capacity }) => ({ node: id, capacity, keys: counts.get(id) ?? 0 }));
-  return { placement, ring, keys, moved: keys.filter(({ moved }) => moved).length, loads, peak: peakOf(loads) };
+  return { placement, ring, keys, moved: keys.filter(({ moved }) => moved).length, loads, peak: peakLoadRatio(loads) };
 }
 
-const ringOf = (placement: PlacementName, { first, changes, tokensPerNode, partitions }: HypotheticalCluster): Ring =>
-  createRing({ nodes: first, placement, tokensPerNode, partitions }, changes);
+const hypotheticalRing = (
+  placement: PlacementName,
+  { first, changes, tokensPerNode, partitions }: HypotheticalCluster,
+): Ring => createRing({ nodes: first, placement, tokensPerNode, partitions }, changes);
 
-function peakOf(loads: readonly NodeLoad[]): number {
+function peakLoadRatio(loads: readonly NodeLoad[]): number {
   const keys = loads.reduce((sum, load) => sum + load.keys, 0);
   const capacity = loads.reduce((sum, load) => sum + load.capacity, 0);
   return keys === 0 ? 0 : Math.max(...loads.map((load) => load.keys / load.capacity)) / (keys / capacity);

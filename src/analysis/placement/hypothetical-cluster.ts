@@ -10,7 +10,7 @@ interface GivenNode {
 }
 
 export interface PlacementStart {
-  /** How many nodes, or their names and capacities. */
+  /** The number of nodes, or their names and capacities. */
   readonly nodes?: number | readonly GivenNode[];
   readonly tokensPerNode?: number;
   readonly partitions?: number;
@@ -19,7 +19,7 @@ export interface PlacementStart {
 }
 
 export type PlacementStep =
-  /** Without an `id` it gets the next free name. */
+  /** Without an `id`, the new node gets the next free name. */
   | { readonly do: 'add'; readonly id?: string; readonly capacity?: number }
   | { readonly do: 'remove'; readonly node: string }
   /** Replaces the node with one of a different capacity. */
@@ -45,7 +45,7 @@ export function buildHypotheticalCluster(start: PlacementStart, steps: readonly 
   const { nodes = 5, tokensPerNode = 16, partitions = 64 } = start;
   const given: readonly GivenNode[] =
     typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => ({ id: `n${i + 1}` })) : nodes;
-  const first = given.slice(0, MAX_HYPOTHETICAL_NODES).map(({ id, capacity }) => member(id, capacity));
+  const first = given.slice(0, MAX_HYPOTHETICAL_NODES).map(({ id, capacity }) => newMember(id, capacity));
   const everyNode = first.map(({ id }) => id);
   const cluster = { first, changes: [], members: first, everyNode, tokensPerNode, partitions };
   return withEnoughRanges(steps.reduce(applyStep, cluster));
@@ -59,13 +59,13 @@ function withEnoughRanges(cluster: HypotheticalCluster): HypotheticalCluster {
   return { ...cluster, partitions };
 }
 
-const member = (id: string, capacity = 1): NodeSettings => ({ id: nodeId(id), capacity, rack: undefined });
+const newMember = (id: string, capacity = 1): NodeSettings => ({ id: nodeId(id), capacity, rack: undefined });
 
 function applyStep(cluster: HypotheticalCluster, step: PlacementStep): HypotheticalCluster {
   const { changes, members, everyNode } = cluster;
   switch (step.do) {
     case 'add': {
-      const newcomer = member(step.id ?? nextName(everyNode), step.capacity);
+      const newcomer = newMember(step.id ?? nextNodeName(everyNode), step.capacity);
       return {
         ...cluster,
         changes: [...changes, { kind: 'add', member: newcomer }],
@@ -80,7 +80,7 @@ function applyStep(cluster: HypotheticalCluster, step: PlacementStep): Hypotheti
         members: members.filter(({ id }) => id !== step.node),
       };
     case 'weigh': {
-      const changed = member(step.node, step.capacity);
+      const changed = newMember(step.node, step.capacity);
       return {
         ...cluster,
         changes: [...changes, { kind: 'replace', node: changed.id, member: changed }],
@@ -94,7 +94,7 @@ function applyStep(cluster: HypotheticalCluster, step: PlacementStep): Hypotheti
   }
 }
 
-function nextName(everyNode: readonly string[]): string {
+function nextNodeName(everyNode: readonly string[]): string {
   let number = everyNode.length + 1;
   while (everyNode.includes(`n${number}`)) number++;
   return `n${number}`;

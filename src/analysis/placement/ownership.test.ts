@@ -4,14 +4,14 @@ import { createRing } from '../../protocol/ring/ring';
 import { settingsFrom } from '../../protocol/settings';
 import { ownershipOf } from './ownership';
 
-const up = (): boolean => true;
+const alwaysUp = (): boolean => true;
 
 describe('range ownership', () => {
   it('names the token that ends the range, and its node as the owner', () => {
     const settings = settingsFrom({});
     const ring = createRing(settings);
     const token = ring.tokenOf('cart');
-    const { nextToken, owners, absent } = ownershipOf(settings, [], ring.arcOf(token), up);
+    const { nextToken, owners, absent } = ownershipOf(settings, [], ring.arcOf(token), alwaysUp);
     expect(owners).toEqual(ring.preference(token, 3));
     expect(nextToken >= token).toBe(true);
     expect(ring.tokens.some((each) => each.token >= token && each.token < nextToken)).toBe(false);
@@ -22,7 +22,7 @@ describe('range ownership', () => {
     const racks = ['east', 'east', 'west', 'north'];
     const settings = settingsFrom({ nodes: racks.map((rack, i) => ({ id: `n${i + 1}`, rack })), tokensPerNode: 64 });
     const ring = createRing(settings);
-    const all = ring.tokens.map((_, range) => ownershipOf(settings, [], range, up));
+    const all = ring.tokens.map((_, range) => ownershipOf(settings, [], range, alwaysUp));
     const passed = all.flatMap((each) => each.passedOver);
     expect(passed.some(({ node, hasCopy, rack }) => node === hasCopy && rack === undefined)).toBe(true);
     const byRack = passed.filter(({ node, hasCopy }) => node !== hasCopy);

@@ -21,7 +21,7 @@ const DETECTORS: Readonly<Record<Exclude<Anomaly, 'broken-promise'>, (request: R
 
 export interface Occurrence {
   readonly at: LabTime;
-  /** Undefined when no single request shows it. */
+  /** The request that shows the anomaly; undefined if no single request does. */
   readonly request: RequestId | undefined;
 }
 

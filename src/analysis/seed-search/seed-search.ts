@@ -80,16 +80,16 @@ function randomFault(random: RandomStream, nodes: readonly NodeId[]): Command {
     case 1:
       return { kind: 'Start', node };
     case 2:
-      return { kind: 'Heal', links: linksAround(nodes, nodes) };
+      return { kind: 'Heal', links: linksToOtherNodes(nodes, nodes) };
     case 3:
-      return { kind: 'Cut', links: linksAround(nodes, [node]) };
+      return { kind: 'Cut', links: linksToOtherNodes(nodes, [node]) };
     default:
-      return { kind: 'Cut', links: linksAround(nodes, random.sample(nodes, Math.floor(nodes.length / 2))) };
+      return { kind: 'Cut', links: linksToOtherNodes(nodes, random.sample(nodes, Math.floor(nodes.length / 2))) };
   }
 }
 
 /** Returns both directions of every link between `some` and the rest, or all links if `some` is every node. */
-const linksAround = (nodes: readonly NodeId[], some: readonly NodeId[]): Link[] =>
+const linksToOtherNodes = (nodes: readonly NodeId[], some: readonly NodeId[]): Link[] =>
   nodes
     .flatMap((from) => nodes.map((to) => ({ from, to })))
     .filter(

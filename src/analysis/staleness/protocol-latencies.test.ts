@@ -24,24 +24,24 @@ interface Measured {
 async function measure(settings: SettingsInput, seed: number): Promise<readonly Measured[]> {
   const lab = await create({ nodes: NODES, readRepair: false, antiEntropy: false, ...settings }, { seed });
   const random = randomStream(seed, 'staleness experiment');
-  const via = (): string => `n${random.integer(1, NODES)}`;
+  const randomNode = (): string => `n${random.integer(1, NODES)}`;
   const writer = lab.client('writer'); // a named client resumes as soon as W replicas acknowledge
   const pairs: { readonly put: string; readonly get: string; readonly isStale: boolean }[] = [];
   for (let i = 0; i < PAIRS; i++) {
-    const put = await writer.put(`key ${i}`, i, { via: via() });
+    const put = await writer.put(`key ${i}`, i, { via: randomNode() });
     if (random.chance(0.5)) await lab.runFor(random.integer(1, 8));
-    const get = await lab.get(`key ${i}`, { via: via() });
+    const get = await lab.get(`key ${i}`, { via: randomNode() });
     pairs.push({ put: put.request, get: get.request, isStale: get.siblings?.length === 0 });
   }
   const events = lab.events();
   await lab.close();
   const received = timesOf(events, 'RequestReceived');
   const answered = timesOf(events, 'RequestAnswered');
-  const span = (from = 0, to = 0): number => (to - from) / 1000;
+  const elapsedMs = (from = 0, to = 0): number => (to - from) / 1000;
   return pairs.map(({ put, get, isStale }) => ({
-    writeMs: span(received.get(put), answered.get(put)),
-    readMs: span(received.get(get), answered.get(get)),
-    betweenMs: span(answered.get(put), received.get(get)),
+    writeMs: elapsedMs(received.get(put), answered.get(put)),
+    readMs: elapsedMs(received.get(get), answered.get(get)),
+    betweenMs: elapsedMs(answered.get(put), received.get(get)),
     isStale,
   }));
 }
@@ -69,14 +69,14 @@ it.each<[string, SettingsInput & { r: number; w: number }]>([
   await lab.close();
   const stale = measured.filter(({ isStale }) => isStale).length;
   const predicted = measured.reduce((sum, { betweenMs }) => sum + 1 - shareWithin(freshAfterMs, betweenMs), 0);
-  expect(stale / predicted).toSatisfy(near);
+  expect(stale / predicted).toSatisfy(isNearOne);
   for (const [list, all] of [
     [measured.map((one) => one.writeMs), writeMs],
     [measured.map((one) => one.readMs), readMs],
   ] as const) {
-    expect(mean(list) / mean(all)).toSatisfy(near);
-    expect(quantile(Float64Array.from(list).sort(), 0.95) / quantile(all, 0.95)).toSatisfy(near);
+    expect(mean(list) / mean(all)).toSatisfy(isNearOne);
+    expect(quantile(Float64Array.from(list).sort(), 0.95) / quantile(all, 0.95)).toSatisfy(isNearOne);
   }
 });
 
-const near = (ratio: number): boolean => Math.abs(ratio - 1) < 0.15;
+const isNearOne = (ratio: number): boolean => Math.abs(ratio - 1) < 0.15;

@@ -28,7 +28,7 @@ interface Vectors {
 }
 
 /** A Pareto body with an exponential tail, as the paper fits its latencies. */
-function draw({ p_pareto, xm, alpha, exp_lambda }: Fit, random: RandomStream): number {
+function sampleLatency({ p_pareto, xm, alpha, exp_lambda }: Fit, random: RandomStream): number {
   const rest = random.integer(1, 2 ** 30) / 2 ** 30;
   return random.chance(p_pareto) ? xm * rest ** (-1 / alpha) : -Math.log(rest) / exp_lambda;
 }
@@ -37,12 +37,12 @@ function simulate(write: Fit, other: Fit): ReadsAfterWrites {
   const random = randomStream(1, 'wars');
   return new ReadsAfterWrites(N, TRIALS, ({ shown, acknowledged, asked, answered }) => {
     for (let i = 0; i < N; i++) {
-      const arrival = draw(write, random);
-      const question = draw(other, random);
+      const arrival = sampleLatency(write, random);
+      const question = sampleLatency(other, random);
       shown[i] = arrival;
-      acknowledged[i] = arrival + draw(other, random);
+      acknowledged[i] = arrival + sampleLatency(other, random);
       asked[i] = question;
-      answered[i] = question + draw(other, random);
+      answered[i] = question + sampleLatency(other, random);
     }
   });
 }

@@ -4,7 +4,7 @@ import { ringOf } from '../../lab/settings/ring-queries';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { predictAvailability } from './partition-availability';
 
-function partitioned(given: SettingsInput, apart: readonly string[]) {
+function predictPartition(given: SettingsInput, apart: readonly string[]) {
   const settings = settingsFrom(given);
   const nodes = settings.nodes.map(({ id }) => id);
   const cut = nodes.flatMap((from) =>
@@ -15,7 +15,7 @@ function partitioned(given: SettingsInput, apart: readonly string[]) {
 
 describe('availability on each side of a partition', () => {
   it('lets only the side with a majority of a key’s replicas answer under cp', () => {
-    const { sides, writtenApart } = partitioned({ consistency: 'cp' }, ['n1', 'n2']);
+    const { sides, writtenApart } = predictPartition({ consistency: 'cp' }, ['n1', 'n2']);
     expect(sides.map(({ nodes }) => nodes.length)).toEqual([3, 2]);
     expect(writtenApart).toBe(0);
     for (const { groups } of sides) {
@@ -29,8 +29,8 @@ describe('availability on each side of a partition', () => {
   });
 
   it('reports that both sides can write every key under ap if each has W nodes', () => {
-    expect(partitioned({}, ['n1', 'n2']).writtenApart).toBeCloseTo(1);
-    expect(partitioned({}, ['n1']).writtenApart).toBe(0);
+    expect(predictPartition({}, ['n1', 'n2']).writtenApart).toBeCloseTo(1);
+    expect(predictPartition({}, ['n1']).writtenApart).toBe(0);
   });
 
   it('keeps indirectly connected nodes on the same side', () => {

@@ -10,7 +10,7 @@ import type { Settings } from '../../protocol/settings';
 
 export interface Faults {
   readonly down: ReadonlySet<NodeId>;
-  /** Directions that are cut, `n1>n2`. */
+  /** The link directions that are cut, such as `n1>n2`. */
   readonly cut: ReadonlySet<string>;
 }
 
@@ -53,7 +53,7 @@ export class RequestModel {
 
   /** Models a get through `via`. `walk` is the key's extended preference list. */
   get(via: NodeId, walk: readonly NodeId[]): PredictedOutcome {
-    const plan = this.plan(via, walk);
+    const plan = this.planFrom(via, walk);
     return this.contactReplicas(via, walk, plan.targets, countReachable(plan), this.settings.r);
   }
 
@@ -70,7 +70,7 @@ export class RequestModel {
     const contacted: NodeId[] = [];
     let next = this.firstCoordinator(via, walk);
     while (next !== undefined && contacted.length * replicaTimeoutMs <= requestTimeoutMs) {
-      if (this.areConnected(via, next)) return this.store(next, walk);
+      if (this.areConnected(via, next)) return this.predictWrite(next, walk);
       if (!mayForward) return noCoordinator;
       contacted.push(next);
       next = candidates.find((node) => !contacted.includes(node) && this.isHealthy(via, node));
@@ -79,7 +79,7 @@ export class RequestModel {
   }
 
   private firstCoordinator(via: NodeId, walk: readonly NodeId[]): NodeId | undefined {
-    const { preference, targets } = this.plan(via, walk);
+    const { preference, targets } = this.planFrom(via, walk);
     const [first] = preference;
     if (this.settings.replication === 'primary-secondary')
       return first !== undefined && this.isHealthy(via, first) ? first : undefined;
@@ -89,9 +89,9 @@ export class RequestModel {
     )?.node;
   }
 
-  private store(coordinator: NodeId, walk: readonly NodeId[]): PredictedOutcome {
+  private predictWrite(coordinator: NodeId, walk: readonly NodeId[]): PredictedOutcome {
     const { w } = this.settings;
-    const plan = this.plan(coordinator, walk);
+    const plan = this.planFrom(coordinator, walk);
     const own = plan.targets.find(({ node }) => node === coordinator) ?? {
       node: coordinator,
       standsInFor: plan.preference.find((node) => this.inSameDc(coordinator, node)),
@@ -138,17 +138,17 @@ export class RequestModel {
     return this.datacenters.get(a) === this.datacenters.get(b);
   }
 
-  private plan(at: NodeId, walk: readonly NodeId[]) {
+  private planFrom(at: NodeId, walk: readonly NodeId[]) {
     return planTargets(walk, this.n, (node) => this.isHealthy(at, node), this.sloppy, this.datacenters);
   }
 
   /** True if the heartbeat of `node` reaches `at`, directly or through gossip. */
   private isHealthy(at: NodeId, node: NodeId): boolean {
     if (this.believesUp !== undefined) return at === node || this.believesUp(at, node);
-    return getOrInsert(this.heardBy, at, () => this.reachesOf(at)).has(node);
+    return getOrInsert(this.heardBy, at, () => this.nodesHeardBy(at)).has(node);
   }
 
-  private reachesOf(at: NodeId): ReadonlySet<NodeId> {
+  private nodesHeardBy(at: NodeId): ReadonlySet<NodeId> {
     const heard = new Set([at]);
     for (const receiver of heard) {
       for (const sender of this.nodes) if (this.canReceive(receiver, sender)) heard.add(sender);

@@ -58,7 +58,7 @@ export class Connection<Api extends Calls> {
       const reason = 'data' in error ? error.data : undefined;
       if (reason === 'unavailable') this.#setProblem(REJECTIONS.unavailable);
       else if (isRejection(reason)) this.close(reason);
-      else void this.#diagnose(new URL(`${pathname}?${new URLSearchParams({ origin })}`, origin));
+      else void this.#diagnoseFailure(new URL(`${pathname}?${new URLSearchParams({ origin })}`, origin));
     });
     this.#timer = setInterval(() => {
       // Socket.IO does not reconnect by itself after the server has rejected or closed the connection.
@@ -103,7 +103,7 @@ export class Connection<Api extends Calls> {
     for (const { reject } of this.#pending) reject(new RejectedError(reason));
   }
 
-  async #diagnose(address: URL): Promise<void> {
+  async #diagnoseFailure(address: URL): Promise<void> {
     const obstacle = await fetch(address)
       .then((response) => response.text())
       .catch(() => ''); // the server is unreachable

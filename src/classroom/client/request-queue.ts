@@ -12,7 +12,7 @@ interface RequestQueueOptions {
   readonly respond: (response: CartResponse) => void;
 }
 
-/** Every concurrent write adds a sibling with the whole cart, so a full class at once would swamp the cluster. */
+/** Limits concurrency, because every concurrent write adds a sibling that holds the whole cart. */
 const MAX_RUNNING = 8;
 const MAX_MESSAGE_LENGTH = 500;
 

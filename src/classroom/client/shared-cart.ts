@@ -10,16 +10,16 @@ import type { RequestResult } from './request-queue';
 const itemsOf = (value: PlainValue): readonly string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string' && item.length <= MAX_ITEM_LENGTH) : [];
 
-const unionOf = (siblings: readonly PlainValue[]): readonly string[] => [...new Set(siblings.flatMap(itemsOf))];
+const unionOfItems = (siblings: readonly PlainValue[]): readonly string[] => [...new Set(siblings.flatMap(itemsOf))];
 
-function cartOf({ siblings = [] }: OperationResult): CartResponse['cart'] {
+function cartFromSiblings({ siblings = [] }: OperationResult): CartResponse['cart'] {
   const carts = siblings.map((sibling) => new Set(itemsOf(sibling)));
-  const listed = unionOf(siblings).slice(0, MAX_LISTED_ITEMS);
+  const listed = unionOfItems(siblings).slice(0, MAX_LISTED_ITEMS);
   const isInAll = (item: string): boolean => carts.every((cart) => cart.has(item));
   return { siblings: siblings.length, items: listed.filter(isInAll), disputed: listed.filter((one) => !isInAll(one)) };
 }
 
-const causeOf = ({ reason }: OperationResult): string => (reason === undefined ? '' : `: ${reason}`);
+const reasonSuffix = ({ reason }: OperationResult): string => (reason === undefined ? '' : `: ${reason}`);
 
 export async function executeCartRequest(
   lab: Pick<Lab, 'client'>,
@@ -29,22 +29,24 @@ export async function executeCartRequest(
 ): Promise<RequestResult> {
   const client = lab.client(name);
   const read = await client.get(CART_KEY, { via });
-  if (read.outcome !== 'ok') return { outcome: 'failed', message: `The read through ${via} failed${causeOf(read)}.` };
-  if (request.op === 'read') return { outcome: 'ok', message: `Read through ${via}.`, cart: cartOf(read) };
+  if (read.outcome !== 'ok')
+    return { outcome: 'failed', message: `The read through ${via} failed${reasonSuffix(read)}.` };
+  if (request.op === 'read') return { outcome: 'ok', message: `Read through ${via}.`, cart: cartFromSiblings(read) };
 
-  const others = unionOf(read.siblings ?? []).filter((item) => item !== request.item);
+  const others = unionOfItems(read.siblings ?? []).filter((item) => item !== request.item);
   if (request.op === 'add' && others.length >= MAX_CART_ITEMS) {
     const message = `The cart has reached its limit of ${MAX_CART_ITEMS} items. Remove one first.`;
-    return { outcome: 'failed', message, cart: cartOf(read) };
+    return { outcome: 'failed', message, cart: cartFromSiblings(read) };
   }
   const { context } = read;
   const items = request.op === 'add' ? [...others, request.item] : others;
   const write = await client.put(CART_KEY, items, { via, ...(context === undefined ? { blind: true } : { context }) });
-  if (write.outcome === 'ok') return { outcome: 'ok', message: `Written through ${via}.`, cart: cartOf(write) };
+  if (write.outcome === 'ok')
+    return { outcome: 'ok', message: `Written through ${via}.`, cart: cartFromSiblings(write) };
   const result = write.outcome === 'failed' ? 'failed' : 'may or may not have taken effect';
   return {
     outcome: write.outcome,
-    message: `The write through ${via} ${result}${causeOf(write)}.`,
-    cart: cartOf(read),
+    message: `The write through ${via} ${result}${reasonSuffix(write)}.`,
+    cart: cartFromSiblings(read),
   };
 }

@@ -50,7 +50,7 @@ export class StudentClient {
   async vote(poll: number, choice: number): Promise<void> {
     this.#lastVoteSeq = Math.max(this.#lastVoteSeq, this.view?.vote?.seq ?? 0) + 1;
     const vote = { seq: this.#lastVoteSeq, poll, choice };
-    // One at a time, because the server rejects a vote that is resent after a later one.
+    // Send one vote at a time, because the server rejects a vote that is resent after a later one.
     const sent = this.#voting.then(() => this.#connection.call('vote', vote));
     this.#voting = sent.catch(() => undefined);
     await this.#resyncIfRejected(sent);

@@ -7,7 +7,7 @@ import { newerBySequence } from './newest';
 export interface TeacherCredentials {
   /** Identifies the room and its teacher. */
   readonly secret: string;
-  /** From the teacher link. Needed only to create the room. */
+  /** The key from the teacher link. Needed only to create the room. */
   readonly key?: string | undefined;
 }
 

@@ -8,9 +8,9 @@ import type { Room } from './room';
 export type ClassServer = Server<Record<string, never>, ServerEvents>;
 export type ClassSocket = Socket<Record<string, never>, ServerEvents>;
 
-export const teacherOf = ({ id }: Room): string => `${id}/teacher`;
-export const studentsOf = ({ id }: Room): string => `${id}/students`;
-export const studentOf = ({ id }: Room, number: number): string => `${id}/${number}`;
+export const teacherAudience = ({ id }: Room): string => `${id}/teacher`;
+export const studentsAudience = ({ id }: Room): string => `${id}/students`;
+export const studentAudience = ({ id }: Room, number: number): string => `${id}/${number}`;
 
 /** Disconnects the audience on every server. */
 export function disconnectAudience(audience: ReturnType<ClassServer['to']>, reason: Rejection): void {

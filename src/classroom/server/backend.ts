@@ -46,7 +46,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
   let onOutage = (): void => undefined;
   const redis = await connect(url, () => status === 'connecting');
   status = 'up';
-  const goDown = (cause: string): void => {
+  const markDown = (cause: string): void => {
     if (status !== 'up') return;
     status = 'down';
     log(`Lost the connection to Redis (${cause}). Classes wait until it is back.`);
@@ -60,7 +60,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     sendCommand: (words) => redis.sendCommand(words),
   });
   const checkHeartbeat = async (): Promise<void> => {
-    if (++missed > MAX_MISSED_HEARTBEATS) goDown('it does not respond');
+    if (++missed > MAX_MISSED_HEARTBEATS) markDown('it does not respond');
     if (missed > 1) return;
     const hasResponded = await store.heartbeat().then(
       () => true,
@@ -72,7 +72,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     log('Reconnected to Redis.');
   };
   const timer = setInterval(checkHeartbeat, HEARTBEAT_MS).unref();
-  redis.on('error', (thrown) => goDown(thrownMessage(thrown)));
+  redis.on('error', (thrown) => markDown(thrownMessage(thrown)));
   return {
     store,
     guesses: new RateLimiterRedis({
@@ -104,7 +104,7 @@ async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
     return redis;
   } catch (thrown) {
     if (redis?.isOpen) redis.destroy();
-    const cause = thrownMessage(thrown instanceof AggregateError ? thrown.errors[0] : thrown); // one per address
+    const cause = thrownMessage(thrown instanceof AggregateError ? thrown.errors[0] : thrown); // one error per address tried
     throw new LabError(
       'no-redis',
       cause.startsWith('NOPERM')

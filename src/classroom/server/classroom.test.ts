@@ -44,7 +44,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     return { key: classroom.key, url: `http://127.0.0.1:${ports.at(-1)}/` };
   };
   const first = await addServer();
-  const { key } = first; // must work on both servers
+  const { key } = first; // the key must work on both servers
   if (usesRedis) await addServer();
   const network = await startBalancer(ports);
   cleanups.push(network.close);

@@ -43,12 +43,12 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
   const logOnce = (message: string): void => {
     if (!logged.has(message) && logged.size < MAX_LOGGED_OBSTACLES && logged.add(message)) log(message);
   };
-  const obstacleOf = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
+  const findObstacle = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
     if (!isAllowedOrigin({ origin, host }, publicUrl())) return 'wrong-origin';
     return io.engine.clientsCount < MAX_CONNECTIONS ? undefined : 'too-many-connections';
   };
   let isUpgradeStripped = false;
-  // Never listens: it receives the upgrades of one HTTP server per address.
+  // This server never listens: it receives the upgrade requests of the HTTP servers, one per address.
   const upgrades = createServer();
   // Connection state recovery stays off, so every reconnection is authenticated and then reads a snapshot.
   const io: ClassServer = new Server(upgrades, {
@@ -59,7 +59,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
     connectTimeout: AUTHENTICATION_TIMEOUT_MS,
     ...(backend.adapter && { adapter: backend.adapter }),
     allowRequest: ({ headers: { origin = '', host } }, decide) => {
-      const obstacle = obstacleOf(origin, host);
+      const obstacle = findObstacle(origin, host);
       const page = URL.canParse(origin) ? new URL(origin).origin : 'an unknown address';
       if (obstacle !== undefined) logOnce(`Rejected a connection from a page at ${page}. ${OBSTACLES[obstacle]}`);
       isUpgradeStripped = false;
@@ -76,7 +76,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       .then((identity) => sessions.prepare(socket, identity))
       .then(
         () => next(),
-        (thrown: unknown) => next(Object.assign(new Error('rejected'), { data: sessions.reasonOf(thrown) })),
+        (thrown: unknown) => next(Object.assign(new Error('rejected'), { data: sessions.rejectionFor(thrown) })),
       );
   });
   io.on('connection', (socket) => sessions.serve(socket));
@@ -90,7 +90,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       isUpgradeStripped ||= isHandshake;
       if (isHandshake) logOnce(`A connection failed. ${OBSTACLES['no-upgrade']} See examples/nginx.conf.`);
       // A client whose WebSocket has failed asks for the cause.
-      const obstacle = isUpgradeStripped ? 'no-upgrade' : obstacleOf(query.get('origin') ?? '', headers.host);
+      const obstacle = isUpgradeStripped ? 'no-upgrade' : findObstacle(query.get('origin') ?? '', headers.host);
       response.writeHead(isHandshake ? 400 : 200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' });
       response.end(obstacle);
       return true;

@@ -15,7 +15,7 @@ import {
   voteSchema,
 } from '../wire/schemas';
 import { checkStudent, type StudentIdentity } from './admission';
-import { type ClassServer, disconnectAudience, studentOf, studentsOf, teacherOf } from './audiences';
+import { type ClassServer, disconnectAudience, studentAudience, studentsAudience, teacherAudience } from './audiences';
 import type { Room } from './room';
 
 export type Handler<Value = unknown> = (input: unknown) => Promise<Value>;
@@ -45,7 +45,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
 
   publish: validatedHandler(stateSchema, async (state) => {
     const stored = await room.write('state', state.version, state);
-    io.to(studentsOf(room)).emit('state', stored);
+    io.to(studentsAudience(room)).emit('state', stored);
     return null;
   }),
 
@@ -53,7 +53,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
     const { student, seq } = response;
     const stored = await room.write(`response:${student}`, seq, response);
     await room.write(`answered:${student}`, seq, seq);
-    io.to(studentOf(room, student)).emit('response', stored);
+    io.to(studentAudience(room, student)).emit('response', stored);
     return null;
   }),
 
@@ -61,14 +61,14 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
     const [student] = await room.read(`student:${number}`);
     if (student === undefined) throw new RejectedError('malformed');
     const removed = await room.write(`student:${number}`, 2, { ...student, isRemoved: true });
-    disconnectAudience(io.to(studentOf(room, number)), 'removed');
-    io.to(teacherOf(room)).emit('participant', { number, ...removed });
+    disconnectAudience(io.to(studentAudience(room, number)), 'removed');
+    io.to(teacherAudience(room)).emit('participant', { number, ...removed });
     return null;
   }),
 
   end: validatedHandler(emptySchema, async () => {
     await room.delete();
-    disconnectAudience(io.to([studentsOf(room), teacherOf(room)]), 'ended');
+    disconnectAudience(io.to([studentsAudience(room), teacherAudience(room)]), 'ended');
     return null;
   }),
 });
@@ -79,7 +79,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
  */
 export function studentHandlers(io: ClassServer, identity: StudentIdentity): Handlers<StudentCalls> {
   const { room, number, token } = identity;
-  const teacher = io.to(teacherOf(room));
+  const teacher = io.to(teacherAudience(room));
   return {
     sync: validatedHandler(emptySchema, async () => {
       const [{ state, name }, participant, [response]] = await Promise.all([

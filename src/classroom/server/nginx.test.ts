@@ -14,7 +14,7 @@ import { MAX_STUDENTS } from '../wire/limits';
 import { randomSecret } from '../wire/random-secret';
 import { OBSTACLES } from '../wire/rejections';
 
-/** Debian installs it outside the PATH of ordinary users. */
+/** Debian installs nginx outside the PATH of ordinary users. */
 const NGINX = isInstalled('/usr/sbin/nginx') ? '/usr/sbin/nginx' : 'nginx';
 const eventually = <Value>(read: () => Value) => expect.poll(read, { timeout: 60_000, interval: 20 });
 

@@ -7,7 +7,7 @@ export const PREFIX = 'ringside:class';
 const ROOMS = `${PREFIX}:rooms`;
 const TEACHER_KEY = `${PREFIX}:key`;
 const digest = (key: string): string => createHash('sha256').update(key).digest('hex');
-const announcementOf = (key: string): string => `${TEACHER_KEY}:${digest(key)}`;
+const announcementKey = (key: string): string => `${TEACHER_KEY}:${digest(key)}`;
 const roomKey = (id: string): string => `${PREFIX}:room:${id}`;
 const codeKey = (code: string): string => `${PREFIX}:code:${code}`;
 
@@ -66,18 +66,18 @@ export class RedisStore implements RoomStore {
   }
 
   /**
-   * If Redis loses its data, the next server to start creates a new key. A server with the old one announces it for as
-   * long as it runs, so that every printed link works on every server.
+   * If Redis loses its data, the next server to start creates a new key. A server with the old one announces that key
+   * for as long as it runs, so that every printed link works on every server.
    */
   async heartbeat(): Promise<void> {
     const key = this.#key;
     await (key === undefined
       ? this.#send(['PING'])
-      : this.#run(ANNOUNCE_KEY, [TEACHER_KEY, announcementOf(key)], [key]));
+      : this.#run(ANNOUNCE_KEY, [TEACHER_KEY, announcementKey(key)], [key]));
   }
 
   async hasKey(key: string): Promise<boolean> {
-    const [stored, announced] = await this.#send<(string | null)[]>(['MGET', TEACHER_KEY, announcementOf(key)]);
+    const [stored, announced] = await this.#send<(string | null)[]>(['MGET', TEACHER_KEY, announcementKey(key)]);
     return announced !== null || digest(stored ?? '') === digest(key);
   }
 

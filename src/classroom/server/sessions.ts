@@ -5,7 +5,14 @@ import type { Reply } from '../wire/events';
 import { STUDENT_RATE, TEACHER_RATE } from '../wire/limits';
 import { RejectedError, type Rejection } from '../wire/rejections';
 import { checkStudent, type Identity } from './admission';
-import { type ClassServer, type ClassSocket, disconnectAudience, studentOf, studentsOf, teacherOf } from './audiences';
+import {
+  type ClassServer,
+  type ClassSocket,
+  disconnectAudience,
+  studentAudience,
+  studentsAudience,
+  teacherAudience,
+} from './audiences';
 import { type Handler, studentHandlers, teacherHandlers } from './handlers';
 
 interface SessionOptions {
@@ -38,10 +45,10 @@ export class Sessions {
     if (admitted === undefined) return void socket.disconnect(true);
     const { identity, expiresAt } = admitted;
     const { room } = identity;
-    const sender = identity.role === 'teacher' ? teacherOf(room) : studentOf(room, identity.number);
+    const sender = identity.role === 'teacher' ? teacherAudience(room) : studentAudience(room, identity.number);
     // Two teacher pages would both execute every request.
     if (identity.role === 'teacher') disconnectAudience(this.io.to(sender).except(socket.id), 'replaced');
-    void socket.join(identity.role === 'teacher' ? sender : [sender, studentsOf(room)]);
+    void socket.join(identity.role === 'teacher' ? sender : [sender, studentsAudience(room)]);
     const expiry = setTimeout(() => disconnectAudience(this.io.local.to(socket.id), 'ended'), expiresAt - Date.now());
     socket.on('disconnect', () => clearTimeout(expiry));
 
@@ -58,7 +65,7 @@ export class Sessions {
         const handler = typeof event === 'string' && Object.hasOwn(handlers, event) ? handlers[event] : undefined;
         return handler === undefined ? { rejected: 'forbidden' } : { value: await handler(input) };
       } catch (thrown) {
-        return { rejected: this.reasonOf(thrown) };
+        return { rejected: this.rejectionFor(thrown) };
       }
     };
     socket.onAny((event: unknown, input: unknown, acknowledge: unknown) => {
@@ -70,8 +77,8 @@ export class Sessions {
     });
   }
 
-  /** Logs an unexpected error, once for a series of equal ones. */
-  reasonOf(thrown: unknown): Rejection {
+  /** Logs an unexpected error, unless it repeats the previous one. */
+  rejectionFor(thrown: unknown): Rejection {
     if (thrown instanceof RejectedError) return thrown.reason;
     const message = thrownMessage(thrown);
     if (message !== this.#lastError) this.options.log(`A classroom event failed: ${message}`);

@@ -15,7 +15,7 @@ const REQUESTS_PER_STUDENT = 3;
 /** Anything that has not arrived by this deadline counts as lost. */
 const PATIENCE_MS = 180_000;
 
-async function until(isDone: () => boolean): Promise<void> {
+async function waitUntil(isDone: () => boolean): Promise<void> {
   const deadline = Date.now() + PATIENCE_MS;
   while (!isDone() && Date.now() < deadline) await sleep(50);
 }
@@ -43,7 +43,7 @@ async function openRoom(url: string, key: string, size: number, isPoll: boolean)
     respond: (response) => void teacher.respond(response).catch(() => undefined),
   });
   const teacher = new TeacherClient(url, { secret: randomSecret(), key }, { onParticipant: (one) => queue.offer(one) });
-  await until(() => teacher.room !== undefined);
+  await waitUntil(() => teacher.room !== undefined);
   await teacher.publish({ activity: isPoll ? lessonWith(POLL) : OPEN_CART });
   const students = Array.from({ length: size }, (_, i) => watchedStudent(url, teacher.room?.code ?? '', `s${i}`));
   await Promise.all(students.map(({ joined }) => joined));
@@ -89,13 +89,15 @@ export async function runFailover(command: readonly string[], roomCount: number,
     const polls = rooms.filter(({ isPoll }) => isPoll);
     const carts = rooms.filter(({ isPoll }) => !isPoll);
     const requests = carts.length * roomSize * REQUESTS_PER_STUDENT;
-    const miscounts = (): number[] =>
+    const countMiscounts = (): number[] =>
       polls.flatMap(({ teacher, students }) =>
         teacher
           .tally(POLL)
           .map((count, choice) => count - students.filter(({ client }) => client.view?.vote?.choice === choice).length),
       );
-    await until(() => acknowledged === planned && answered === requests && miscounts().every((count) => count === 0));
+    await waitUntil(
+      () => acknowledged === planned && answered === requests && countMiscounts().every((count) => count === 0),
+    );
     const executions = carts.flatMap((room) => [...room.executions.values()]);
     return {
       inFlightAtKill,
@@ -103,8 +105,8 @@ export async function runFailover(command: readonly string[], roomCount: number,
       requests,
       unacknowledged: planned - acknowledged,
       unanswered: requests - answered,
-      lost: requests - executions.length - miscounts().reduce((sum, count) => sum + Math.min(0, count), 0),
-      doubled: executions.filter((count) => count > 1).length + miscounts().filter((count) => count > 0).length,
+      lost: requests - executions.length - countMiscounts().reduce((sum, count) => sum + Math.min(0, count), 0),
+      doubled: executions.filter((count) => count > 1).length + countMiscounts().filter((count) => count > 0).length,
     };
   } finally {
     for (const { teacher, students } of rooms)

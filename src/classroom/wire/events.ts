@@ -5,7 +5,7 @@ import type { CartRequest, CartResponse, ClassState, Vote } from './schemas';
 
 /** What the teacher knows about one student. An update may omit `vote` and `request`. */
 export interface Participant {
-  /** The order of joining, from 1. */
+  /** The student's position in the order of joining, from 1. */
   readonly number: number;
   readonly name: string;
   readonly isRemoved?: boolean | undefined;
@@ -52,11 +52,11 @@ export interface StudentCalls {
 export type Reply<Value> = { readonly value: Value } | { readonly rejected: Rejection };
 
 export interface ServerEvents {
-  /** To the teacher. */
+  /** Sent to the teacher. */
   readonly participant: (update: Participant) => void;
-  /** To all students of the room. */
+  /** Sent to all students of the room. */
   readonly state: (state: ClassState) => void;
-  /** To one student. */
+  /** Sent to one student. */
   readonly response: (response: CartResponse) => void;
   /** The server is about to close the connection, and the client must not reconnect. */
   readonly closed: (reason: Rejection) => void;

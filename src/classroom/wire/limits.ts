@@ -8,7 +8,7 @@ export const MAX_JOINS = 5 * MAX_STUDENTS;
 export const MAX_CONNECTIONS = 10_000;
 export const MAX_MESSAGE_BYTES = 64 * 1024;
 
-/** Per student, not per address, because a whole class may share one address. */
+/** This limit is per student, not per address, because a whole class may share one address. */
 export const STUDENT_RATE = { points: 30, duration: 10 } as const;
 /** Leaves room for a response to every request of a full class. */
 export const TEACHER_RATE = { points: 20_000, duration: 10 } as const;

@@ -42,7 +42,7 @@ const activitySchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('lesson'),
     title: z.string().max(300),
-    /** Counted from 1. */
+    /** The step number, from 1. */
     step: sequence,
     steps: sequence,
     text: z.string().max(8000),

@@ -34,7 +34,7 @@ export const itemSchema = z.discriminatedUnion('kind', [
     kind: z.literal('custom'),
     ...common,
     definition: customExerciseSchema,
-    /** Only in the teacher's file. */
+    /** The recorded solution. Only the teacher's file has it. */
     solution: exactObject('field', { commands: storedCommands, until: z.int().min(0) }).optional(),
   }),
 ]);
@@ -76,7 +76,7 @@ export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => 
 export const catalogueName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string =>
   kind === 'lesson' ? currentLessonName(name) : name;
 
-/** Equal for a lesson's former and current names. */
+/** Like `itemKey`, but equal for a lesson's former and current names. */
 export const catalogueKey = (item: Item): string => itemKey({ kind: item.kind, name: catalogueName(item) });
 
 /** Throws LabError `bad-assignment` for an unknown name. */
@@ -96,7 +96,7 @@ export const roundPoints = (points: number): number => Math.round(points * 100) 
 export const sumPoints = (items: readonly { readonly points: number }[]): number =>
   roundPoints(items.reduce((sum, { points }) => sum + points, 0));
 
-/** Throws LabError `bad-assignment`. */
+/** Parses an assignment file. Throws LabError `bad-assignment`. */
 export function parseAssignment(text: string): Assignment {
   const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
   const keys = assignment.items.map(catalogueKey);
@@ -124,7 +124,7 @@ export function assignmentLink(assignment: Assignment): string {
   }
 }
 
-/** Throws LabError `bad-link` or `bad-assignment`. */
+/** Parses an assignment link. Throws LabError `bad-link` or `bad-assignment`. */
 export const parseAssignmentLink = (link: string): Assignment =>
   parseAssignment(decodeLinkParameter('assignment', link) ?? '');
 

@@ -21,7 +21,7 @@ const submissionSchema = exactObject('field', {
   savedAtMs: z.number(),
   /** Reopens the assignment when the work is restored. The grader ignores it. */
   link: z.string(),
-  /** By `itemKey`. A finished lesson has an empty solution. */
+  /** The student's work, by `itemKey`. A finished lesson has an empty solution. */
   work: z.record(
     z.string(),
     exactObject('field', { solution: answer, attempt: answer, hints: z.int().min(0).optional() }),
@@ -53,12 +53,12 @@ export function submissionText(assignment: Assignment, student: Student, work: W
   return `${JSON.stringify(file, undefined, 1)}\n`;
 }
 
-/** Throws LabError `bad-result`. */
+/** Parses a submission file. Throws LabError `bad-result`. */
 export const parseSubmission = (text: string): AssignmentSubmission =>
   parseFile(text, submissionSchema, 'bad-result', 'Invalid submission');
 
 /** Keeps the fields of a result that the student determines. */
-export const answerOf = ({ choice, variant, held, tried, until, commands }: Answer): Answer => ({
+export const pickAnswerFields = ({ choice, variant, held, tried, until, commands }: Answer): Answer => ({
   choice,
   variant,
   held,
@@ -82,6 +82,6 @@ export const resultOfAnswer = (
           version: 1,
           student: '',
           task: studentTaskLink(assignment, item, studentId),
-          ...answerOf(given),
+          ...pickAnswerFields(given),
         },
   );

@@ -31,13 +31,13 @@ export async function verifyAssignment(assignment: Assignment): Promise<void> {
     if (item.kind === 'lesson' || item.kind === 'code') continue;
     if (item.kind === 'exercise' && item.settings === undefined && item.allow === undefined) continue;
     await prepareGrading();
-    const problem = problemOf(assignment, item);
+    const problem = findItemProblem(assignment, item);
     if (problem !== undefined)
       throw new LabError('bad-assignment', `“${itemTitle(item)}” cannot be assigned. ${problem}`);
   }
 }
 
-function problemOf(assignment: Assignment, item: TaskItem): string | undefined {
+function findItemProblem(assignment: Assignment, item: TaskItem): string | undefined {
   try {
     for (let i = 0; i < SAMPLED_VARIANTS; i++) {
       const solution = solutionFor(assignment, item, `sample-${i}`);

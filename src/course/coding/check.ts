@@ -9,7 +9,7 @@ import { type CheckedCall, type Failure, prepareTrial, type Trial } from './tria
 
 export interface CodeCheck {
   readonly isPassed: boolean;
-  /** In the order of the exercise's examples. Ends early if a call exceeds a sandbox limit. */
+  /** The results, in the order of the exercise's examples. The list ends early if a call exceeds a sandbox limit. */
   readonly examples: readonly CheckedCall[];
   /** The smallest failing run found. */
   readonly failure: Failure | undefined;

@@ -8,7 +8,7 @@ export const CODE_RESULT_FORMAT = 'ringside-code';
 const VERSION = 1;
 
 export interface CodeResult {
-  /** Untrusted text. */
+  /** The student's name (untrusted text). */
   readonly student: string;
   /** The name of the exercise. */
   readonly exercise: string;

@@ -20,7 +20,7 @@ export interface Consequence {
   readonly kind: (typeof CONSEQUENCES)[number];
   readonly text: string;
   readonly key?: string | undefined;
-  /** Undefined means the end of the run. */
+  /** When the consequence occurs. Undefined means the end of the run. */
   readonly at?: LabTime;
 }
 
@@ -28,7 +28,14 @@ type Trace = readonly LabEvent[];
 type Detector = (actual: Trace, reference: Trace) => Consequence | undefined;
 
 export function consequenceOf(actual: Trace, reference: Trace): Consequence {
-  for (const detect of [lostWrite, misplacedReplica, wrongResponse, staleReplica, wrongHint, extraMessages]) {
+  for (const detect of [
+    detectLostWrite,
+    detectMisplacedReplica,
+    detectWrongResponse,
+    detectStaleReplica,
+    detectWrongHint,
+    detectExtraMessages,
+  ]) {
     const found = detect(actual, reference);
     if (found !== undefined) return found;
   }
@@ -60,7 +67,7 @@ function finalRecords(trace: Trace) {
   return records;
 }
 
-const lostWrite: Detector = (actual, reference) => {
+const detectLostWrite: Detector = (actual, reference) => {
   const requests = eventsOfKind(actual, 'RequestReceived');
   const responses = eventsOfKind(actual, 'RequestAnswered');
   const [kept, expected] = [[...finalRecords(actual).values()], [...finalRecords(reference).values()]];
@@ -81,7 +88,7 @@ const lostWrite: Detector = (actual, reference) => {
   return undefined;
 };
 
-const misplacedReplica: Detector = (actual, reference) => {
+const detectMisplacedReplica: Detector = (actual, reference) => {
   const homes = new Map(eventsOfKind(reference, 'CoordinationStarted').map(({ key, preference }) => [key, preference]));
   const stored = eventsOfKind(actual, 'VersionStored').find(({ key, node }) =>
     homes.get(key)?.every((home) => home !== node),
@@ -92,7 +99,7 @@ const misplacedReplica: Detector = (actual, reference) => {
   return { kind: 'Misplaced replica', text, key, at };
 };
 
-const wrongResponse: Detector = (actual, reference) => {
+const detectWrongResponse: Detector = (actual, reference) => {
   const expected = new Map(eventsOfKind(reference, 'RequestAnswered').map((response) => [response.request, response]));
   for (const response of eventsOfKind(actual, 'RequestAnswered')) {
     const { request, op, key, at, outcome } = response;
@@ -114,7 +121,7 @@ const wrongResponse: Detector = (actual, reference) => {
   return undefined;
 };
 
-const staleReplica: Detector = (actual, reference) => {
+const detectStaleReplica: Detector = (actual, reference) => {
   const records = finalRecords(actual);
   for (const [id, { kind, node, key, siblings }] of finalRecords(reference)) {
     const [got, wanted] = [valuesText(records.get(id)?.siblings), valuesText(siblings)];
@@ -125,7 +132,7 @@ const staleReplica: Detector = (actual, reference) => {
   return undefined;
 };
 
-const wrongHint: Detector = (actual, reference) => {
+const detectWrongHint: Detector = (actual, reference) => {
   const expected = eventsOfKind(reference, 'HintStored');
   const hint = eventsOfKind(actual, 'HintStored').find(
     ({ node, key, owner }) => !expected.some((one) => one.node === node && one.key === key && one.owner === owner),
@@ -140,10 +147,10 @@ const wrongHint: Detector = (actual, reference) => {
   };
 };
 
-const extraMessages: Detector = (actual, reference) => {
-  const count = (trace: Trace) =>
+const detectExtraMessages: Detector = (actual, reference) => {
+  const countMessages = (trace: Trace) =>
     eventsOfKind(trace, 'MessageSent').filter(({ type }) => !/Gossip|Suspicion/.test(type)).length;
-  if (count(actual) <= count(reference)) return undefined;
-  const text = `The nodes sent ${count(actual)} request and repair messages. With a correct function they send ${count(reference)}.`;
+  if (countMessages(actual) <= countMessages(reference)) return undefined;
+  const text = `The nodes sent ${countMessages(actual)} request and repair messages. With a correct function they send ${countMessages(reference)}.`;
   return { kind: 'Unnecessary messages', text };
 };

@@ -14,7 +14,8 @@ const ACTION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Action | u
   Cut: 'cut',
   Heal: 'cut',
   SetLink: 'slow',
-  // Never allowed: a specific message or disk fault does not carry over to other seeds, so it cannot be graded.
+  // These commands are never allowed: a specific message or disk fault does not carry over to other seeds, so it cannot
+  // be graded.
   Message: undefined,
   FlipBit: undefined,
   ImportDisk: undefined,

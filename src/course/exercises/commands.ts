@@ -11,7 +11,7 @@ type Request = Extract<Command, { kind: 'Request' }>['request'];
 /** A request without the fields that every kind has. */
 type Operation<Each = Request> = Each extends unknown ? Omit<Each, 'request' | 'key'> : never;
 
-const send =
+const requestStep =
   (client: string, key: string, via: string | undefined, operation: Operation): Step =>
   (number) => ({
     kind: 'Request',
@@ -20,11 +20,16 @@ const send =
   });
 
 export const put = (client: string, key: string, value: unknown, via?: string, quorum?: WriteQuorum): Step =>
-  send(client, key, via, { op: 'put', value: valueFrom(value), context: 'known', ...quorumField('put', quorum) });
+  requestStep(client, key, via, {
+    op: 'put',
+    value: valueFrom(value),
+    context: 'known',
+    ...quorumField('put', quorum),
+  });
 export const get = (client: string, key: string, via?: string, quorum?: ReadQuorum): Step =>
-  send(client, key, via, { op: 'get', ...quorumField('get', quorum) });
+  requestStep(client, key, via, { op: 'get', ...quorumField('get', quorum) });
 export const remove = (client: string, key: string, via?: string): Step =>
-  send(client, key, via, { op: 'delete', context: 'known' });
+  requestStep(client, key, via, { op: 'delete', context: 'known' });
 
 export const kill = (node: string): Step => ({ kind: 'Kill', node: nodeId(node) });
 export const start = (node: string): Step => ({ kind: 'Start', node: nodeId(node) });

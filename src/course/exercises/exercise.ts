@@ -12,7 +12,7 @@ import type { ClusterView } from '../../trace/views/views';
 export interface Attempt {
   readonly settings: Settings;
   readonly view: ClusterView;
-  /** For formula goals. */
+  /** The full trace, which formula goals need. */
   readonly trace: TraceLog;
   readonly events: (filter?: EventFilter) => readonly LabEvent[];
   /** The time at which the setup ends and the student starts. */
@@ -70,7 +70,7 @@ export interface Exercise {
   /** The goal as shown to the student. */
   readonly goal: string;
   readonly settings: SettingsInput;
-  /** Choosing any but the first counts as one command. */
+  /** Alternative settings. Choosing any but the first counts as one command. */
   readonly choices?: readonly Choice[];
   /** Setup commands that run before the student starts. `variant` lets the answer differ between attempts. */
   readonly given?: (settings: Settings, variant: number) => readonly LoggedCommand[];

@@ -24,19 +24,19 @@ export function restrictToKey(attempt: Attempt, key: string): Attempt {
   };
 }
 
-export const getVia = (node: string): Target => ({
+export const getViaTarget = (node: string): Target => ({
   node,
   text: `Send the get via ${node}.`,
   restrict: (attempt, own) => keepRequests(attempt, ({ op, via }) => op !== 'get' || via === own),
 });
 
-export const lostPutVia = (node: string): Target => ({
+export const lostPutViaTarget = (node: string): Target => ({
   node,
   text: `Send the put that loses via ${node}.`,
   restrict: (attempt, own) => keepRequests(attempt, ({ overruledBy, via }) => overruledBy === undefined || via === own),
 });
 
-export const hintFor = (node: string): Target => ({
+export const hintTarget = (node: string): Target => ({
   node,
   text: `The hint must be for ${node}.`,
   restrict: (attempt, own) => keepEvents(attempt, (event) => event.kind !== 'HintDeleted' || event.owner === own),
@@ -54,7 +54,7 @@ export const wipedNodeTarget = (node: string): Target => ({
   restrict: (attempt, own) => keepEvents(attempt, (event) => event.kind !== 'DiskWiped' || event.subject === own),
 });
 
-export const markedDown = (node: string): Target => ({
+export const markedDownTarget = (node: string): Target => ({
   node,
   text: `The node that is marked down must be ${node}.`,
   restrict: ({ view, ...attempt }, own) => {

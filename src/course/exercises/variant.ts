@@ -11,7 +11,7 @@ import type { Settings } from '../../protocol/settings';
 import type { Exercise, Goal } from './exercise';
 import { restrictToKey } from './targets';
 
-/** Airport codes, as data centres are often named. */
+/** The node names are airport codes, as data centres often use. */
 const NODE_NAMES =
   'akl ams arn atl bcn bkk bom bos bru cdg cph cpt dfw doh dub dxb eze fra gru hkg iad icn jfk jnb lax lhr lis mel mex muc nbo nrt ord osl pdx prg scl sfo syd tpe vie waw yul yvr zrh'.split(
     ' ',
@@ -42,8 +42,9 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   const ids = random.sample(NODE_NAMES, settings.nodes.length).map(nodeId);
   const nodes = ids.toSorted().map((id) => ({ id, capacity: 1, rack: undefined }));
   const key = variation.key && `cart:${pick(random, OWNERS)}${random.integer(100, 999)}`;
-  const from = variation.key === undefined ? settings.nodes.map(({ id }) => id) : walkOf(settings, variation.key);
-  const to = key === undefined ? ids : walkOf({ ...settings, nodes }, key);
+  const from =
+    variation.key === undefined ? settings.nodes.map(({ id }) => id) : ringWalkForKey(settings, variation.key);
+  const to = key === undefined ? ids : ringWalkForKey({ ...settings, nodes }, key);
   const names = new Map<string, NodeId | undefined>(from.map((node, i) => [node, to[i]]));
   const renameNode = (node: string): NodeId => names.get(node) ?? nodeId(node);
   const renameKey = (word: string): string => (key !== undefined && word === variation.key ? key : word);
@@ -76,7 +77,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   return { exercise, key, translate };
 }
 
-function walkOf(settings: Settings, key: string): readonly NodeId[] {
+function ringWalkForKey(settings: Settings, key: string): readonly NodeId[] {
   const ring = ringOf(settings);
   return ring.walk(ring.tokenOf(key));
 }

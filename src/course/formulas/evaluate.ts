@@ -9,7 +9,7 @@ import type { LabEvent } from '../../trace/events/event';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { type Expression, isEventKind, isView } from './expression';
 import { BEGINNING, type Binding, type FormulaScope, viewAtEnd } from './scope';
-import { formatForError, isLess, isSame, numberOf } from './values';
+import { formatForError, isLess, isSame, requireNumber } from './values';
 
 /** Throws LabError `bad-claim` if the formula refers to something that does not exist. */
 export function evaluate(expression: Expression, scope: FormulaScope, event?: LabEvent): unknown {
@@ -24,7 +24,7 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
     case 'UnaryExpression':
       return expression.operator === 'not'
         ? !toBoolean(evaluateOperand(expression.argument))
-        : -numberOf(evaluateOperand(expression.argument));
+        : -requireNumber(evaluateOperand(expression.argument));
     case 'BinaryExpression':
       return evaluateBinary(
         expression.operator,
@@ -33,10 +33,10 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
       );
     case 'MemberExpression': {
       const { object, property, computed } = expression;
-      return getMember(evaluateOperand(object), computed ? evaluateOperand(property) : nameOf(property));
+      return getMember(evaluateOperand(object), computed ? evaluateOperand(property) : identifierName(property));
     }
     case 'CallExpression':
-      return evaluateCall(nameOf(expression.callee), expression.arguments, scope, event);
+      return evaluateCall(identifierName(expression.callee), expression.arguments, scope, event);
   }
 }
 
@@ -50,7 +50,7 @@ export function toBoolean(value: unknown): boolean {
   throw new LabError('bad-claim', `${formatForError(value)} is neither true nor false`);
 }
 
-const nameOf = (expression: Expression): string => (expression.type === 'Identifier' ? expression.name : '');
+const identifierName = (expression: Expression): string => (expression.type === 'Identifier' ? expression.name : '');
 
 function resolveIdentifier(name: string, scope: FormulaScope, event: LabEvent | undefined): unknown {
   if (event !== undefined && Object.hasOwn(event, name)) return event[name as keyof LabEvent];
@@ -95,9 +95,9 @@ function evaluateBinary(operator: string, left: () => unknown, right: () => unkn
     case '>=':
       return !isLess(left(), right());
     case 'in':
-      return isIn(left(), right());
+      return isInCollection(left(), right());
     default:
-      return evaluateArithmetic(operator, numberOf(left()), numberOf(right()));
+      return evaluateArithmetic(operator, requireNumber(left()), requireNumber(right()));
   }
 }
 
@@ -109,7 +109,7 @@ function evaluateArithmetic(operator: string, left: number, right: number): numb
   return left / right;
 }
 
-function isIn(item: unknown, list: unknown): boolean {
+function isInCollection(item: unknown, list: unknown): boolean {
   if (list instanceof Map) return list.has(item);
   if (Array.isArray(list)) return list.some((one) => isSame(one, item));
   throw new LabError('bad-claim', `${formatForError(list)} is not a list`);
@@ -151,7 +151,7 @@ function comparisonScope(title: unknown, scope: FormulaScope): FormulaScope {
   );
 }
 
-/** Throws LabError `bad-claim`. */
+/** Returns a named request's result for use in formulas. Throws LabError `bad-claim`. */
 function resultOf(name: string, view: RequestView | undefined): object {
   if (view === undefined)
     throw new LabError('bad-claim', `'${name}' has not been sent yet, or is older than the last 500 requests`);
@@ -170,7 +170,7 @@ function resultOf(name: string, view: RequestView | undefined): object {
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'];
 
-/** Throws LabError `bad-claim`. */
+/** Returns a field, map entry or list element by name. Throws LabError `bad-claim`. */
 function getMember(value: unknown, name: unknown): unknown {
   if (value instanceof Map)
     return value.has(name) ? value.get(name) : getListMember([...value.values()], name, [...value.keys()]);
@@ -186,9 +186,10 @@ function getListMember(list: readonly unknown[], name: unknown, keys: readonly u
   const place = name === 'last' ? list.length - 1 : ORDINALS.indexOf(String(name));
   if (place !== -1 || name === 'last') {
     if (place >= 0 && place < list.length) return list[place];
-    throw new LabError('bad-claim', `there is no ${String(name)} one among ${list.length}`);
+    throw new LabError('bad-claim', `a list of ${list.length} has no ${String(name)} element`);
   }
-  if (typeof name === 'number') throw new LabError('bad-claim', `a place in a list is ${ORDINALS.join(', ')} or last`);
+  if (typeof name === 'number')
+    throw new LabError('bad-claim', `select a list element with ${ORDINALS.join(', ')} or last`);
   if (list.length === 0 && keys.length === 0) return [];
   const isPart = list.some((one) => typeof one === 'object' && one !== null && String(name) in one);
   if (!isPart) throw unknownMemberError(String(name), [...keys.map(String), 'count', 'last', ...ORDINALS]);
@@ -208,25 +209,25 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
     case 'owners':
       return preferenceListOf(settingsOf(view), String(first), view.ring.changes);
     case 'walk':
-      return walkOf(ringIn(view), String(first));
+      return ringWalkForKey(currentRing(view), String(first));
     case 'tokens':
-      return tokensFrom(ringIn(view), String(first));
+      return tokenOwnersFrom(currentRing(view), String(first));
     case 'holders':
       return [...(view.versions.get(String(first))?.holders ?? [])]
         .flatMap(([node, { hasValue }]) => (hasValue ? [node] : []))
         .sort();
     case 'share':
-      return ownedShares(ringIn(view)).get(nodeId(String(first))) ?? 0;
+      return ownedShares(currentRing(view)).get(nodeId(String(first))) ?? 0;
     case 'keysOf': {
-      const ring = ringIn(view);
-      return [...view.versions.keys()].filter((key) => walkOf(ring, key)[0] === first);
+      const ring = currentRing(view);
+      return [...view.versions.keys()].filter((key) => ringWalkForKey(ring, key)[0] === first);
     }
     case 'percent':
-      return Math.round(numberOf(first) * 100);
+      return Math.round(requireNumber(first) * 100);
     case 'ms':
-      return numberOf(first) / 1_000;
+      return requireNumber(first) / 1_000;
     case 'seconds':
-      return numberOf(first) / 1_000_000;
+      return requireNumber(first) / 1_000_000;
     case 'sum':
       return numbersOf([first]).reduce((sum, one) => sum + one, 0);
     case 'min':
@@ -238,19 +239,19 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
   }
 }
 
-const numbersOf = (args: readonly unknown[]): readonly number[] => args.flat().map(numberOf);
+const numbersOf = (args: readonly unknown[]): readonly number[] => args.flat().map(requireNumber);
 
 function settingsOf({ cluster }: ClusterView) {
-  if (cluster.settings === undefined) throw new LabError('bad-claim', 'the cluster has not begun');
+  if (cluster.settings === undefined) throw new LabError('bad-claim', 'the cluster has not started');
   return cluster.settings;
 }
 
-const ringIn = (view: ClusterView): Ring => ringOf(settingsOf(view), view.ring.changes);
+const currentRing = (view: ClusterView): Ring => ringOf(settingsOf(view), view.ring.changes);
 
 /** Returns the owner of each token, clockwise from the key and once around the ring. */
-function tokensFrom({ tokens, tokenOf, arcOf }: Ring, key: string): readonly NodeId[] {
+function tokenOwnersFrom({ tokens, tokenOf, arcOf }: Ring, key: string): readonly NodeId[] {
   const first = arcOf(tokenOf(key));
   return [...tokens.slice(first), ...tokens.slice(0, first)].map(({ node }) => node);
 }
 
-const walkOf = (ring: Ring, key: string) => ring.walk(ring.tokenOf(key));
+const ringWalkForKey = (ring: Ring, key: string) => ring.walk(ring.tokenOf(key));

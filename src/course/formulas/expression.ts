@@ -100,7 +100,7 @@ export const isReservedName = (name: string): boolean =>
 /** `names` are the results and variables defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {
   const expression = parseSyntax(text);
-  check(expression, text, names, false);
+  checkExpression(expression, text, names, false);
   return expression;
 }
 
@@ -115,8 +115,13 @@ function parseSyntax(text: string): Expression {
 /**
  * With `inEventFilter`, unknown names are allowed because they may be event fields, which are resolved at evaluation.
  */
-function check(expression: Expression, text: string, names: ReadonlySet<string>, inEventFilter: boolean): void {
-  const checkOperand = (inner: Expression): void => check(inner, text, names, inEventFilter);
+function checkExpression(
+  expression: Expression,
+  text: string,
+  names: ReadonlySet<string>,
+  inEventFilter: boolean,
+): void {
+  const checkOperand = (inner: Expression): void => checkExpression(inner, text, names, inEventFilter);
   switch (expression.type) {
     case 'Literal':
       return;
@@ -147,7 +152,7 @@ function check(expression: Expression, text: string, names: ReadonlySet<string>,
       checkCall(expression, text, names, inEventFilter);
       return;
     default:
-      throw formulaError(text, "is not one formula, such as first.outcome = 'ok'");
+      throw formulaError(text, "is not a single formula such as first.outcome = 'ok'");
   }
 }
 
@@ -160,7 +165,7 @@ function checkCall(
   if (callee.type !== 'Identifier') throw formulaError(text, 'only a function or an event name can take arguments');
   const { name } = callee;
   if (isEventKind(name)) {
-    for (const condition of given) check(condition, text, names, true);
+    for (const condition of given) checkExpression(condition, text, names, true);
     return;
   }
   const count = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
@@ -175,7 +180,7 @@ function checkCall(
       text,
       `${name} takes ${count[0] === count[1] ? count[0] : `${count[0]} to ${count[1]}`} argument(s)`,
     );
-  for (const argument of given) check(argument, text, names, inEventFilter);
+  for (const argument of given) checkExpression(argument, text, names, inEventFilter);
 }
 
 const formulaError = (text: string, why: string): LabError => new LabError('bad-claim', `${why}, in “${text}”`);

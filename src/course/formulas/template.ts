@@ -10,7 +10,7 @@ export type Template = readonly (string | { readonly text: string; readonly expr
 
 const PARTS = /\{\{|\}\}|\{([^{}]*)\}|\{/g;
 
-/** Throws LabError `bad-claim`. */
+/** Splits text into literals and formulas. Throws LabError `bad-claim`. */
 export function parseTemplate(text: string, names: ReadonlySet<string>): Template {
   const parts: Template[number][] = [];
   let end = 0;
@@ -20,7 +20,7 @@ export function parseTemplate(text: string, names: ReadonlySet<string>): Templat
     end = match.index + whole.length;
     if (whole === '{{' || whole === '}}') parts.push(whole.charAt(0));
     else if (formula === undefined)
-      throw new LabError('bad-claim', `a { begins a placeholder and needs its }; a brace itself is {{, in “${text}”`);
+      throw new LabError('bad-claim', `a placeholder has no closing } (write {{ for a literal brace), in “${text}”`);
     else parts.push({ text: formula, expression: parseExpression(formula, names) });
   }
   if (end < text.length) parts.push(text.slice(end));

@@ -16,10 +16,10 @@ export function isSame(a: unknown, b: unknown): boolean {
   return a === b;
 }
 
-export const isLess = (a: unknown, b: unknown): boolean => numberOf(a) < numberOf(b);
+export const isLess = (a: unknown, b: unknown): boolean => requireNumber(a) < requireNumber(b);
 
 /** Throws LabError `bad-claim` unless the value is a number. */
-export function numberOf(value: unknown): number {
+export function requireNumber(value: unknown): number {
   if (typeof value === 'number') return value;
   throw new LabError('bad-claim', `${formatForError(value)} is not a number`);
 }
@@ -31,7 +31,7 @@ export function formatForLesson(value: unknown): string {
   if (isSummary(value)) return value.preview;
   if (Array.isArray(value)) return value.length === 0 ? 'none' : joinWithAnd(value.map(formatForLesson));
   if (isObject(value))
-    throw new LabError('bad-claim', `the value is an object; select one of its fields: ${partsOf(value)}`);
+    throw new LabError('bad-claim', `the value is an object; select one of its fields: ${memberNamesText(value)}`);
   return String(value);
 }
 
@@ -45,8 +45,8 @@ export function formatForError(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;
   if (Array.isArray(value))
     return value.length > 9 ? `a list of ${value.length}` : `[${value.map(formatForError).join(', ')}]`;
-  return isObject(value) ? `something with ${partsOf(value)}` : String(value);
+  return isObject(value) ? `an object with ${memberNamesText(value)}` : String(value);
 }
 
-const partsOf = (value: object): string =>
+const memberNamesText = (value: object): string =>
   (value instanceof Map ? [...value.keys()] : Object.keys(value)).slice(0, 30).join(', ');

@@ -10,7 +10,7 @@ import { codingRunOf } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
 import { countCommands, exceededLimit, passesWithSeed, runOfWork } from './attempt';
 import { canPass, GRADED_SEEDS, type Grade, grade, isPassed } from './grading';
-import { type Result, resultIn } from './result-file';
+import { parseResultFile, type Result } from './result-file';
 import { commandsFingerprint, timingFingerprint } from './similarity';
 import { settingsOf } from './task';
 
@@ -33,7 +33,7 @@ export interface Outcome {
   readonly reason: string;
   /** A seed whose run shows the failure. */
   readonly seed?: number | undefined;
-  /** Such as `38 of 40`; absent if nothing could be replayed. */
+  /** How many seeds passed, such as `38 of 40`; absent if nothing could be replayed. */
   readonly held?: string;
   readonly claimed?: string;
   /** Absent if the file is invalid. */
@@ -55,7 +55,8 @@ export type JobRunner = (jobs: readonly GradingJob[]) => Promise<readonly Outcom
 export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome> {
   let grading: Promise<Outcome>;
   try {
-    grading = formatOf(text) === 'code' ? gradeSource(readCode(text)) : gradeResult(resultIn(text), sampleKey);
+    grading =
+      formatOf(text) === 'code' ? gradeSource(readCodeResult(text)) : gradeResult(parseResultFile(text), sampleKey);
   } catch (thrown) {
     return { status: 'failed', reason: thrownMessage(thrown) };
   }
@@ -64,19 +65,19 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
 
 /** Returns the run behind an outcome. Throws LabError `bad-result`. */
 export function runOfResult(text: string, seed = 1): Run {
-  if (formatOf(text) !== 'code') return runOfWork(resultIn(text).work, seed);
-  const { exercise, source } = readCode(text);
+  if (formatOf(text) !== 'code') return runOfWork(parseResultFile(text).work, seed);
+  const { exercise, source } = readCodeResult(text);
   return codingRunOf(exercise, source);
 }
 
-function readCode(text: string) {
+function readCodeResult(text: string) {
   const result = parseCodeResult(text);
   const exercise = findCodingExercise(result.exercise);
   if (exercise === undefined) throw new LabError('bad-result', `There is no coding exercise '${result.exercise}'.`);
   return { ...result, exercise };
 }
 
-async function gradeSource({ student, exercise, source }: ReturnType<typeof readCode>): Promise<Outcome> {
+async function gradeSource({ student, exercise, source }: ReturnType<typeof readCodeResult>): Promise<Outcome> {
   const result = await gradeCode(exercise, source);
   return {
     status: result.isPassed ? 'solved' : 'failed',
@@ -104,13 +105,13 @@ async function gradeResult(result: Result, sampleKey: string | undefined): Promi
   };
   await prepareReplay(settingsOf(exercise, work.choice));
   try {
-    return { ...facts, ...replay(result, sampleKey) };
+    return { ...facts, ...replayResult(result, sampleKey) };
   } catch (thrown) {
     return { ...facts, status: 'failed', reason: `The commands cannot be replayed: ${thrownMessage(thrown)}` };
   }
 }
 
-function replay(result: Result, sampleKey: string | undefined): Outcome {
+function replayResult(result: Result, sampleKey: string | undefined): Outcome {
   const { work } = result;
   const limit = exceededLimit(work);
   if (limit !== undefined) return { status: 'failed', reason: limit.says };
@@ -120,7 +121,7 @@ function replay(result: Result, sampleKey: string | undefined): Outcome {
       return { status: 'solved', reason: '', held: `${SAMPLED_SEEDS} of ${SAMPLED_SEEDS}` };
   }
   let now: Grade = { held: 0, tried: 0, miss: undefined };
-  for (now of grade(work)) if (work.task.assignment !== undefined && !canPass(now)) break; // points need no exact count
+  for (now of grade(work)) if (work.task.assignment !== undefined && !canPass(now)) break; // stop early: points need no exact count
   const held = `${now.held} of ${now.tried}`;
   if (isPassed(now)) return { status: 'solved', reason: '', held };
   return {

@@ -65,7 +65,7 @@ export function resultText(
 }
 
 /** Throws LabError `bad-result` with the location and cause. */
-export function resultIn(text: string): Result {
+export function parseResultFile(text: string): Result {
   const advice = 'This file is not an exercise result. Create one with “Save result” after solving an exercise.';
   const result = parseFile(text, resultSchema, 'bad-result', 'Invalid result file', advice);
   const { student, task: link, choice, variant, held, tried, until, commands } = result;

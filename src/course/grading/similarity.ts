@@ -4,13 +4,16 @@ import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import type { StudentWork } from './attempt';
 
-/** Scripts and a paused lab produce round intervals. */
+/** Scripts and a paused lab produce round intervals, which are no evidence of copying. */
 const ROUND_US = 10_000;
 const MAX_LISTED = 5;
 
 const digest = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
 
-/** Survives renamed keys and nodes, changed values and a shift in time. Undefined if chance could explain a match. */
+/**
+ * A fingerprint of command timing that survives renamed keys and nodes, changed values and a shift in time. Undefined
+ * if chance could explain a match.
+ */
 export function timingFingerprint({ task, commands, until }: StudentWork): string | undefined {
   const times = commands.map(({ at }) => at);
   const gaps = [times, [0, ...times, until]] // a short solution also needs its start and end

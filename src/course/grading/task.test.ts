@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '../../base/testing/fixtures';
 import { checkGoalWithSeed } from './attempt';
-import { resultIn } from './result-file';
+import { parseResultFile } from './result-file';
 import { parseTaskLink, settingsOf, taskLink } from './task';
 
 it('round-trips pinned settings, allowed actions and hidden help', () => {
@@ -24,9 +24,9 @@ it('does not let a link redefine a built-in exercise', () => {
 
 it('grades a result normally even if its end time precedes the setup', () => {
   const saved = JSON.parse(readFileSync(fixturePath('released/b12e556/results/read-your-own.json'), 'utf8'));
-  const holds = (choice: number) =>
-    checkGoalWithSeed(resultIn(JSON.stringify({ ...saved, choice, until: 0 })).work, 1).holds;
-  expect([holds(0), holds(saved.choice)]).toEqual([false, true]);
+  const isGoalMet = (choice: number) =>
+    checkGoalWithSeed(parseResultFile(JSON.stringify({ ...saved, choice, until: 0 })).work, 1).holds;
+  expect([isGoalMet(0), isGoalMet(saved.choice)]).toEqual([false, true]);
 });
 
 it('explains an invalid link and ignores links without an exercise', () => {

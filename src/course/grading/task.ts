@@ -78,15 +78,16 @@ export function taskLink({ link, exercise: { name } }: Task, { actions, hides, s
   const fields = new URLSearchParams(link);
   const original = getExercise(name);
   const defaults = new Map<string, unknown>(Object.entries(settingsOf(original, 0)));
-  const put = (field: string, text: string, isDefault: boolean): void =>
+  const setUnlessDefault = (field: string, text: string, isDefault: boolean): void =>
     isDefault ? fields.delete(field) : fields.set(field, text);
-  put(
+  setUnlessDefault(
     'allow',
     actions.join(),
     ACTIONS.every((action) => actions.includes(action) === original.actions.includes(action)),
   );
-  put('hide', hides.join(), hides.length === 0);
-  for (const [setting, value] of Object.entries(settings)) put(setting, String(value), defaults.get(setting) === value);
+  setUnlessDefault('hide', hides.join(), hides.length === 0);
+  for (const [setting, value] of Object.entries(settings))
+    setUnlessDefault(setting, String(value), defaults.get(setting) === value);
   return fields.toString().replaceAll('%2C', ',');
 }
 

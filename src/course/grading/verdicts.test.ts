@@ -58,10 +58,10 @@ it('replays results, rejects false claims and flags identical submissions', asyn
 
 it('rejects a lossy merge even if the result claims a perfect score', async () => {
   const exercise = getExercise('save-the-cart');
-  const chosen = (choice: number) => resultText('Eve', workOf(exercise, [], choice), PERFECT);
+  const resultWithChoice = (choice: number) => resultText('Eve', workOf(exercise, [], choice), PERFECT);
   const files = [
-    { file: 'saved.json', text: chosen(3) },
-    { file: 'forged.json', text: chosen(2) },
+    { file: 'saved.json', text: resultWithChoice(3) },
+    { file: 'forged.json', text: resultWithChoice(2) },
   ];
   const [saved, forged] = await gradeSubmissions(files, runInThread);
   expect([saved?.verdict, forged?.verdict]).toEqual(['solved', 'refused']);

@@ -24,11 +24,11 @@ export const workerPool =
     const outcomes: Outcome[] = [];
     const queue = jobs.entries();
     let done = 0;
-    const drain = async (): Promise<void> => {
+    const runQueuedJobs = async (): Promise<void> => {
       let worker: PoolWorker | undefined;
       for (const [i, job] of queue) {
         worker ??= await start();
-        const outcome = await gradeWithin(worker, job, timeoutSeconds);
+        const outcome = await gradeWithTimeout(worker, job, timeoutSeconds);
         if (outcome.status === 'ungraded') worker = undefined;
         outcomes[i] = outcome;
         done += 1;
@@ -36,12 +36,12 @@ export const workerPool =
       }
       worker?.terminate();
     };
-    await Promise.all(Array.from({ length: Math.min(size, jobs.length) }, drain));
+    await Promise.all(Array.from({ length: Math.min(size, jobs.length) }, runQueuedJobs));
     return outcomes;
   };
 
 /** The worker is terminated if the outcome is `ungraded`. */
-async function gradeWithin(worker: PoolWorker, job: GradingJob, seconds: number): Promise<Outcome> {
+async function gradeWithTimeout(worker: PoolWorker, job: GradingJob, seconds: number): Promise<Outcome> {
   const deadline = AbortSignal.timeout(Math.ceil(seconds * 1000));
   deadline.addEventListener('abort', worker.terminate);
   try {

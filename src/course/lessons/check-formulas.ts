@@ -12,9 +12,9 @@ type Path = readonly PropertyKey[];
 export function checkFormulas({ steps, try: last }: Pick<Lesson, 'steps' | 'try'>, reject: RejectAt): void {
   const check = new FormulaValidator(reject);
   steps.forEach((step, i) => {
-    check.step(step, ['steps', i]);
+    check.checkStep(step, ['steps', i]);
   });
-  check.template(last, ['try']);
+  check.checkTemplate(last, ['try']);
 }
 
 class FormulaValidator {
@@ -25,36 +25,36 @@ class FormulaValidator {
     this.#reject = reject;
   }
 
-  step({ ask, do: actions, say, more, show, confirm }: LessonStep, path: Path): void {
-    if (ask !== undefined) this.template(ask.question, [...path, 'ask', 'question']);
-    this.#show(ask?.show, [...path, 'ask', 'show']);
+  checkStep({ ask, do: actions, say, more, show, confirm }: LessonStep, path: Path): void {
+    if (ask !== undefined) this.checkTemplate(ask.question, [...path, 'ask', 'question']);
+    this.#checkShow(ask?.show, [...path, 'ask', 'show']);
     this.#checkActions(actions, [...path, 'do']);
     ask?.answers.forEach(({ answer, if: condition }, i) => {
-      this.template(answer, [...path, 'ask', 'answers', i, 'answer']);
+      this.checkTemplate(answer, [...path, 'ask', 'answers', i, 'answer']);
       this.#checkFormula(condition, [...path, 'ask', 'answers', i, 'if']);
     });
-    if (ask !== undefined) this.template(ask.because, [...path, 'ask', 'because']);
-    this.template(say, [...path, 'say']);
-    if (more !== undefined) this.template(more, [...path, 'more']);
+    if (ask !== undefined) this.checkTemplate(ask.because, [...path, 'ask', 'because']);
+    this.checkTemplate(say, [...path, 'say']);
+    if (more !== undefined) this.checkTemplate(more, [...path, 'more']);
     confirm.forEach((claim, i) => {
       this.#checkFormula(claim, [...path, 'confirm', i]);
     });
-    this.#show(show, [...path, 'show']);
+    this.#checkShow(show, [...path, 'show']);
   }
 
-  #show(show: LessonStep['show'], path: Path): void {
-    if (show?.key !== undefined) this.template(show.key, [...path, 'key']);
-    if (show?.node !== undefined) this.template(show.node, [...path, 'node']);
+  #checkShow(show: LessonStep['show'], path: Path): void {
+    if (show?.key !== undefined) this.checkTemplate(show.key, [...path, 'key']);
+    if (show?.node !== undefined) this.checkTemplate(show.node, [...path, 'node']);
     show?.highlight?.forEach((part, i) => {
-      this.template(part, [...path, 'highlight', i]);
+      this.checkTemplate(part, [...path, 'highlight', i]);
     });
     if (show?.request !== undefined && !this.#names.has(show.request))
       this.#reject([...path, 'request'], unknownResultMessage(show.request, this.#names));
     if (show?.stage === 'waterfall' && show.request === undefined)
-      this.#reject([...path, 'stage'], 'a waterfall shows one request; name it with request');
+      this.#reject([...path, 'stage'], 'a waterfall shows one request: name it in the "request" field');
   }
 
-  template(text: string, path: Path): void {
+  checkTemplate(text: string, path: Path): void {
     this.#rejectOnError(() => parseTemplate(text, this.#names), path);
   }
 
@@ -93,14 +93,15 @@ class FormulaValidator {
   }
 
   #checkTemplates(given: unknown, path: Path): void {
-    if (typeof given === 'string') this.template(given, path);
+    if (typeof given === 'string') this.checkTemplate(given, path);
     if (typeof given !== 'object' || given === null) return;
     for (const [field, one] of Object.entries(given))
       this.#checkTemplates(one, [...path, Array.isArray(given) ? Number(field) : field]);
   }
 
   #declareName(name: string, path: Path): void {
-    if (!/^[A-Za-z_]\w*$/.test(name)) this.#reject(path, `a name is letters, digits and _, and '${name}' is not`);
+    if (!/^[A-Za-z_]\w*$/.test(name))
+      this.#reject(path, `'${name}' is not a valid name: use letters, digits and _, and do not start with a digit`);
     if (name === 'i' || isReservedName(name)) this.#reject(path, `'${name}' is a reserved name: choose another name`);
     this.#names.add(name);
   }

@@ -12,7 +12,7 @@ const FILES = { wal: 'log', manifest: 'manifest', sst: 'table' } as const;
  * Requests keep their ids (`r1`, `r2`, …) as names. Throws LabError `no-lesson` for a command that steps cannot
  * express.
  */
-export function stepsOf(command: Command): readonly object[] {
+export function commandToSteps(command: Command): readonly object[] {
   switch (command.kind) {
     case 'Request':
       return [{ begin: requestStep(command) }];
@@ -69,7 +69,10 @@ function requestStep({ request, via }: RequestCommand): object {
   if (request.op === 'delete') return { delete: escapeBraces(request.key), ...options, ...replaced };
   const { value } = request;
   if (value.type === 'bytes')
-    throw new LabError('no-lesson', `A lesson holds text and JSON, and ${request.request} of this run puts bytes.`);
+    throw new LabError(
+      'no-lesson',
+      `${request.request} of this run writes bytes, but a lesson supports only text and JSON values.`,
+    );
   return {
     put: [escapeBraces(request.key), escapeBraces(value.type === 'string' ? value.text : value.json)],
     ...options,
@@ -103,31 +106,33 @@ function cutSteps(links: readonly Link[]): readonly object[] {
     if (group === undefined) groups.push([node]);
     else group.push(node);
   }
-  if (groups.length > 1 && nodes.length > 2 && isSame(links, linksAcross(nodes, groups)))
+  if (groups.length > 1 && nodes.length > 2 && areSameLinks(links, linksAcross(nodes, groups)))
     return [{ partition: groups.slice(0, -1) }];
-  return pairsOf(links).map(({ from, to, isBoth }) =>
+  return combineDirections(links).map(({ from, to, isBoth }) =>
     isBoth ? { cut: [from, to] } : { cut: [from, to], oneWay: true },
   );
 }
 
 function healSteps(links: readonly Link[]): readonly object[] {
   const nodes = [...new Set(links.map(({ from }) => from))];
-  if (isSame(links, linksOf(nodes))) return [{ heal: nodes.length === 2 ? nodes : [] }];
-  const node = nodes.find((one) => isSame(links, linksOf(nodes, one)));
-  return node === undefined ? pairsOf(links).map(({ from, to }) => ({ heal: [from, to] })) : [{ heal: [node] }];
+  if (areSameLinks(links, linksOf(nodes))) return [{ heal: nodes.length === 2 ? nodes : [] }];
+  const node = nodes.find((one) => areSameLinks(links, linksOf(nodes, one)));
+  return node === undefined
+    ? combineDirections(links).map(({ from, to }) => ({ heal: [from, to] }))
+    : [{ heal: [node] }];
 }
 
 /** Combines the two directions of a link into one entry. */
-function pairsOf(links: readonly Link[]): readonly (Link & { readonly isBoth: boolean })[] {
-  const isThere = ({ from, to }: Link): boolean => links.some((one) => one.from === from && one.to === to);
+function combineDirections(links: readonly Link[]): readonly (Link & { readonly isBoth: boolean })[] {
+  const hasLink = ({ from, to }: Link): boolean => links.some((one) => one.from === from && one.to === to);
   return links.flatMap(({ from, to }, i) => {
     const back = { from: to, to: from };
     const isSecond = links.slice(0, i).some((one) => one.from === to && one.to === from);
-    return isSecond ? [] : [{ from, to, isBoth: isThere(back) }];
+    return isSecond ? [] : [{ from, to, isBoth: hasLink(back) }];
   });
 }
 
-const isSame = (a: readonly Link[], b: readonly Link[]): boolean =>
+const areSameLinks = (a: readonly Link[], b: readonly Link[]): boolean =>
   a.length === b.length && a.every(({ from, to }, i) => b[i]?.from === from && b[i]?.to === to);
 
 const omitUndefined = (given: object): object =>

@@ -39,22 +39,22 @@ export const readActions = (given: readonly unknown[], reject: RejectAt): readon
 function readAction(given: unknown, reject: RejectAt): readonly Action[] {
   const fields = typeof given === 'object' && given !== null ? given : {};
   if ('until' in fields) {
-    const { until, withinMs } = read(untilSchema, given, reject);
+    const { until, withinMs } = validateFields(untilSchema, given, reject);
     return [{ kind: 'until', formula: until, withinMs }];
   }
-  if ('at' in fields) return [{ kind: 'at', ms: read(atSchema, given, reject).at }];
+  if ('at' in fields) return [{ kind: 'at', ms: validateFields(atSchema, given, reject).at }];
   if ('let' in fields)
-    return Object.entries(read(letSchema, given, reject).let).map(([name, text]) => ({
+    return Object.entries(validateFields(letSchema, given, reject).let).map(([name, text]) => ({
       kind: 'let',
       name,
       formula: text,
     }));
   if ('repeat' in fields) {
-    const { repeat, do: actions } = read(repeatSchema, given, reject);
+    const { repeat, do: actions } = validateFields(repeatSchema, given, reject);
     return [{ kind: 'repeat', rounds: repeat, actions: readRepeatBody(actions, reject) }];
   }
   if ('begin' in fields) {
-    const step = readStep(read(beginSchema, given, reject).begin, (path, message) =>
+    const step = readStep(validateFields(beginSchema, given, reject).begin, (path, message) =>
       reject(['begin', ...path], message),
     );
     if (!('put' in step || 'get' in step || 'delete' in step))
@@ -70,7 +70,7 @@ function readRepeatBody(given: readonly unknown[], reject: RejectAt): readonly A
   return nested === -1 ? actions : reject(['do', nested], 'repeat cannot be nested');
 }
 
-const read = <Schema extends z.ZodType>(schema: Schema, given: unknown, reject: RejectAt): z.output<Schema> =>
+const validateFields = <Schema extends z.ZodType>(schema: Schema, given: unknown, reject: RejectAt): z.output<Schema> =>
   validate(schema, given, (path, message, field) =>
     reject(path, field === undefined ? message : `${pathText(path)} ${message}`),
   );

@@ -6,7 +6,7 @@ import { validateLesson } from './lesson';
 import { lessonFromRun } from './lesson-from-run';
 import { narrateLesson } from './narrate-lesson';
 
-async function recorded(act: (lab: ObservableLab) => Promise<unknown>): Promise<Run> {
+async function recordRun(act: (lab: ObservableLab) => Promise<unknown>): Promise<Run> {
   const lab = await create({ nodes: 4 }, { seed: 5 });
   await lab.runFor(1200);
   await act(lab);
@@ -17,7 +17,7 @@ async function recorded(act: (lab: ObservableLab) => Promise<unknown>): Promise<
 
 describe('a lesson made from a run', () => {
   it('reproduces the trace, including requests that overlap later commands', async () => {
-    const run = await recorded(async (lab) => {
+    const run = await recordRun(async (lab) => {
       const phone = lab.client('phone');
       await phone.put('cart', ['{pen}']);
       await lab.partition([['n1', 'n2']]);
@@ -49,9 +49,9 @@ describe('a lesson made from a run', () => {
   });
 
   it('is rejected if the run is empty or contains something a lesson cannot express', async () => {
-    const empty = await recorded(() => Promise.resolve());
-    expect(() => lessonFromRun(empty)).toThrow('Nothing was done in this run');
-    const bytes = await recorded((lab) => lab.put('photo', Uint8Array.of(1, 2)));
-    expect(() => lessonFromRun(bytes)).toThrow('r1 of this run puts bytes');
+    const empty = await recordRun(() => Promise.resolve());
+    expect(() => lessonFromRun(empty)).toThrow('This run has no commands');
+    const bytes = await recordRun((lab) => lab.put('photo', Uint8Array.of(1, 2)));
+    expect(() => lessonFromRun(bytes)).toThrow('r1 of this run writes bytes');
   });
 });

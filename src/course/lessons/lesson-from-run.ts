@@ -6,7 +6,7 @@ import { LabError } from '../../base/lab-error';
 import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
 import { commandText } from '../../lab/runs/command-text';
 import { type Run, runToJson } from '../../lab/runs/run-file';
-import { stepsOf } from './command-to-steps';
+import { commandToSteps } from './command-to-steps';
 import { LESSON_FORMAT, type LessonFile, type LessonStage, MAX_STEPS } from './lesson-schema';
 
 /** Commands of the same kind less than this far apart form one step. Simultaneous commands always do. */
@@ -22,24 +22,24 @@ export function lessonFromRun(run: Run, title = run.name ?? 'My lesson', stage: 
     );
   const groups = groupCommands(run.commands);
   if (groups.length === 0)
-    throw new LabError('no-lesson', 'Nothing was done in this run: put something, or kill a node.');
+    throw new LabError('no-lesson', 'This run has no commands. Put a value or kill a node first.');
   const end = Math.max(run.until ?? 0, (run.commands.at(-1)?.at ?? 0) + 2) - 1;
   return {
     format: LESSON_FORMAT,
     version: 3,
-    name: nameFrom(title),
+    name: nameFromTitle(title),
     title: title.slice(0, 80),
     about: 'Made from a run',
     part: 'My lessons',
     minutes: Math.max(1, Math.round(groups.length / 2)),
     config: runToJson(run).settings,
     seed: run.seed,
-    steps: groups.map((group, i) => stepFrom(group, (groups[i + 1]?.[0]?.at ?? end) as LabTime, stage)),
+    steps: groups.map((group, i) => stepFromCommands(group, (groups[i + 1]?.[0]?.at ?? end) as LabTime, stage)),
     try: 'Continue experimenting with this cluster.',
   };
 }
 
-const nameFrom = (title: string): string =>
+const nameFromTitle = (title: string): string =>
   title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -52,7 +52,8 @@ function groupCommands(commands: readonly LoggedCommand[]): readonly (readonly L
     const group = groups.at(-1);
     const last = group?.at(-1);
     const pause = logged.at - (last?.at ?? Number.NEGATIVE_INFINITY);
-    if (pause === 0 || (last !== undefined && pause < PAUSE_US && kindOf(last) === kindOf(logged))) group?.push(logged);
+    if (pause === 0 || (last !== undefined && pause < PAUSE_US && commandKind(last) === commandKind(logged)))
+      group?.push(logged);
     else groups.push([logged]);
   }
   const each = Math.ceil(groups.length / MAX_STEPS);
@@ -61,12 +62,17 @@ function groupCommands(commands: readonly LoggedCommand[]): readonly (readonly L
   );
 }
 
-const kindOf = ({ command }: LoggedCommand): string => (command.kind === 'Request' ? command.request.op : command.kind);
+const commandKind = ({ command }: LoggedCommand): string =>
+  command.kind === 'Request' ? command.request.op : command.kind;
 
-function stepFrom(group: readonly LoggedCommand[], end: LabTime, stage: LessonStage): LessonFile['steps'][number] {
+function stepFromCommands(
+  group: readonly LoggedCommand[],
+  end: LabTime,
+  stage: LessonStage,
+): LessonFile['steps'][number] {
   const actions = group.flatMap(({ at, command }, i) => [
     ...(group[i - 1]?.at === at ? [] : [{ at: at / 1000 }]),
-    ...stepsOf(command),
+    ...commandToSteps(command),
   ]);
   const descriptions = group.slice(0, MAX_DESCRIBED_COMMANDS).map(({ command }) => describeCommand(command));
   const more = group.length - descriptions.length;

@@ -8,7 +8,7 @@ export const LESSON_FORMAT = 'ringside-lesson';
 export const MAX_STEPS = 50;
 
 const TABS = ['versions', 'gossip', 'merkle', 'storage', 'events'] as const;
-/** The page's five views, the clients' requests in order, and the timing of one request. */
+/** What a step can show on the stage: the page's five views, the request history, or the timing of one request. */
 export const LESSON_STAGES = ['ring', 'versions', 'gossip', 'merkle', 'storage', 'history', 'waterfall'] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
 const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers'] as const;

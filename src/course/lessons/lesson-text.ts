@@ -3,7 +3,7 @@ import type { Lesson } from './lesson-schema';
 
 export type LessonSummary = Pick<Lesson, 'terms' | 'takeaway' | 'differences' | 'reading'>;
 
-/** A for the first answer, B for the second, and so on. */
+/** Returns A for the first answer, B for the second, and so on. */
 export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
 
 /** The labelled paragraphs that end a lesson, without those that the file omits. */
@@ -14,5 +14,5 @@ export const closingNotes = ({ takeaway, differences, reading }: LessonSummary) 
     { label: 'Further reading', text: reading },
   ].filter(({ text }) => text !== undefined);
 
-/** What search matches besides the title. */
+/** Returns the text that course search matches besides the title. */
 export const lessonKeywords = ({ about, terms, keywords }: Lesson): readonly string[] => [about, ...terms, ...keywords];

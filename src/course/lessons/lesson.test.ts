@@ -51,14 +51,14 @@ describe('a lesson', () => {
       /line 11.*there is no 'first'/,
     ],
     ['a formula that does not end', lesson([{ say: 'It.', confirm: ['(1 = 1'] }]), /line 13.*cannot be read/],
-    ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a \{ begins a placeholder/],
+    ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a placeholder has no closing \}/],
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
     ['another version', lesson([{ say: 'It.' }], { version: 4 }), /line 3.*version must be the number 1/],
     ['a stage in version 1', lesson([{ say: 'It.', show: { stage: 'merkle' } }]), /line 12.*need version 3/],
     [
       'a waterfall without a request',
       lesson([{ say: 'It.', show: { stage: 'waterfall' } }], { version: 3 }),
-      /line 13.*name it with request/,
+      /line 13.*name it in the "request" field/,
     ],
     [
       'settings that contradict each other',

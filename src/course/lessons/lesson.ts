@@ -22,7 +22,7 @@ export function parseLesson(text: string): { readonly lesson: Lesson; readonly w
   return { lesson: validateLesson(value, where), where };
 }
 
-/** Throws LabError `bad-lesson` or `bad-config`. */
+/** Validates a parsed lesson. Throws LabError `bad-lesson` or `bad-config`. */
 export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
   const reject = createRejecter('bad-lesson', 'Invalid lesson', where);
   const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) =>

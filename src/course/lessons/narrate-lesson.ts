@@ -98,7 +98,7 @@ async function playSteps(
   player: Player,
   where: PathLocator,
 ): Promise<readonly LabTime[]> {
-  const ends = [await player.settled()];
+  const ends = [await player.settle()];
   for (const [i, step] of steps.entries()) {
     try {
       ends.push(await player.play(step.do, ends[i] ?? labTime(0)));
@@ -125,9 +125,9 @@ function narrateStep(
   };
   for (const claim of confirm) wrong.push(...checkClaim(claim, scope));
   const question = ask && narrateQuestion(ask, scope, render, wrong);
-  const fill = (text: string): readonly TextSpan[] =>
+  const renderSpans = (text: string): readonly TextSpan[] =>
     (hasLinks ? splitTermLinks(text) : [{ text }]).map((span) => ({ ...span, text: render(span.text) }));
-  const spans = { say: fill(say), more: fill(more ?? '') };
+  const spans = { say: renderSpans(say), more: renderSpans(more ?? '') };
   return {
     from: scope.from,
     to: scope.to,

@@ -30,7 +30,7 @@ export class Player {
   }
 
   /** Processes all events at the current lab time and returns that time. */
-  async settled(): Promise<LabTime> {
+  async settle(): Promise<LabTime> {
     await this.#lab.runFor(0.001);
     return labTime(this.#lab.now() - 1);
   }
@@ -40,11 +40,11 @@ export class Player {
     this.#from = from;
     for (const action of actions) await this.#playAction(action);
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
-    for (const { as, answer } of this.#pending.splice(0)) await this.#keep(as, answer);
-    return actions.length === 0 ? from : this.settled();
+    for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
+    return actions.length === 0 ? from : this.settle();
   }
 
-  async #keep(as: string | undefined, answer: Promise<OperationResult>): Promise<void> {
+  async #recordResult(as: string | undefined, answer: Promise<OperationResult>): Promise<void> {
     const result = await answer;
     if (as !== undefined) this.#results.set(as, result);
   }
@@ -52,13 +52,13 @@ export class Player {
   async #playAction(action: Action): Promise<void> {
     switch (action.kind) {
       case 'step': {
-        const step = readStep(interpolateDeep(action.step, this.#now()), (_path, message) => {
+        const step = readStep(interpolateDeep(action.step, this.#currentScope()), (_path, message) => {
           throw new LabError('bad-lesson', `${message}.`);
         });
         this.#nameResult(step);
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
-        if (shown?.as !== undefined) await this.#keep(shown.as, shown.answer);
-        if (action.begin) this.#begin(step);
+        if (shown?.as !== undefined) await this.#recordResult(shown.as, shown.answer);
+        if (action.begin) this.#beginRequest(step);
         else await runStep(this.#lab, step, this.#results);
         return;
       }
@@ -69,7 +69,7 @@ export class Player {
         return this.#runUntil(action.formula, action.withinMs);
       case 'let': {
         const expression = parseExpression(action.formula, new Set(this.names.keys()));
-        this.names.set(action.name, { kind: 'let', expression, from: this.#from, to: await this.settled() });
+        this.names.set(action.name, { kind: 'let', expression, from: this.#from, to: await this.settle() });
         return;
       }
       case 'repeat':
@@ -88,7 +88,7 @@ export class Player {
       this.names.set(step.as, { kind: 'request', request: requestId(`r${this.#requestCount}`) });
   }
 
-  #begin(step: ScriptStep): void {
+  #beginRequest(step: ScriptStep): void {
     const answer = sendRequestStep(this.#lab, step, this.#results);
     if (answer === undefined) return;
     // Suppress an unhandled rejection without awaiting the promise, which would advance the clock.
@@ -98,7 +98,7 @@ export class Player {
 
   async #runUntil(formula: string, withinMs: number): Promise<void> {
     const expression = parseExpression(formula, new Set(this.names.keys()));
-    for (let waited = 0; !toBoolean(evaluate(expression, this.#now())); ) {
+    for (let waited = 0; !toBoolean(evaluate(expression, this.#currentScope())); ) {
       if (waited >= withinMs)
         throw new LabError(
           'lesson-stops',
@@ -110,7 +110,7 @@ export class Player {
     }
   }
 
-  #now(): FormulaScope {
+  #currentScope(): FormulaScope {
     return { trace: this.#lab.trace, from: this.#from, to: NOW, names: this.names, beside: new Map() };
   }
 }

@@ -16,7 +16,7 @@ export interface Column {
 
 interface Columns {
   readonly columns: readonly Column[];
-  /** Cells beyond it belong to no column. */
+  /** The table's width in cells. Cells beyond it belong to no column. */
   readonly width: number;
   readonly notes: readonly string[];
 }
@@ -45,7 +45,7 @@ export function columnsOf(names: Cells, body: readonly NumberedRow[]): Columns {
   for (let at = 0; at < width; at++) {
     const heading = names[at]?.trim() ?? '';
     if (heading === '' && (filled[at] ?? 0) === 0) continue;
-    const name = heading === '' ? `column ${letterOf(at)}` : heading;
+    const name = heading === '' ? `column ${columnLetter(at)}` : heading;
     const count = (used.get(name) ?? 0) + 1;
     used.set(name, count);
     if (count === 2) notes.push(`Several columns are named “${name}”. The second is imported as “${name} (2)”.`);
@@ -54,6 +54,6 @@ export function columnsOf(names: Cells, body: readonly NumberedRow[]): Columns {
   return { columns, width, notes };
 }
 
-/** A, B … Z, AA, as in a spreadsheet. */
-const letterOf = (at: number): string =>
-  (at < 26 ? '' : letterOf(Math.floor(at / 26) - 1)) + String.fromCharCode(65 + (at % 26));
+/** Returns a column's spreadsheet name: A, B … Z, AA. */
+const columnLetter = (at: number): string =>
+  (at < 26 ? '' : columnLetter(Math.floor(at / 26) - 1)) + String.fromCharCode(65 + (at % 26));

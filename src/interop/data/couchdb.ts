@@ -74,19 +74,19 @@ function revisionsById(revisions: readonly Located<Revision>[]) {
   return byId;
 }
 
-const generationOf = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
+const revisionGeneration = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
 
 /** Returns an empty list if the document has a single leaf. */
 function conflictOf(key: string, all: readonly Revision[]): readonly StoredConflict[] {
   const ancestors = new Set(all.flatMap(ancestorsOf));
-  const [oldest, next] = all.toSorted((a, b) => generationOf(a) - generationOf(b));
+  const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
   if (oldest === undefined || next === undefined) return [];
   const listed = all.flatMap(({ _conflicts, _deleted_conflicts }) => [_conflicts, _deleted_conflicts].flat());
   // Without revision histories, only its generation suggests that a revision is the ancestor of the others.
   const isAssumed =
     ancestors.size === 0 &&
     all.length > 2 &&
-    generationOf(oldest) < generationOf(next) &&
+    revisionGeneration(oldest) < revisionGeneration(next) &&
     !listed.includes(oldest._rev) &&
     !oldest._deleted &&
     !oldest._conflicts;

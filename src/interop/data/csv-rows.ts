@@ -19,11 +19,11 @@ const SAMPLE_CHARACTERS = 10_000;
 /** Allowance above the entry limit for titles, empty rows and the header. */
 const SPARE_ROWS = 100;
 
-/** Throws LabError `bad-data`. */
+/** Splits CSV text into rows of cells. Throws LabError `bad-data`. */
 export function csvRows(text: string): CsvRows {
   const standard = parseRows(text);
   if (!('error' in standard)) return standard;
-  // RFC 4180 goes first, because a backslash is an ordinary character there: "C:\temp\".
+  // Try RFC 4180 first, because a backslash is an ordinary character there: "C:\temp\".
   const escaped = text.includes('\\"') ? parseRows(withDoubledQuotes(text)) : standard;
   return 'error' in escaped
     ? rejectData(standard.error)
@@ -42,8 +42,8 @@ function parseRows(text: string): CsvRows | { readonly error: string } {
   const table = lines.slice(sepLine.length);
   if (named !== undefined && !(named in SEPARATORS))
     return rejectData(`“${sepLine.trim()}” on line 1 names an unsupported separator: save the file with commas`);
-  const separator = (named as Separator | undefined) ?? separatorOf(table);
-  const { data, errors } = Papa.parse<string[]>(withoutSpaces(table, separator), {
+  const separator = (named as Separator | undefined) ?? detectSeparator(table);
+  const { data, errors } = Papa.parse<string[]>(stripSeparatorPadding(table, separator), {
     newline: '\n',
     delimiter: separator,
     preview: MAX_ENTRIES + SPARE_ROWS,
@@ -69,16 +69,16 @@ const withLineFeeds = (text: string): string =>
     ? text.replace(/(?<=^|[,;|\t\r\n] ?)"[^"]*(?:""[^"]*)*"|\r\n?/g, (found) => (found.startsWith('"') ? found : '\n'))
     : text;
 
-const sample = (text: string, delimiter: string): readonly string[][] =>
+const parseSample = (text: string, delimiter: string): readonly string[][] =>
   Papa.parse<string[]>(text, { newline: '\n', delimiter, preview: SAMPLE_ROWS, skipEmptyLines: true }).data;
 
 /**
  * Picks the separator that splits the most rows into the same number of columns (at least two). Ties go to the one with
  * more columns.
  */
-function separatorOf(text: string): Separator {
+function detectSeparator(text: string): Separator {
   const guesses = (Object.keys(SEPARATORS) as Separator[]).map((separator) => {
-    const widths = sample(text, separator)
+    const widths = parseSample(text, separator)
       .map((row) => row.length)
       .filter((length) => length > 1);
     const width = mostCommon(widths) ?? 1;
@@ -89,7 +89,7 @@ function separatorOf(text: string): Separator {
 }
 
 /** Removes spaces after separators if most separators have one, as in hand-typed `a, b, c`. */
-function withoutSpaces(text: string, separator: Separator): string {
+function stripSeparatorPadding(text: string, separator: Separator): string {
   if (separator === '\t') return text;
   const head = text.slice(0, SAMPLE_CHARACTERS).replace(/"[^"]*"/g, '""');
   const all = head.split(separator).length - 1;

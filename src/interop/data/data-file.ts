@@ -24,7 +24,7 @@ export interface Entry {
 
 export interface SkippedEntry {
   readonly location: string;
-  /** A clause to embed in a message. */
+  /** Why the entry was skipped, as a clause to embed in a message. */
   readonly reason: string;
 }
 
@@ -46,7 +46,7 @@ export interface ParsedData {
 /** A key's concurrent versions as its store has them, including those that an import leaves out. */
 export interface StoredConflict {
   readonly key: string;
-  /** Undefined is a deletion. */
+  /** Undefined stands for a deletion. */
   readonly siblings: readonly (PlainValue | undefined)[];
   /** The siblings' common ancestor, if the file has it. */
   readonly base?: PlainValue | undefined;
@@ -56,7 +56,7 @@ export interface StoredConflict {
 export interface DataFile {
   /** Display name of the format, such as `CSV with semicolons`. */
   readonly format: string;
-  /** Throws LabError `bad-data`. */
+  /** Parses the file with these options. Throws LabError `bad-data`. */
   readonly read: (options: ImportOptions) => ParsedData;
   /** The keys that have several siblings. Only for formats that have siblings. */
   readonly conflicts?: () => readonly StoredConflict[];

@@ -4,7 +4,7 @@ import type { PlainValue } from '../../lab/api/lab-api';
 import { type DataFile, MAX_ENTRIES, rejectTooMany } from './data-file';
 import { validateEntries } from './entries';
 import { type JsonDocuments, longNumberNote } from './json-documents';
-import { type Fields, fieldNames, isObject, keyField, keyOf, type Located, omitFields } from './records';
+import { type Fields, fieldNames, findKeyField, isObject, type Located, omitFields, toKeyText } from './records';
 
 /** The fields that wrap items in GetItem, Scan, Query, BatchWriteItem and exports to S3. */
 const ENVELOPES = ['Item', 'Items', 'PutRequest'];
@@ -37,7 +37,7 @@ export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined
       const parts = candidates[key] ?? primary;
       const { entries, skipped } = validateEntries(
         records.map(({ location, value }) => {
-          const texts = parts.map((name) => keyOf(value[name]));
+          const texts = parts.map((name) => toKeyText(value[name]));
           return { location, key: texts.includes('') ? '' : texts.join('|'), values: [omitFields(value, parts)] };
         }),
       );
@@ -55,7 +55,7 @@ function primaryKey(
   const [partition, sort] = KEY_NAMES.map((pattern) => names.find((name) => pattern.test(name)));
   if (partition !== undefined && sort !== undefined) return [partition, sort];
   if (cursor.length > 0 && cursor.every((name) => names.includes(name))) return cursor;
-  return [partition ?? names[keyField(records, names)] ?? ''];
+  return [partition ?? names[findKeyField(records, names)] ?? ''];
 }
 
 function unwrapItems(value: unknown): readonly unknown[] {
@@ -71,11 +71,11 @@ function unwrapItems(value: unknown): readonly unknown[] {
 /** Returns undefined if any attribute is malformed. Numbers that stay text are appended to `longNumbers`. */
 function decodeMap(map: unknown, longNumbers: string[]): Fields | undefined {
   if (!isObject(map)) return undefined;
-  const fields = Object.entries(map).map(([name, attribute]) => [name, decode(attribute, longNumbers)]);
+  const fields = Object.entries(map).map(([name, attribute]) => [name, decodeAttribute(attribute, longNumbers)]);
   return fields.some(([, value]) => value === undefined) ? undefined : Object.fromEntries(fields);
 }
 
-function decode(attribute: unknown, longNumbers: string[]): PlainValue | undefined {
+function decodeAttribute(attribute: unknown, longNumbers: string[]): PlainValue | undefined {
   const [only, extra] = isObject(attribute) ? Object.entries(attribute) : [];
   if (only === undefined || extra !== undefined) return undefined;
   const [type, value] = only;
@@ -83,7 +83,9 @@ function decode(attribute: unknown, longNumbers: string[]): PlainValue | undefin
   if (type === 'NULL') return null;
   if (type === 'BOOL' && typeof value === 'boolean') return value;
   if (Array.isArray(value) && ['L', 'SS', 'NS', 'BS'].includes(type)) {
-    const list = value.map((element) => decode(type === 'L' ? element : { [type.charAt(0)]: element }, longNumbers));
+    const list = value.map((element) =>
+      decodeAttribute(type === 'L' ? element : { [type.charAt(0)]: element }, longNumbers),
+    );
     return list.includes(undefined) ? undefined : (list as PlainValue);
   }
   if (typeof value !== 'string') return undefined;

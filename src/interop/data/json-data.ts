@@ -5,11 +5,11 @@ import { fixedLayoutFile } from './entries';
 import type { JsonDocuments } from './json-documents';
 import { isObject, type Located, readRecords } from './records';
 
-/** Throws LabError `bad-data`. */
+/** Interprets JSON documents as a data file. Throws LabError `bad-data`. */
 export function jsonData({ isLines, documents, notes }: JsonDocuments): DataFile {
   if (isLines) return listFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
-  const items = listIn(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
+  const items = findList(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
   if (items !== undefined) return listFile('JSON', items, notes);
   if (!isObject(root)) return rejectData('it contains a single value, but an import needs an object or an array');
   const entries = Object.entries(root).map(([key, value], i) => ({
@@ -24,7 +24,7 @@ export function jsonData({ isLines, documents, notes }: JsonDocuments): DataFile
 /**
  * Returns the value if it is an array, or the only array of objects in a wrapper such as {"users": […], "total": 2}.
  */
-function listIn(value: unknown): readonly unknown[] | undefined {
+function findList(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value;
   if (!isObject(value)) return undefined;
   const inner = Object.values(value).filter((field) => typeof field === 'object' && field !== null);

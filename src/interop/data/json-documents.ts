@@ -13,7 +13,7 @@ export interface JsonDocuments {
   readonly notes: readonly string[];
 }
 
-/** Throws LabError `bad-data`. */
+/** Parses text as JSON or JSON Lines. Throws LabError `bad-data`. */
 export function parseJsonDocuments(text: string, expectsLines = false, maxLines = MAX_ENTRIES): JsonDocuments {
   const { exact, notes } = quoteLongNumbers(text);
   const lines = parseLines(exact, expectsLines, maxLines);

@@ -24,10 +24,10 @@ const NAMES = [
 ];
 
 /** Returns the index of the key column. */
-export function keyColumn(columns: readonly NamedColumn[]): number {
+export function findKeyColumn(columns: readonly NamedColumn[]): number {
   const explicit = columns.findIndex(({ name }) => name.trim().toLowerCase() === 'key');
   if (explicit !== -1) return explicit;
-  const ranks = columns.map(({ name }) => rankOf(name));
+  const ranks = columns.map(({ name }) => keyNameRank(name));
   const distinct = columns.map(({ cells }) => isDistinct(cells));
   const bestColumn = (allowed: readonly boolean[]): number =>
     ranks.reduce((found, rank, i) => (allowed[i] === true && rank < (ranks[found] ?? NAMES.length) ? i : found), -1);
@@ -40,9 +40,9 @@ export function keyColumn(columns: readonly NamedColumn[]): number {
 }
 
 /** True for a typical name of a key column. */
-export const isKeyName = (name: string): boolean => /^key$/i.test(name) || rankOf(name) < NAMES.length;
+export const isKeyName = (name: string): boolean => /^key$/i.test(name) || keyNameRank(name) < NAMES.length;
 
-function rankOf(name: string): number {
+function keyNameRank(name: string): number {
   const whole = name.trim().toLowerCase();
   const last = /[^\s_.-]+$/.exec(name.trim().replace(/([a-z])([A-Z])/g, '$1 $2'))?.[0].toLowerCase() ?? '';
   const rank = NAMES.findIndex((one) => one === whole || one === last);

@@ -15,7 +15,7 @@ const PATTERNS = {
 type Mark = keyof typeof PATTERNS;
 
 /** Normalises a cell to JSON number syntax; undefined if it is not a number in this format. */
-function normalise(cell: string, mark: Mark): string | undefined {
+function normaliseNumber(cell: string, mark: Mark): string | undefined {
   if (!PATTERNS[mark].test(cell)) return undefined;
   const digits = cell
     .replace(mark === 'comma' ? /[ \u00a0\u202f'’.]/g : /[ \u00a0\u202f'’,]/g, '')
@@ -37,7 +37,7 @@ export function guessNumbers(columns: readonly (readonly string[])[]): Guess {
   for (const cells of columns) {
     if (!cells.every((cell) => cell === '' || PATTERNS.point.test(cell) || PATTERNS.comma.test(cell))) continue;
     for (const cell of cells) {
-      const [point, comma] = [normalise(cell, 'point'), normalise(cell, 'comma')];
+      const [point, comma] = [normaliseNumber(cell, 'point'), normaliseNumber(cell, 'comma')];
       if (point === comma) continue;
       if (point !== undefined && comma !== undefined) ambiguous ??= cell;
       else only[comma === undefined ? 'point' : 'comma'] ??= cell;
@@ -49,13 +49,13 @@ export function guessNumbers(columns: readonly (readonly string[])[]): Guess {
   if (only.point === undefined && ambiguous !== undefined)
     return {
       numbers: 'digits',
-      ambiguity: `${ambiguous} may be ${normalise(ambiguous, 'point')} or ${normalise(ambiguous, 'comma')}`,
+      ambiguity: `${ambiguous} may be ${normaliseNumber(ambiguous, 'point')} or ${normaliseNumber(ambiguous, 'comma')}`,
     };
   return { numbers: 'point', ambiguity: undefined };
 }
 
 /** Parses a column's non-empty cells. Returns undefined unless all are numbers that convert losslessly. */
-export function numbersOf(
+export function parseNumberCells(
   cells: readonly string[],
   numbers: NumberFormat,
 ): readonly (number | undefined)[] | undefined {
@@ -64,7 +64,7 @@ export function numbersOf(
   let endsInZero = false;
   const found: (number | undefined)[] = [];
   for (const cell of cells) {
-    const digits = cell === '' ? undefined : normalise(cell, numbers);
+    const digits = cell === '' ? undefined : normaliseNumber(cell, numbers);
     if (cell !== '' && (digits === undefined || !parsesLosslessly(digits))) return undefined;
     found.push(digits === undefined ? undefined : Number(digits));
     const fraction = /\.(\d+)$/.exec(digits ?? '')?.[1];

@@ -2,7 +2,7 @@
 import type { PlainValue } from '../../lab/api/lab-api';
 import { type ImportOptions, type ParsedData, rejectData } from './data-file';
 import { entriesOf, type Row } from './entries';
-import { keyColumn } from './key-column';
+import { findKeyColumn } from './key-column';
 
 export type Fields = Readonly<Record<string, PlainValue>>;
 
@@ -19,19 +19,19 @@ export const fieldNames = (records: readonly Located<Fields>[]): readonly string
 ];
 
 /** Returns the index of the likeliest key among `names`. */
-export const keyField = (records: readonly Located<Fields>[], names: readonly string[]): number =>
-  keyColumn(names.map((name) => ({ name, cells: records.map(({ value }) => keyOf(fieldOf(value, name))) })));
+export const findKeyField = (records: readonly Located<Fields>[], names: readonly string[]): number =>
+  findKeyColumn(names.map((name) => ({ name, cells: records.map(({ value }) => toKeyText(fieldOf(value, name))) })));
 
-/** Throws LabError `bad-data`. */
+/** Converts JSON objects to entries. Throws LabError `bad-data`. */
 export function readRecords(records: readonly Located<Fields>[], options: ImportOptions): ParsedData {
   const columns = fieldNames(records);
   if (columns.length < 2) return rejectData('its objects have only one field, but an import needs a key and a value');
-  const key = options.key ?? keyField(records, columns);
+  const key = options.key ?? findKeyField(records, columns);
   const keyName = columns[key] ?? '';
   const rows = records.map(
     ({ location, value }): Row => ({
       location,
-      key: keyOf(fieldOf(value, keyName)),
+      key: toKeyText(fieldOf(value, keyName)),
       fields: columns.flatMap((name, i) => (i === key ? [] : [[name, fieldOf(value, name)] as const])),
     }),
   );
@@ -45,7 +45,7 @@ export const omitFields = (value: Fields, names: readonly string[]): PlainValue 
   Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name))) as PlainValue;
 
 /** Converts a string, number or boolean to a key; returns an empty string for anything else. */
-export function keyOf(value: PlainValue | undefined): string {
+export function toKeyText(value: PlainValue | undefined): string {
   if (typeof value === 'string') return value;
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 }

@@ -74,9 +74,9 @@ type Cells = readonly string[];
 const HEADER_SEARCH_ROWS = 20;
 const TYPES: readonly string[] = ['text', 'json', 'bytes'];
 
-const typeIn = ([, type = '']: Cells): string => type.trim().toLowerCase();
+const typeCellOf = ([, type = '']: Cells): string => type.trim().toLowerCase();
 
-const headerOf = (rows: readonly Cells[]): number =>
+const headerRowIndex = (rows: readonly Cells[]): number =>
   rows
     .slice(0, HEADER_SEARCH_ROWS)
     .findIndex((cells) => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name));
@@ -86,20 +86,20 @@ const headerOf = (rows: readonly Cells[]): number =>
  * names.
  */
 export function isKeysTable(rows: readonly Cells[]): boolean {
-  const header = headerOf(rows);
+  const header = headerRowIndex(rows);
   const body = header === -1 ? [] : rows.slice(header + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));
-  return header !== -1 && body.filter((cells) => TYPES.includes(typeIn(cells))).length >= body.length / 2;
+  return header !== -1 && body.filter((cells) => TYPES.includes(typeCellOf(cells))).length >= body.length / 2;
 }
 
 /** Rows with the same key become siblings. REQUIRES: `isKeysTable`. */
 export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries' | 'skipped' | 'notes'> {
   const entries = new Map<string, Entry>();
   const skipped: SkippedEntry[] = [];
-  const header = headerOf(rows);
+  const header = headerRowIndex(rows);
   for (const [i, cells] of rows.entries()) {
     if (i <= header || cells.every((cell) => cell.trim() === '')) continue;
     const [key = '', , text = ''] = cells;
-    const [location, type] = [`row ${i + 1}`, typeIn(cells)];
+    const [location, type] = [`row ${i + 1}`, typeCellOf(cells)];
     const value = decodeCell(type, unescapeFormula(text));
     if (value === undefined) {
       skipped.push({ location, reason: `“${text.slice(0, 40)}” is not a value of type “${type}”` });

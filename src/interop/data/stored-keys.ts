@@ -25,9 +25,9 @@ export function storedKeysOnDisks(disks: readonly Uint8Array[], settings: Settin
   const sets = new Map<string, VersionSet>();
   for (const disk of disks) {
     const files = unzipFiles(disk, MAX_DISK_MIB, rejectData);
-    if (files.length > 0) addSets(sets, readLiveRecords(files), settings);
+    if (files.length > 0) addVersionSets(sets, readLiveRecords(files), settings);
   }
-  return valuesOf(sets, settings);
+  return toStoredKeys(sets, settings);
 }
 
 const MAX_DISK_MIB = 1024;
@@ -35,8 +35,8 @@ const MAX_DISK_MIB = 1024;
 /** Like `storedKeysOnDisks`, for the records of a single node. */
 export function storedKeysInRecords(records: readonly KeyValue[], settings: Settings): readonly StoredKey[] {
   const sets = new Map<string, VersionSet>();
-  addSets(sets, records, settings);
-  return valuesOf(sets, settings);
+  addVersionSets(sets, records, settings);
+  return toStoredKeys(sets, settings);
 }
 
 /** Returns the live records of a LevelDB directory. Throws LabError `corrupt`. */
@@ -51,7 +51,7 @@ export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyVal
 
 // Includes hints, which may be the only copy of a write, and purged tombstones, which hide deleted values on a node
 // that was offline.
-function addSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], settings: Settings): void {
+function addVersionSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], settings: Settings): void {
   const { merge } = versioningOf(settings);
   for (const [name, bytes] of records) {
     const record = recordNameOf(textOf(name));
@@ -67,7 +67,7 @@ function addSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], se
   }
 }
 
-function valuesOf(sets: ReadonlyMap<string, VersionSet>, settings: Settings): readonly StoredKey[] {
+function toStoredKeys(sets: ReadonlyMap<string, VersionSet>, settings: Settings): readonly StoredKey[] {
   const { mergeSiblings } = versioningOf(settings);
   return [...sets]
     .flatMap(([key, set]): StoredKey[] => {

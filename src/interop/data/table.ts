@@ -13,14 +13,14 @@ import {
 } from './data-file';
 import { entriesOf, type Row } from './entries';
 import { tryParseExactJson } from './json-documents';
-import { isKeyName, keyColumn } from './key-column';
-import { guessNumbers, numbersOf } from './numbers';
+import { findKeyColumn, isKeyName } from './key-column';
+import { guessNumbers, parseNumberCells } from './numbers';
 
 const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
 /** Matches the text that a units row may contain. */
 const UNIT_PLACEHOLDER = /^(?:|[-–—]+|units?:?|\(.*\)|\[.*\])$/i;
 
-/** Throws LabError `bad-data`. */
+/** Converts a table's rows to entries. Throws LabError `bad-data`. */
 export function readTable(rows: readonly (readonly string[])[], options: ImportOptions): ParsedData {
   const all = rows.map((cells, i): NumberedRow => ({ number: i + 1, cells })).filter((row) => countFilled(row) > 0);
   const { row: header, isAssumed } =
@@ -67,13 +67,13 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
 
 function readCells(columns: readonly Column[], body: readonly NumberedRow[], options: ImportOptions) {
   const raw = columns.map(({ at }) => body.map(({ cells }) => cells[at] ?? ''));
-  const all = raw.map((cells) => cells.map(textOf));
-  const key = options.key ?? keyColumn(columns.map(({ name }, i) => ({ name, cells: all[i] ?? [] })));
+  const all = raw.map((cells) => cells.map(unwrapExcelText));
+  const key = options.key ?? findKeyColumn(columns.map(({ name }, i) => ({ name, cells: all[i] ?? [] })));
   const values = columns.flatMap(({ name }, i) => (i === key ? [] : { name, cells: all[i] ?? [] }));
   const trimmed = raw.filter((_, i) => i !== key).map((cells) => cells.map((cell) => cell.trim()));
   const guess = guessNumbers(trimmed);
   const numbers = options.numbers ?? guess.numbers;
-  const found = trimmed.map((cells) => numbersOf(cells, numbers));
+  const found = trimmed.map((cells) => parseNumberCells(cells, numbers));
   const keys = all[key] ?? [];
   const rows = body.map(
     ({ number }, row): Row => ({
@@ -94,7 +94,7 @@ function readCells(columns: readonly Column[], body: readonly NumberedRow[], opt
 }
 
 /** Unwraps the ="0012" notation that forces a spreadsheet to treat a cell as text. */
-const textOf = (cell: string): string => /^="([^"]*)"$/.exec(cell.trim())?.[1] ?? cell;
+const unwrapExcelText = (cell: string): string => /^="([^"]*)"$/.exec(cell.trim())?.[1] ?? cell;
 
 /** Returns undefined for an empty cell. */
 function cellValue(cell: string): PlainValue | undefined {
@@ -150,8 +150,9 @@ function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow
 const isSum = (total: string, cells: readonly string[]): boolean =>
   isNumeric(total) &&
   (['point', 'comma'] as const).some((format) => {
-    const parse = (cell: string): number => (cell === '' ? 0 : (numbersOf([cell], format)?.[0] ?? Number.NaN));
-    return Math.abs(cells.reduce((sum, cell) => sum + parse(cell), 0) - parse(total)) < 0.005;
+    const parseCell = (cell: string): number =>
+      cell === '' ? 0 : (parseNumberCells([cell], format)?.[0] ?? Number.NaN);
+    return Math.abs(cells.reduce((sum, cell) => sum + parseCell(cell), 0) - parseCell(total)) < 0.005;
   });
 
 interface Header {
@@ -175,10 +176,10 @@ const CELL_TYPES = Object.entries({
   json: /^(?:\{\s*["'}]|\[\s*["'\d{\]])/,
 });
 
-const typeOf = (cell: string): string | undefined => CELL_TYPES.find(([, pattern]) => pattern.test(cell))?.[0];
+const cellTypeOf = (cell: string): string | undefined => CELL_TYPES.find(([, pattern]) => pattern.test(cell))?.[0];
 
 /** Gives `user17` and `user4`, or `cart:ann` and `cart:bob`, the same pattern. */
-const patternOf = (cell: string): string => cell.replace(/:\S+/, ':').replace(/\d+/g, '0');
+const cellPattern = (cell: string): string => cell.replace(/:\S+/, ':').replace(/\d+/g, '0');
 
 /**
  * Decides whether a table has a header by comparing its first full row with the rows below it. REQUIRES: no empty
@@ -201,7 +202,7 @@ function detectHeader(rows: readonly NumberedRow[]): Header {
 function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boolean | undefined {
   const cells = first.cells.map((cell) => cell.trim());
   if (/^(?:id|key)$/i.test(cells[0] ?? '')) return true;
-  const types = cells.map(typeOf);
+  const types = cells.map(cellTypeOf);
   if (types.includes('number')) return false;
   // Concatenated files repeat their header.
   const body = below.filter((row) => row.cells.join() !== first.cells.join());
@@ -216,8 +217,8 @@ function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boo
 /** Returns 1 if the cell looks like the name of its column, −1 if it looks like one of its values, or else 0. */
 function voteForHeader(cell: string, column: readonly string[]): number {
   if (NULL.test(cell)) return 0;
-  const [type, types] = [typeOf(cell), column.map(typeOf)];
+  const [type, types] = [cellTypeOf(cell), column.map(cellTypeOf)];
   if (type !== undefined) return column.length === 0 || mostCommon(types) === type ? -1 : 1;
-  if (column.some((other) => patternOf(other) === patternOf(cell))) return -1;
+  if (column.some((other) => cellPattern(other) === cellPattern(cell))) return -1;
   return mostCommon(types) !== undefined || isKeyName(cell) ? 1 : 0;
 }

@@ -19,11 +19,11 @@ const COLUMNS = [
 
 export const exportCsv = (events: readonly LabEvent[]): string =>
   stringify(
-    collectRequests(events).map((traced) => rowOf(traced)),
+    collectRequests(events).map((traced) => requestRow(traced)),
     { header: true, columns: COLUMNS, escape_formulas: true, bom: true },
   );
 
-function rowOf(traced: TracedRequest): readonly unknown[] {
+function requestRow(traced: TracedRequest): readonly unknown[] {
   const { received, answered } = traced;
   const { request, client, op, key, value, node, at } = received;
   const response = [answered && answered.at / 1000, answered?.outcome, answered?.reason];

@@ -51,17 +51,19 @@ it('the Perfetto trace has a process per node, an end for each request and numer
       args?: { name?: string };
     }[];
   };
-  const of = (ph: string) => traceEvents.filter((entry) => entry.ph === ph);
-  const idsOf = (ph: string) => of(ph).map(({ id }) => id);
-  const named = new Set(of('M').map(({ pid }) => pid));
+  const entriesInPhase = (ph: string) => traceEvents.filter((entry) => entry.ph === ph);
+  const idsOf = (ph: string) => entriesInPhase(ph).map(({ id }) => id);
+  const named = new Set(entriesInPhase('M').map(({ pid }) => pid));
   expect(traceEvents.every(({ pid }) => named.has(pid))).toBe(true);
-  expect(of('M').map(({ args }) => args?.name)).toEqual(expect.arrayContaining(['n1', 'n5', 'lab']));
+  expect(entriesInPhase('M').map(({ args }) => args?.name)).toEqual(expect.arrayContaining(['n1', 'n5', 'lab']));
   expect(idsOf('b')).toEqual(['r1', 'r2', 'r3', 'r4']);
   expect(idsOf('e')).toEqual(idsOf('b'));
   expect(idsOf('f').length).toBeGreaterThan(10);
   expect(idsOf('f')).toEqual([...new Set(idsOf('s'))]);
   expect(idsOf('f').every(Number.isInteger)).toBe(true);
-  expect(new Set(of('X').map(({ pid, tid, ts }) => `${pid} ${tid} ${ts}`)).size).toBe(of('X').length);
+  expect(new Set(entriesInPhase('X').map(({ pid, tid, ts }) => `${pid} ${tid} ${ts}`)).size).toBe(
+    entriesInPhase('X').length,
+  );
 });
 
 it('the ShiViz log has consecutive counters per node and clocks that refer only to earlier events', async () => {

@@ -63,10 +63,10 @@ export function exportElle(events: readonly LabEvent[]): string {
     ),
   );
   return historyText(requests, ({ received: { op, key, request }, answered }) => {
-    const step = (value: EDNVal): EDNVal => [toKeyword(op === 'get' ? 'r' : 'w'), key, value];
-    const invoked = [step(op === 'get' ? null : (numbers.get(request) ?? null))];
+    const microOperation = (value: EDNVal): EDNVal => [toKeyword(op === 'get' ? 'r' : 'w'), key, value];
+    const invoked = [microOperation(op === 'get' ? null : (numbers.get(request) ?? null))];
     const versions = op === 'get' ? (answered?.siblings ?? []) : [];
-    const reads = versions.map(({ dot }) => step(writers.get(`${dotText(dot)} ${key}`) ?? dotText(dot)));
+    const reads = versions.map(({ dot }) => microOperation(writers.get(`${dotText(dot)} ${key}`) ?? dotText(dot)));
     return ['txn', invoked, reads.length === 0 ? invoked : reads];
   });
 }
@@ -74,20 +74,20 @@ export function exportElle(events: readonly LabEvent[]): string {
 function registerOperation(traced: TracedRequest, absent: EDNVal): ReturnType<Encoder> {
   const { op, value } = traced.received;
   if (op === 'get') return ['read', null, traced.answered?.outcome === 'ok' ? (readResult(traced) ?? absent) : null];
-  const written = value === undefined ? absent : textOf(value);
+  const written = value === undefined ? absent : valueText(value);
   return ['write', written, written];
 }
 
 function historyText(requests: readonly TracedRequest[], encode: Encoder, setup: readonly Line[] = []): string {
   const processes = new Processes();
-  const lines = requests.flatMap((traced) => linesOf(traced, encode, processes)).sort((a, b) => a.at - b.at);
-  return [...setup, ...lines].map(({ fields }, index) => `${ednOf({ index, ...fields })}\n`).join('');
+  const lines = requests.flatMap((traced) => requestLines(traced, encode, processes)).sort((a, b) => a.at - b.at);
+  return [...setup, ...lines].map(({ fields }, index) => `${toEdnMap({ index, ...fields })}\n`).join('');
 }
 
-const ednOf = (fields: Readonly<Record<string, EDNVal>>): string =>
+const toEdnMap = (fields: Readonly<Record<string, EDNVal>>): string =>
   toEDNString({ map: Object.entries(fields).map(([name, value]): [EDNVal, EDNVal] => [toKeyword(name), value]) });
 
-function linesOf(traced: TracedRequest, encode: Encoder, processes: Processes): readonly Line[] {
+function requestLines(traced: TracedRequest, encode: Encoder, processes: Processes): readonly Line[] {
   const { received, answered } = traced;
   const { at, client } = received;
   const [f, invoked, completed] = encode(traced);
@@ -109,12 +109,12 @@ function linesOf(traced: TracedRequest, encode: Encoder, processes: Processes): 
 const TYPES = { ok: 'ok', failed: 'fail', unknown: 'info' } as const;
 
 /** The trace holds only a prefix of a long value, so the digest is appended to keep values distinct. */
-const textOf = ({ preview, digest }: ValueSummary): string =>
+const valueText = ({ preview, digest }: ValueSummary): string =>
   preview.length < PREVIEW_CHARACTERS ? preview : `${preview} ${digest}`;
 
 /** Returns a read's single value, or its siblings as a set. */
 function readResult(traced: TracedRequest): EDNVal {
-  const values = responseValues(traced).map(textOf);
+  const values = responseValues(traced).map(valueText);
   return values.length > 1 ? { set: [...values] } : (values[0] ?? null);
 }
 

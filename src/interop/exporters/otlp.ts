@@ -23,12 +23,12 @@ const ERROR = 2;
 export function exportOtlp(events: readonly LabEvent[], endsAtEpochMs: number): string {
   const end = events.at(-1)?.at ?? 0;
   const nanosOf = (at: number): string => String(BigInt(Math.round(endsAtEpochMs * 1000 + at - end)) * 1000n);
-  const roots = collectRequests(events).map((source) => rootOf(source, end));
+  const roots = collectRequests(events).map((source) => rootSpan(source, end));
   const numbers = new Map(roots.map(({ request }, i) => [request, i + 1]));
   const all = [...roots, ...replicaSpans(events, new Set(numbers.keys()))];
   // Collectors merge spans that share a trace id, so ids depend on the run and on the export time.
   const exportId = hashHex(JSON.stringify([endsAtEpochMs, events[0], all]));
-  const idOf = (kind: 'trace' | 'span', number: number): string =>
+  const derivedId = (kind: 'trace' | 'span', number: number): string =>
     hashHex(`${exportId} ${kind} ${number}`).slice(0, kind === 'trace' ? 32 : 16);
   const numbered = all.map((span, i) => ({ span, id: i + 1 }));
   const resourceSpans = [...new Set(all.map(({ node }) => node))].map((node) => ({
@@ -42,9 +42,9 @@ export function exportOtlp(events: readonly LabEvent[], endsAtEpochMs: number): 
             const root = numbers.get(span.request) ?? 0;
             const isRoot = id === root;
             return {
-              traceId: idOf('trace', root),
-              spanId: idOf('span', id),
-              ...(isRoot ? {} : { parentSpanId: idOf('span', root) }),
+              traceId: derivedId('trace', root),
+              spanId: derivedId('span', id),
+              ...(isRoot ? {} : { parentSpanId: derivedId('span', root) }),
               name: span.name,
               kind: isRoot ? SERVER : CLIENT,
               startTimeUnixNano: nanosOf(span.from),
@@ -64,7 +64,7 @@ const hashHex = (text: string): string => hexOf(sha256(utf8(text)));
 const attributesOf = (fields: Readonly<Record<string, string | undefined>>) =>
   Object.entries(fields).flatMap(([key, text]) => (text === undefined ? [] : { key, value: { stringValue: text } }));
 
-function rootOf(source: TracedRequest, end: number): Span {
+function rootSpan(source: TracedRequest, end: number): Span {
   const { received, answered } = source;
   const { node, request, op, key, client, value, at } = received;
   const failed =

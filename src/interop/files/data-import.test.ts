@@ -6,7 +6,7 @@ import { detectFile } from './detect-file';
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 const utf16 = (text: string): Uint8Array =>
   new Uint8Array(Uint16Array.from(`\ufeff${text}`, (sign) => sign.charCodeAt(0)).buffer);
-const windows = (text: string): Uint8Array => Uint8Array.from(text, (sign) => sign.charCodeAt(0));
+const encodeWindows1252 = (text: string): Uint8Array => Uint8Array.from(text, (sign) => sign.charCodeAt(0));
 
 async function read(
   given: string | Uint8Array,
@@ -52,8 +52,8 @@ it.each<[string, string | Uint8Array]>([
 });
 
 it('rejects Windows-1252 with the line number, and reads it when the encoding is given', async () => {
-  await expect(read(windows(PEOPLE))).rejects.toThrow('If line 2 should have “Zoë”, it is in Windows-1252');
-  expect(values(await read(windows(PEOPLE), {}, 'data', 'windows-1252'))).toEqual(EXPECTED);
+  await expect(read(encodeWindows1252(PEOPLE))).rejects.toThrow('If line 2 should have “Zoë”, it is in Windows-1252');
+  expect(values(await read(encodeWindows1252(PEOPLE), {}, 'data', 'windows-1252'))).toEqual(EXPECTED);
 });
 
 it.each<[string, string, unknown]>([
@@ -223,13 +223,13 @@ it.each<[string, string | Uint8Array, string]>([
 });
 
 it('distinguishes runs, lessons, results and scripts from data', () => {
-  const is = (text: string): string => detectFile('x.json', utf8(text)).is;
-  expect(is('{ "format": "ringside-run", "version": 2 }')).toBe('run');
-  expect(is('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]')).toBe('run');
-  expect(is('{"name":"x","format": "ringside-lesson"}')).toBe('lesson');
-  expect(is('{\n  "format": "ringside-result"}')).toBe('result');
-  expect(is('{"commands":[{"at":0}],"format":"ringside-run","version":1}')).toBe('run'); // its fields are sorted
-  expect(is('{"seed":1,"steps": []}')).toBe('script');
-  expect(is('[{"at":"noon","command":"run"}]')).toBe('data');
-  expect(is('{"pancake":{"steps": ["mix","fry"]}}')).toBe('data');
+  const detectedType = (text: string): string => detectFile('x.json', utf8(text)).is;
+  expect(detectedType('{ "format": "ringside-run", "version": 2 }')).toBe('run');
+  expect(detectedType('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]')).toBe('run');
+  expect(detectedType('{"name":"x","format": "ringside-lesson"}')).toBe('lesson');
+  expect(detectedType('{\n  "format": "ringside-result"}')).toBe('result');
+  expect(detectedType('{"commands":[{"at":0}],"format":"ringside-run","version":1}')).toBe('run'); // its fields are sorted
+  expect(detectedType('{"seed":1,"steps": []}')).toBe('script');
+  expect(detectedType('[{"at":"noon","command":"run"}]')).toBe('data');
+  expect(detectedType('{"pancake":{"steps": ["mix","fry"]}}')).toBe('data');
 });

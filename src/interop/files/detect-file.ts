@@ -132,7 +132,7 @@ function csvData(text: string): DataFile {
 }
 
 const ZIP = [0x50, 0x4b];
-/** Excel and Word before 2007. */
+/** The file signature of Excel and Word before 2007. */
 const OLD_OFFICE = [0xd0, 0xcf, 0x11, 0xe0];
 const GZIP = [0x1f, 0x8b];
 

@@ -1,7 +1,7 @@
 // Worker that parses user files and exports stored keys, so that large files do not block the UI.
 
 import { runOfWork } from '../../course/grading/attempt';
-import { resultIn } from '../../course/grading/result-file';
+import { parseResultFile } from '../../course/grading/result-file';
 import type { Run } from '../../lab/runs/run-file';
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import type { Settings } from '../../protocol/settings';
@@ -58,7 +58,7 @@ const service = {
 export type FilesService = typeof service;
 
 function runOfResult(text: string): Run {
-  const { student, work } = resultIn(text);
+  const { student, work } = parseResultFile(text);
   const run = runOfWork(work, 1);
   return { ...run, name: student === '' ? run.name : `${run.name}: ${student}` };
 }

@@ -40,7 +40,7 @@ interface Container {
 }
 
 export interface CollectOptions {
-  /** For files that are not in UTF-8 or UTF-16. */
+  /** The encoding of files that are not in UTF-8 or UTF-16. */
   readonly encoding?: string | undefined;
   /** Set if all entries are one student's upload. */
   readonly uploader?: Participant;
@@ -57,7 +57,7 @@ export async function collectFiles(
   // The teacher's own zip may have a name like a Canvas upload, such as hw_2026_10_01.zip.
   const areDownloads = entries.every(({ path }) => /\.zip$/i.test(path) && participantOf(path)?.lms !== 'Moodle');
 
-  const open = async (
+  const openEntry = async (
     entry: FileEntry,
     { depth, owner }: Container,
   ): Promise<CollectedFile['text'] | readonly FileEntry[]> => {
@@ -68,12 +68,12 @@ export async function collectFiles(
     if (usage.bytes + entry.sizeBytes > maxMiB * MIB)
       return { problem: `It exceeds the limit of ${maxMiB} MiB for one upload.` };
     if (entry.sizeBytes > MAX_TEXT_MIB * MIB && entry.readStart !== undefined && !isZip(await entry.readStart()))
-      return tooLarge(entry.path);
+      return tooLargeProblem(entry.path);
     usage.bytes += entry.sizeBytes;
     const bytes = await entry.read();
     const isArchive = isZip(bytes) && !OFFICE_FILE.test(entry.path);
     if (!isArchive || depth > 0) unpackedBytes += bytes.length;
-    if (!isArchive) return textOf(entry.path, bytes, encoding);
+    if (!isArchive) return readEntryText(entry.path, bytes, encoding);
     if (depth >= MAX_ZIP_DEPTH) return { problem: `Zips are nested more than ${MAX_ZIP_DEPTH} deep.` };
     const inner = zipEntries(bytes, maxFiles - usage.files);
     usage.files += inner.length;
@@ -88,7 +88,7 @@ export async function collectFiles(
     const participant = outer.participant ?? (hasNoUploader ? undefined : participantOf(entry.path));
     const owner =
       participant === undefined ? (outer.owner ?? (depth > 0 ? path : undefined)) : participantKey(participant);
-    const content = await open(entry, { ...outer, owner }).catch((thrown: unknown) => ({
+    const content = await openEntry(entry, { ...outer, owner }).catch((thrown: unknown) => ({
       problem: thrownMessage(thrown),
     }));
     if (typeof content === 'string' || 'problem' in content) files.push({ path, participant, text: content });
@@ -107,14 +107,14 @@ export const downloadTooLarge = (): LabError =>
 
 const looksUnrelated = (path: string): boolean => !/\.(json|zip)\b[^\\/]*$/i.test(path);
 
-const tooLarge = (path: string): CollectedFile['text'] => ({
+const tooLargeProblem = (path: string): CollectedFile['text'] => ({
   problem: `It is larger than ${MAX_TEXT_MIB} MiB.`,
   isUnrelated: looksUnrelated(path),
 });
 
-function textOf(path: string, bytes: Uint8Array, encoding: string | undefined): CollectedFile['text'] {
+function readEntryText(path: string, bytes: Uint8Array, encoding: string | undefined): CollectedFile['text'] {
   if (OTHER_ARCHIVE.test(path)) return { problem: 'Only zip archives can be read. Unpack this one first.' };
-  if (bytes.length > MAX_TEXT_MIB * MIB) return tooLarge(path);
+  if (bytes.length > MAX_TEXT_MIB * MIB) return tooLargeProblem(path);
   const isUnrelated = looksUnrelated(path);
   try {
     const text = decodeUpload(bytes, encoding);

@@ -50,21 +50,21 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
     ({ row }) => `${row.cells[0]?.start}`,
   );
   const decimalMark = decimalMarkOf(sheet);
-  /** By reason. */
+  /** The labels of the skipped rows, by reason. */
   const skipped = new Map<string, string[]>();
   let filled = 0;
   for (const row of sheet.students) {
     const candidates = claims.get(`${row.cells[0]?.start}`) ?? [];
     const certain = candidates.flatMap(({ student, problem }) => (problem === undefined ? student : []));
-    const found = candidates.length === 0 ? 'no submission matches the row' : gradeOf(row.cells[column], certain);
+    const found = candidates.length === 0 ? 'no submission matches the row' : gradeForCell(row.cells[column], certain);
     if (typeof found === 'string') skipped.set(found, [...(skipped.get(found) ?? []), row.label]);
     else {
       const { student, points, cell } = found;
-      const maximum = maximumOf(sheet, row.cells, column);
+      const maximum = maximumPointsText(sheet, row.cells, column);
       const grade = scalePoints(points, sumPoints(assignment.items), maximum, notes)
         .toString()
         .replace('.', decimalMark);
-      if (/[^-]/.test(cell.value) && numberOf(cell.value) !== numberOf(grade))
+      if (/[^-]/.test(cell.value) && parseDecimal(cell.value) !== parseDecimal(grade))
         notes.add(`${row.label}: the grade ${cell.value} was replaced by ${grade}.`);
       values.set(cell, grade);
       filled += 1;
@@ -78,7 +78,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
 }
 
 /** Returns the grade for a cell, or the reason to leave it. */
-function gradeOf(cell: Cell | undefined, [student, second]: readonly StudentGrade[]) {
+function gradeForCell(cell: Cell | undefined, [student, second]: readonly StudentGrade[]) {
   if (student === undefined) return 'the submission’s owner is uncertain (see above)';
   if (second !== undefined) return 'several submissions match the row';
   if (student.points === undefined) return 'the submission needs your review';
@@ -97,22 +97,22 @@ function decimalMarkOf({ rows, separator }: Sheet): string {
 }
 
 /** Returns '' if the sheet states no maximum. */
-function maximumOf({ lms, rows, headings }: Sheet, row: Row, column: number): string {
+function maximumPointsText({ lms, rows, headings }: Sheet, row: Row, column: number): string {
   if (lms !== 'Moodle')
     return (
       rows.slice(0, 3).find((each) => each.some(({ value }) => /^Points\s+Possible$/i.test(value)))?.[column]?.value ??
       ''
     );
   const named = headings.findIndex((heading) => /^Maximum Grade$/i.test(heading));
-  return row[named < 0 ? column + 1 : named]?.value ?? ''; // in other languages, by position
+  return row[named < 0 ? column + 1 : named]?.value ?? ''; // in other languages, find the column by position
 }
 
-const numberOf = (text: string): number => Number(text.replace(',', '.'));
+const parseDecimal = (text: string): number => Number(text.replace(',', '.'));
 
 function scalePoints(points: number, total: number, maximum: string, notes: Set<string>): number {
   if (!/^(\d+([.,]\d+)?)?$/.test(maximum))
     throw sheetError(`the maximum grade is “${maximum}”, not a number of points`);
-  const max = numberOf(maximum);
+  const max = parseDecimal(maximum);
   if (maximum === '') notes.add(`The sheet states no maximum, so the grades are out of ${total}.`);
   const isScaled = max > 0 && total > 0 && max !== total;
   if (isScaled) notes.add(`Points were scaled from ${total} to the sheet’s maximum of ${max}.`);

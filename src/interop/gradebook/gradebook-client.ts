@@ -7,13 +7,13 @@ import type { GradebookWorker, NamedBlobs } from './gradebook.worker';
 
 export type { NamedBlobs };
 
-function connect(signal: AbortSignal) {
+function startGradebookWorker(signal: AbortSignal) {
   const worker = new Worker(new URL('./gradebook.worker.ts', import.meta.url), { type: 'module', name: 'gradebook' });
   return connectWorker<GradebookWorker>(worker, { label: 'grading', code: 'grading-failed', signal });
 }
 
 export function verifyInWorker(assignment: Assignment, signal: AbortSignal): Promise<void> {
-  const { call, terminate } = connect(signal);
+  const { call, terminate } = startGradebookWorker(signal);
   return call('verifyAssignment', assignment).finally(terminate);
 }
 
@@ -28,10 +28,10 @@ export async function gradeInWorkers(
   files: NamedBlobs,
   { allSeeds, signal, onProgress }: GradingOptions,
 ): Promise<Gradebook> {
-  const reader = connect(signal);
+  const reader = startGradebookWorker(signal);
   const roster = await reader.call('readRoster', assignment, files).finally(reader.terminate);
   const start = async (): Promise<PoolWorker> => {
-    const { call, terminate } = connect(signal);
+    const { call, terminate } = startGradebookWorker(signal);
     await call('ready');
     return { grade: (job) => call('gradeJob', job), terminate };
   };

@@ -29,7 +29,7 @@ const collect = (bytes: Uint8Array) =>
   collectFiles([{ path: 'hw_2026_10_01.zip', sizeBytes: bytes.length, read: () => bytes }]);
 const grade = async (files: Files, assignment = ASSIGNMENT) =>
   gradeClass(assignment, buildRoster(assignment, await collect(zip(files))), runInThread);
-const solved = (name: string, id: string, timing?: string) => solvedSubmission(ASSIGNMENT, name, id, timing);
+const solvedBy = (name: string, id: string, timing?: string) => solvedSubmission(ASSIGNMENT, name, id, timing);
 
 function fill(text: string, gradebook: Gradebook, column?: string) {
   const sheet = parseSheet(utf8(text));
@@ -49,7 +49,7 @@ it.each([
 });
 
 it('does not merge students whose file names merely resemble one Canvas account', async () => {
-  const files = { 'hw_3_1001_ann.json': solved('Ann', 'a1'), 'hw_3_1002_bo.json': solved('Bo', 'b2') };
+  const files = { 'hw_3_1001_ann.json': solvedBy('Ann', 'a1'), 'hw_3_1002_bo.json': solvedBy('Bo', 'b2') };
   expect(buildRoster(ASSIGNMENT, await collect(zip(files))).students).toHaveLength(2);
 });
 
@@ -57,11 +57,11 @@ describe('a Canvas download', () => {
   let gradebook: Gradebook;
   beforeAll(async () => {
     gradebook = await grade({
-      'leeann_1_10_a.json.txt': `\ufeff${solved('Ann Lee', 'a1')}`,
-      'leeann_1_11_old.json': solved('Ann Lee', 'a1').replace('"savedAtMs": 1000', '"savedAtMs": 1'),
-      'leeann_LATE_2_12_work.zip': zip({ 'hw\\x_1_1_a.json': solved('Ann Lee', 'a2'), '__MACOSX/._a.json': 'x' }),
-      'eve_3_13_a.json': solved('=cmd()\nEve', 'other').replace('"other"', '"e3"'),
-      'bo_4_14_a.json': solved('Bo', 'b4').slice(0, 200),
+      'leeann_1_10_a.json.txt': `\ufeff${solvedBy('Ann Lee', 'a1')}`,
+      'leeann_1_11_old.json': solvedBy('Ann Lee', 'a1').replace('"savedAtMs": 1000', '"savedAtMs": 1'),
+      'leeann_LATE_2_12_work.zip': zip({ 'hw\\x_1_1_a.json': solvedBy('Ann Lee', 'a2'), '__MACOSX/._a.json': 'x' }),
+      'eve_3_13_a.json': solvedBy('=cmd()\nEve', 'other').replace('"other"', '"e3"'),
+      'bo_4_14_a.json': solvedBy('Bo', 'b4').slice(0, 200),
       'cy_5_15_essay.pdf': '%PDF',
     });
   });
@@ -112,9 +112,9 @@ it('fills in Moodle sheets, scaled and in their language', async () => {
 });
 
 it('flags 59 copies of one file, and a copy with renamed keys and nodes', { tags: 'long' }, async () => {
-  const original = solved('Ann', 'a1');
+  const original = solvedBy('Ann', 'a1');
   const copies = Array.from({ length: 59 }, (_, i) => [`student_${i}_1_a.json`, original]);
-  const { students } = await grade({ 'eve_99_1_a.json': solved('Eve', 'e', 'a1'), ...Object.fromEntries(copies) });
+  const { students } = await grade({ 'eve_99_1_a.json': solvedBy('Eve', 'e', 'a1'), ...Object.fromEntries(copies) });
   expect(students[0]?.flags).toEqual([expect.stringMatching(/same command timing as .* and 54 more/)]);
   expect(students.filter(({ flags }) => flags[0]?.startsWith('Same student id'))).toHaveLength(59);
 });
@@ -125,7 +125,7 @@ it('takes the rules from the teacher’s file and limits an attempt’s length',
   const { students } = await grade(
     {
       'a.json': solvedSubmission(lenient, 'Ann', 'a'),
-      'b.json': solved('Bo', 'b').replace(/"until": \d+/, '"until": 80000000000'),
+      'b.json': solvedBy('Bo', 'b').replace(/"until": \d+/, '"until": 80000000000'),
     },
     strict,
   );
@@ -145,27 +145,27 @@ it('grades coding exercises', { tags: 'long' }, async () => {
 });
 
 it('fails if no file is a submission for this assignment', async () => {
-  await expect(grade({ 'a.json': solved('Ann', 'a').replace('week-3', 'week-2') })).rejects.toThrow(
+  await expect(grade({ 'a.json': solvedBy('Ann', 'a').replace('week-3', 'week-2') })).rejects.toThrow(
     /No readable.*another assignment/s,
   );
 });
 
 it('reports oversized, nested and damaged zips without stopping', async () => {
-  const declaring = (sizeBytes: number) => {
+  const zipDeclaringSize = (sizeBytes: number) => {
     const bytes = Buffer.from(zip({ 'a.json': new Uint8Array(100_000) }));
     bytes.writeUInt32LE(sizeBytes, bytes.lastIndexOf('PK\x01\x02') + 24);
     return bytes;
   };
   const files = await collect(
     zip({
-      'large.zip': declaring(2 ** 30),
-      'understated.zip': declaring(1000),
-      'cut.zip': declaring(1).subarray(0, 50),
+      'large.zip': zipDeclaringSize(2 ** 30),
+      'understated.zip': zipDeclaringSize(1000),
+      'cut.zip': zipDeclaringSize(1).subarray(0, 50),
       'deep.zip': zip({ a: zip({ b: zip({ c: zip({ d: 'x' }) }) }) }),
       'many.zip': zipSync(Object.fromEntries(Array.from({ length: 2001 }, (_, i) => [i, new Uint8Array()])), {
         level: 0,
       }),
-      'good.json': solved('Ann', 'a'),
+      'good.json': solvedBy('Ann', 'a'),
     }),
   );
   expect(files.map(({ text }) => (typeof text === 'string' ? 'read' : text.problem))).toEqual(
@@ -176,7 +176,7 @@ it('reports oversized, nested and damaged zips without stopping', async () => {
 it('keeps the better submission if a later one has another id, and says so', async () => {
   const later = submissionText(ASSIGNMENT, { name: 'Ann Lee', id: '1a' }, {}, 2000);
   const { students, files } = await grade({
-    'leeann_1_10_a.json': solved('Ann Lee', 'a1'),
+    'leeann_1_10_a.json': solvedBy('Ann Lee', 'a1'),
     'leeann_1_11_a.json': later,
   });
   expect(students).toMatchObject([
@@ -186,7 +186,7 @@ it('keeps the better submission if a later one has another id, and says so', asy
 });
 
 it('fills in each member’s row from an older Moodle’s copies of a group submission', async () => {
-  const file = solved('Ann', 'a1');
+  const file = solvedBy('Ann', 'a1');
   const gradebook = await grade({
     'Pair-Ann_1_assignsubmission_file_/a.json': file,
     'Pair-Bo_2_assignsubmission_file_/a.json': file,
@@ -196,7 +196,7 @@ it('fills in each member’s row from an older Moodle’s copies of a group subm
 });
 
 it('trusts a Moodle path that names the author, but not one that names a group', async () => {
-  const file = solved('Zoë', 'z1');
+  const file = solvedBy('Zoë', 'z1');
   const sheet = 'Identifier,Full name,Grade\nParticipant 3,???,';
   expect(fill(sheet, await grade({ 'Zoë Roe_3_assignsubmission_file/a.json': file })).filled).toBe(1);
   expect(fill(sheet, await grade({ 'Pair One_3_assignsubmission_file/a.json': file })).filled).toBe(0);
@@ -206,7 +206,7 @@ it('applies an encoding only to submissions that are not in UTF-8', async () => 
   const entries = (['utf8', 'latin1'] as const).map((encoding) => ({
     path: `${encoding}.json`,
     sizeBytes: 1,
-    read: () => Buffer.from(solved('Zoë', 'z'), encoding),
+    read: () => Buffer.from(solvedBy('Zoë', 'z'), encoding),
   }));
   for (const { text } of await collectFiles(entries, { encoding: 'windows-1252' })) expect(text).toContain('"Zoë"');
 });

@@ -136,7 +136,7 @@ async function checkClass(seed: number): Promise<void> {
     if (grade === '') expect(notes.filter((note) => note.startsWith('Not filled in')).join(), where).toContain(label);
     else expect(own.map(gradeOf), where).toContain(grade);
 
-    // Leaving every row empty would pass so far.
+    // An implementation that left every row empty would pass the checks above.
     const uploader = course.students.find(({ group }) => group === student.group) ?? student;
     const isHonest = !['absent', 'mistypes', 'borrows'].includes(uploader.behaviour);
     const isIdentified = course.hasGroups && !course.isCanvas ? listsGroups : uploader === student;

@@ -16,7 +16,7 @@ interface Match {
   readonly problem?: string | undefined;
   /** Whether the problem suggests that the work is another student's. */
   readonly isSuspect?: boolean;
-  /** The reading of the path that the sheet confirms. */
+  /** The interpretation of an ambiguous path that the sheet confirms. */
   readonly account?: Participant;
 }
 
@@ -31,7 +31,7 @@ interface Typed {
 const rowLabels = (rows: Rows): string => shortList(rows.map(({ label }) => label));
 const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
 /** Excel removes the leading zeros of numbers. */
-const withoutZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
+const withoutLeadingZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
 
 export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrade) => Match {
   const indexRowsBy = (keysOf: (row: SheetStudent) => readonly string[]) => {
@@ -41,10 +41,10 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   };
   const byAccount = indexRowsBy(({ account }) => [account]);
   const byGroup = indexRowsBy(({ group }) => [joinedName(group)]);
-  const byId = indexRowsBy(({ ids }) => ids.map(withoutZeros));
+  const byId = indexRowsBy(({ ids }) => ids.map(withoutLeadingZeros));
   const byName = indexRowsBy(({ name }) => joinedForms(name));
   const byWord = indexRowsBy(({ name }) => wordsOf(name));
-  const bestNamed = (name: string): Rows => {
+  const bestNameMatches = (name: string): Rows => {
     const exact = byName(joinedName(name));
     if (exact.length > 0) return exact;
     const hits = groupBy([...new Set(wordsOf(name))].flatMap(byWord), (row) => `${row.cells[0]?.start}`);
@@ -53,7 +53,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   };
 
   return ({ participant, id, name }) => {
-    const typed = { name, withId: byId(withoutZeros(normalizeId(id))), withName: bestNamed(name) };
+    const typed = { name, withId: byId(withoutLeadingZeros(normalizeId(id))), withName: bestNameMatches(name) };
     const accounts = participant?.readings ?? (participant === undefined ? [] : [participant]);
     for (const account of accounts) {
       const members = byGroup(joinedName(account.name));
@@ -61,7 +61,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
       // Older versions of Moodle repeat a group's files for each member, under `Group-Member`.
       const [row] = byAccount(account.id);
       if (row?.group && joinedName(row.group + row.name) === joinedName(account.name))
-        return { rows: [row], problem: otherAuthor(byGroup(joinedName(row.group)), typed)?.problem };
+        return { rows: [row], problem: otherAuthorMatch(byGroup(joinedName(row.group)), typed)?.problem };
     }
     if (participant !== undefined && participant.lms === lms && !participant.id.startsWith('anon_'))
       return matchAccount(
@@ -74,7 +74,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
 }
 
 /** Reports a file whose id or name points to a student outside `rows`. */
-function otherAuthor(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
+function otherAuthorMatch(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
   const [what, others] =
     withId.length > 0 ? ['id', withId] : ['name', withName.filter((row) => isSameName(row.name, name))];
   if (others.length === 0 || commonRows(rows, withId.length > 0 ? withId : withName).length > 0) return undefined;
@@ -87,7 +87,7 @@ function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
   const named = groups.filter(([first]) => first?.group.replaceAll('_', ' ') === account.name);
   const [rows, second] = groups.length > 1 ? named : groups;
   if (rows === undefined || second !== undefined) return { rows: similar, problem: 'several groups have this name' };
-  return otherAuthor(rows, typed) ?? { rows, account };
+  return otherAuthorMatch(rows, typed) ?? { rows, account };
 }
 
 /** The number in a path may belong to a group or a file name, so a name or the typed id must confirm it. */
@@ -116,14 +116,14 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
       rows,
       problem: `the number in the file’s path points to ${rowLabels(rows)}, but no name or id confirms it`,
     };
-  return { rows: [only.row], account: only.account, ...otherAuthor([only.row], typed) };
+  return { rows: [only.row], account: only.account, ...otherAuthorMatch([only.row], typed) };
 }
 
 /** A mistyped id can be another student's, so the typed name must confirm it. */
 function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
   if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
-  const borrowed = uploaders.length > 0 ? otherAuthor(uploaders, typed) : undefined;
+  const borrowed = uploaders.length > 0 ? otherAuthorMatch(uploaders, typed) : undefined;
   if (borrowed !== undefined) return borrowed;
   const certain = withName.filter((row) => withName.length === 1 || isSameName(row.name, typed.name));
   const named = withId.filter((row) => row.name === '' || certain.includes(row));

@@ -8,8 +8,8 @@ export interface Participant {
   readonly name: string;
   readonly isLate: boolean;
   /**
-   * Set if the path has several readings, which `id` then lists. `team_3_102_901_a.json` is from user 102 of group
-   * `team_3`, or else from user 3, whose file is called `901_a.json`.
+   * Set if the path has several interpretations, which `id` then lists. `team_3_102_901_a.json` is from user 102 of
+   * group `team_3`, or else from user 3, whose file is called `901_a.json`.
    */
   readonly readings?: readonly Participant[];
 }
@@ -53,7 +53,7 @@ export const wordsOf = (name: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Canvas writes names like this. */
+/** Joins a name's words without separators, as Canvas does in file names. */
 export const joinedName = (name: string): string => wordsOf(name).join('');
 
 /** The ways to join a name, with or without the family name first. */

@@ -39,26 +39,29 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
   const readable = new Set(
     uploads.flatMap(({ submission, participant }) => (submission && participant ? accountKey(participant) : [])),
   );
-  const keyOf = ({ submission, participant }: Upload): string | undefined => {
+  const studentKey = ({ submission, participant }: Upload): string | undefined => {
     const account = participant && accountKey(participant);
     if (submission === undefined) return account === undefined || readable.has(account) ? undefined : account;
     // Without an account, a second name under one id may be a correction or a copy, so both are graded.
     return JSON.stringify([account ?? normalizeId(submission.student.name), normalizeId(submission.student.id)]);
   };
-  const newest = [...groupBy(uploads, keyOf).values()].map((own) =>
+  const newest = [...groupBy(uploads, studentKey).values()].map((own) =>
     own.reduce((best, next) => (uploadRank(next) >= uploadRank(best) ? next : best)),
   );
-  const chosen = new Map(newest.map((upload) => [keyOf(upload), upload]));
+  const chosen = new Map(newest.map((upload) => [studentKey(upload), upload]));
   const files = uploads.map((upload): Roster['files'][number] => {
     const { path, status, note } = upload;
-    const graded = chosen.get(keyOf(upload)) ?? upload;
+    const graded = chosen.get(studentKey(upload)) ?? upload;
     return status === 'graded' && graded !== upload ? supersededFile(path, graded.path) : { path, status, note };
   });
-  const students = [...groupBy(newest, (upload) => ownerOf(upload) ?? keyOf(upload)).values()];
+  const students = [...groupBy(newest, (upload) => ownerOf(upload) ?? studentKey(upload)).values()];
   return { students: students.map((own) => own.toSorted((a, b) => uploadRank(b) - uploadRank(a))), files };
 }
 
-/** Further readings mostly come from digits in a file's own name, which differ between one group's files. */
+/**
+ * Further interpretations of a path mostly come from digits in a file's own name, which differ between one group's
+ * files.
+ */
 const accountKey = (participant: Participant): string =>
   (participant.readings?.slice(0, 2) ?? [participant]).map(participantKey).join();
 
@@ -76,7 +79,7 @@ function ownerOf({ participant, submission }: Upload): string | undefined {
   return `${participantKey(participant)} ${normalizeId(name)}`;
 }
 
-/** Chooses the reading of an ambiguous path that a typed name or an unambiguous path confirms. */
+/** Chooses the interpretation of an ambiguous path that a typed name or an unambiguous path confirms. */
 function resolveReadings(uploads: readonly Upload[]): readonly Upload[] {
   const keyOf = (account: Participant): string => `${participantKey(account)} ${account.name}`;
   const confirmed = new Set(

@@ -8,7 +8,7 @@ import type { Participant } from './participant';
 import { isZip } from './zip-entries';
 
 export interface Cell {
-  /** Unquoted and trimmed. */
+  /** The cell's text, unquoted and trimmed. */
   readonly value: string;
   readonly start: number;
   readonly end: number;
@@ -52,7 +52,7 @@ const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 export const sheetError = (why: string): LabError =>
   new LabError('bad-sheet', `The grade sheet cannot be filled in: ${why}.`);
 
-/** Throws LabError `bad-sheet`. */
+/** Parses a Canvas or Moodle grade sheet. Throws LabError `bad-sheet`. */
 export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
   checkSheetSize(bytes.length);
   const { text, isEncodingAssumed } = decodeSheet(bytes, encoding);
@@ -63,20 +63,21 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
   const rows = splitRows(text, separator).filter((row) => row.filter(({ value }) => value !== '').length > 1);
   for (const [i, header] of rows.slice(0, 10).entries()) {
     const headings = header.map(({ value }) => value);
-    const find = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
+    const findColumn = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
     const sheet = { text, isEncodingAssumed, separator, headings, rows: rows.slice(i + 1) };
     const studentRows = (idColumn: number, nameColumn = -1) =>
       sheet.rows.flatMap((row) => studentOf(row, headings, idColumn, nameColumn) ?? []);
-    if (find(/^(Student|LastName)$/i) >= 0 && find(/^ID$/i) >= 0)
-      return { ...sheet, lms: 'Canvas', students: studentRows(find(/^ID$/i)) };
+    if (findColumn(/^(Student|LastName)$/i) >= 0 && findColumn(/^ID$/i) >= 0)
+      return { ...sheet, lms: 'Canvas', students: studentRows(findColumn(/^ID$/i)) };
     const isTranslated =
       i === 0 &&
-      find(STUDENT_ID_HEADING) < 0 &&
+      findColumn(STUDENT_ID_HEADING) < 0 &&
       sheet.rows.length > 0 &&
       sheet.rows.every(([first]) => MOODLE_IDENTIFIER.test(first?.value ?? ''));
-    if (find(/^Identifier$/i) >= 0) return { ...sheet, lms: 'Moodle', students: studentRows(find(/^Identifier$/i)) };
+    if (findColumn(/^Identifier$/i) >= 0)
+      return { ...sheet, lms: 'Moodle', students: studentRows(findColumn(/^Identifier$/i)) };
     if (isTranslated) return { ...sheet, lms: 'Moodle', students: studentRows(0, 1) };
-    if (find(STUDENT_ID_HEADING) >= 0) return { ...sheet, lms: undefined, students: studentRows(-1) };
+    if (findColumn(STUDENT_ID_HEADING) >= 0) return { ...sheet, lms: undefined, students: studentRows(-1) };
   }
   throw sheetError(
     'it has neither the Student and ID columns of Canvas nor the Identifier or ID number column of Moodle',
@@ -109,7 +110,7 @@ function studentOf(
   };
 }
 
-/** Throws LabError `bad-sheet`. */
+/** Throws LabError `bad-sheet` if the sheet is too large. */
 export function checkSheetSize(sizeBytes: number): void {
   if (sizeBytes > MAX_SHEET_MIB * 1024 * 1024) throw sheetError(`it is larger than ${MAX_SHEET_MIB} MiB`);
 }

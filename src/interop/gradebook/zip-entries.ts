@@ -16,11 +16,11 @@ export interface FileEntry {
 const END_RECORD = 0x06054b50;
 const ZIP64_LOCATOR = 0x07064b50;
 const CENTRAL_HEADER = 0x02014b50;
-/** The real value is in the Zip64 extra field. */
+/** This value means that the real one is in the Zip64 extra field. */
 const OVERFLOW = 0xffffffff;
 const STORED = 0;
 const DEFLATE = 8;
-/** Inflates to at most 4 MiB. */
+/** A chunk of this size inflates to at most 4 MiB. */
 const CHUNK_BYTES = 4096;
 
 export const isZip = ([first, second, third]: Uint8Array): boolean =>
@@ -29,7 +29,7 @@ export const isZip = ([first, second, third]: Uint8Array): boolean =>
 const damagedZipError = (): LabError => new LabError('bad-archive', 'The zip is damaged or incomplete.');
 const uint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
 
-/** Omits folders. Throws LabError `bad-archive`. */
+/** Lists the files in a zip, without folders. Throws LabError `bad-archive`. */
 export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEntry[] {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   try {
@@ -71,7 +71,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
     if (header + 30 > zip.length || packedBytes > 2 * sizeBytes + 64) throw damagedZipError();
     const start = header + 30 + view.getUint16(header + 26, true) + view.getUint16(header + 28, true);
     const packed = zip.subarray(start, start + packedBytes);
-    return method === STORED ? packed : inflate(packed, sizeBytes);
+    return method === STORED ? packed : inflateEntry(packed, sizeBytes);
   };
   return { path: decodeName(zip.subarray(at + 46, nameEnd)).replaceAll('\\', '/'), sizeBytes, read };
 }
@@ -79,7 +79,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
 /** Many archivers write UTF-8 names without setting the flag for it. */
 const decodeName = (bytes: Uint8Array): string => tryTextOf(bytes) ?? strFromU8(bytes, true);
 
-function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
+function inflateEntry(packed: Uint8Array, sizeBytes: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let size = 0;
   const stream = new Inflate((part) => {

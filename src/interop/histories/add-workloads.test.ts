@@ -39,8 +39,9 @@ it.each([
 });
 
 it('lets a read miss a concurrent add', () => {
-  const concurrent = (value: string) => `0 :invoke :read nil\n1 :invoke :add 1\n1 :ok :add 1\n0 :ok :read ${value}\n`;
-  expect(['0', '1', '2', '[]'].map((value) => check(concurrent(value)).verdict.valid)).toEqual([
+  const concurrentHistory = (value: string) =>
+    `0 :invoke :read nil\n1 :invoke :add 1\n1 :ok :add 1\n0 :ok :read ${value}\n`;
+  expect(['0', '1', '2', '[]'].map((value) => check(concurrentHistory(value)).verdict.valid)).toEqual([
     true,
     true,
     false,

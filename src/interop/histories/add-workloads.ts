@@ -18,7 +18,7 @@ export interface WorkloadResult {
 const MAX_LISTED = 5;
 const isCollection = (value: unknown): value is Iterable<unknown> => Array.isArray(value) || value instanceof Set;
 const isRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
-const endOf = ({ to }: Call): number => to ?? Infinity;
+const endTimeOf = ({ to }: Call): number => to ?? Infinity;
 
 /** Returns undefined for any other workload. */
 export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
@@ -43,7 +43,7 @@ export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
   return { ...result, message: `${result.message} This is key ${result.key}. ${extent}.` };
 }
 
-const listOf = (elements: readonly string[]): string =>
+const elementListText = (elements: readonly string[]): string =>
   elements.slice(0, MAX_LISTED).join(', ') + (elements.length > MAX_LISTED ? ', …' : '');
 
 /** An element is lost if the last read to begin lacks it, and began after the element was acknowledged or seen. */
@@ -61,10 +61,12 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   for (const { call, elements } of reads)
     for (const element of elements)
       if (!adds.has(element)) unexpected.set(element, call);
-      else if (endOf(call) < (known.get(element)?.to ?? Infinity)) known.set(element, call);
+      else if (endTimeOf(call) < (known.get(element)?.to ?? Infinity)) known.set(element, call);
   const last = reads.at(-1);
   if (last === undefined) return { valid: undefined, message: 'Inconclusive: no read succeeded.', model, evidence: [] };
-  const lost = [...known].filter(([element, first]) => !last.elements.has(element) && endOf(first) < last.call.from);
+  const lost = [...known].filter(
+    ([element, first]) => !last.elements.has(element) && endTimeOf(first) < last.call.from,
+  );
   const stable = [...last.elements].filter((element) => adds.has(element));
   const stale = stable.filter((element) => {
     const absent = reads.findLast(({ elements }) => !elements.has(element));
@@ -74,11 +76,11 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     ...(lost.length === 0
       ? []
       : [
-          `${lost.length} of ${countOf(known.size, 'acknowledged or observed element')} lost (${listOf(lost.map(([element]) => element))})`,
+          `${lost.length} of ${countOf(known.size, 'acknowledged or observed element')} lost (${elementListText(lost.map(([element]) => element))})`,
         ]),
     ...(unexpected.size === 0
       ? []
-      : [`${countOf(unexpected.size, 'element')} read but never added (${listOf([...unexpected.keys()])})`]),
+      : [`${countOf(unexpected.size, 'element')} read but never added (${elementListText([...unexpected.keys()])})`]),
   ];
   if (problems.length > 0) {
     const evidence = [
@@ -119,9 +121,9 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       return times.map((time) => sums.get(time) ?? 0);
     };
   };
-  const [acknowledged, attempted] = [sumsBefore(endOf), sumsBefore(({ from }) => from)];
+  const [acknowledged, attempted] = [sumsBefore(endTimeOf), sumsBefore(({ from }) => from)];
   const counterBound = (sign: number) => {
-    const possible = attempted(-sign, reads.map(endOf));
+    const possible = attempted(-sign, reads.map(endTimeOf));
     return acknowledged(
       sign,
       reads.map(({ from }) => from),
@@ -183,7 +185,7 @@ function checkFinalReads(adds: readonly Call[], reads: readonly Call[]): Workloa
       model,
       evidence: [],
     };
-  const possible = listOf(ranges.map(([low, high]) => (low === high ? `${low}` : `${low} to ${high}`)));
+  const possible = elementListText(ranges.map(([low, high]) => (low === high ? `${low}` : `${low} to ${high}`)));
   const message = `Invalid counter: ${wrong.length} of ${countOf(reads.length, 'final read')} wrong. Process ${first.process} read ${Number(first.result)}, but the adds sum to ${possible}.`;
   return { valid: false, message, model, evidence: wrong.slice(0, MAX_LISTED) };
 }

@@ -20,7 +20,7 @@ function textsOf(text: string): readonly string[] {
 }
 
 /** Builds a history.txt from sequential operations such as `write 1`. */
-const sequential = (...operations: readonly string[]): string =>
+const sequentialHistory = (...operations: readonly string[]): string =>
   operations
     .map((operation) => `0 :invoke :${operation.replace(/^read .*/, 'read nil')}\n0 :ok :${operation}\n`)
     .join('');
@@ -68,29 +68,33 @@ it('checks keys independently and lets an indeterminate write take effect', () =
 });
 
 it.each<[string, string, boolean | undefined]>([
-  ['a set as the register’s value', sequential('write #{1 2}', 'read #{2 1}'), true],
-  ['nested maps in another order', sequential('write [{:a {1 2, 3 4}}]', 'read [{:a {3 4, 1 2}}]'), true],
-  ['different 64-bit integers', sequential('write 9007199254740993', 'read 9007199254740992'), false],
-  ['different instants', sequential('write #inst "2020-01-01"', 'read #inst "2021-01-01"'), false],
-  ['a bank with only reads', sequential('read {0 10, 1 10}'), undefined],
-  ['a bank with transfers', sequential('transfer {:from 0, :to 1}', 'read {0 9, 1 11}'), undefined],
-  ['a grow-only set', sequential('write 1', 'read #{1}', 'write 2', 'read #{1 2}'), undefined],
-  ['a list', sequential('write 1', 'read [1]'), undefined],
-  ['transactions', sequential('txn [[:r 0 nil]]'), undefined],
+  ['a set as the register’s value', sequentialHistory('write #{1 2}', 'read #{2 1}'), true],
+  ['nested maps in another order', sequentialHistory('write [{:a {1 2, 3 4}}]', 'read [{:a {3 4, 1 2}}]'), true],
+  ['different 64-bit integers', sequentialHistory('write 9007199254740993', 'read 9007199254740992'), false],
+  ['different instants', sequentialHistory('write #inst "2020-01-01"', 'read #inst "2021-01-01"'), false],
+  ['a bank with only reads', sequentialHistory('read {0 10, 1 10}'), undefined],
+  ['a bank with transfers', sequentialHistory('transfer {:from 0, :to 1}', 'read {0 9, 1 11}'), undefined],
+  ['a grow-only set', sequentialHistory('write 1', 'read #{1}', 'write 2', 'read #{1 2}'), undefined],
+  ['a list', sequentialHistory('write 1', 'read [1]'), undefined],
+  ['transactions', sequentialHistory('txn [[:r 0 nil]]'), undefined],
   [
     'transactions named read and write',
-    `${sequential('write [[:w 0 1]]')}0 :invoke :read [[:r 0 nil]]\n0 :ok :read [[:r 0 1]]`,
+    `${sequentialHistory('write [[:w 0 1]]')}0 :invoke :read [[:r 0 nil]]\n0 :ok :read [[:r 0 1]]`,
     undefined,
   ],
-  ['a log with timestamps', sequential('write 1', 'read 2').replace(/^0/gm, 'INFO jepsen.util: [ 17 ] 0'), false],
-  ['a missing invocation', `1 :ok :write 2\n${sequential('read 2', 'write 1')}`, undefined],
+  [
+    'a log with timestamps',
+    sequentialHistory('write 1', 'read 2').replace(/^0/gm, 'INFO jepsen.util: [ 17 ] 0'),
+    false,
+  ],
+  ['a missing invocation', `1 :ok :write 2\n${sequentialHistory('read 2', 'write 1')}`, undefined],
 ])('gives the right verdict, or none, for %s', (_what, text, linearizable) => {
   expect(check(text).verdict.linearizable).toBe(linearizable);
 });
 
 it('treats nil as an ordinary value when the initial value is something else', () => {
-  expect(check(sequential('cas [0 nil]', 'read nil'), '0').verdict.linearizable).toBe(true);
-  expect(check(sequential('read nil', 'write 1'), '0').verdict.linearizable).toBe(false);
+  expect(check(sequentialHistory('cas [0 nil]', 'read nil'), '0').verdict.linearizable).toBe(true);
+  expect(check(sequentialHistory('read nil', 'write 1'), '0').verdict.linearizable).toBe(false);
 });
 
 it('keeps a valid counterexample when minimisation is cancelled', async () => {

@@ -31,7 +31,7 @@ export function detectHistory(text: string): HistorySource['format'] | undefined
   return isShiviz(text) ? 'shiviz' : undefined;
 }
 
-/** Throws LabError `bad-data`. */
+/** Parses a history or log in the given format. Throws LabError `bad-data`. */
 export function parseHistory({ format, text }: HistorySource): ParsedHistory {
   if (format === 'shiviz') return { file: parseShiviz(text) };
   const { syntax, events, notes } = parseJepsen(text);

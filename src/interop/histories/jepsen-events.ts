@@ -13,7 +13,7 @@ export interface JepsenEvent {
   /** The operation's name. Transaction histories may omit it. */
   readonly f: string | undefined;
   readonly key?: unknown;
-  /** Null for nil. */
+  /** The operation's value; null stands for EDN's nil. */
   readonly value: unknown;
   /** Maelstrom marks the reads that follow the recovery from all faults. */
   readonly isFinal?: boolean;
@@ -57,7 +57,7 @@ export function decodeJepsenLog(bytes: Uint8Array): string | undefined {
   return detectSyntax(text) === 'jepsen.log' && !text.split(/[\r\n]/).some(isDamaged) ? text : undefined;
 }
 
-/** Throws LabError `bad-data`. */
+/** Parses a Jepsen history in any supported syntax. Throws LabError `bad-data`. */
 export function parseJepsen(text: string): JepsenEvents {
   const syntax = detectSyntax(text) ?? (/^\s*[[{]/.test(text) ? 'JSON' : 'text');
   const { events, notes } =
@@ -74,15 +74,15 @@ function parseMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEvent[]
   checkEventCount(maps.length);
   return maps.map((map, i) => {
     const { process, type: typeName, f, key, value, 'final?': final } = fieldsOf(map);
-    const type = TYPES.find((name) => name === nameOf(typeName));
+    const type = TYPES.find((name) => name === keywordName(typeName));
     if (process === undefined || type === undefined)
       return rejectData(
         `entry ${i + 1} is not a Jepsen operation: it needs a :process and a :type (${TYPES.join(', ')})`,
       );
     return {
-      process: nameOf(process),
+      process: keywordName(process),
       type,
-      f: f === undefined || f === null ? undefined : nameOf(f),
+      f: f === undefined || f === null ? undefined : keywordName(f),
       key,
       value: (syntax === 'EDN' ? withoutTag(value) : value) ?? null,
       isFinal: final === true,
@@ -91,7 +91,7 @@ function parseMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEvent[]
 }
 
 /** Some EDN-to-JSON converters keep a keyword's colon. */
-const nameOf = (value: unknown): string => String(value).replace(/^:/, '');
+const keywordName = (value: unknown): string => String(value).replace(/^:/, '');
 
 function fieldsOf(tagged: unknown): Readonly<Record<string, unknown>> {
   const map = withoutTag(tagged);

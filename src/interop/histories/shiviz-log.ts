@@ -24,7 +24,7 @@ export function isShiviz(text: string): boolean {
   return lines.filter(hasClock).length * 3 > lines.length;
 }
 
-/** Throws LabError `bad-data`. */
+/** Parses a ShiViz log into its executions. Throws LabError `bad-data`. */
 export function parseShiviz(text: string) {
   const { pattern, delimiter, log } = splitHeader(
     text
@@ -36,7 +36,9 @@ export function parseShiviz(text: string) {
   let [total, unmatched] = [0, 0];
   for (const { name, body } of splitExecutions(log, delimiter)) {
     const { events, rest } =
-      pattern === undefined ? { events: inferEvents(body), rest: '' } : matchEvents(fitSpacing(body, pattern), pattern);
+      pattern === undefined
+        ? { events: inferEvents(body), rest: '' }
+        : matchEvents(normaliseSpacingIfUnmatched(body, pattern), pattern);
     total += events.length;
     checkEventCount(total);
     unmatched += rest.split('\n').filter((line) => line.trim() !== '').length;
@@ -72,10 +74,10 @@ function splitHeader(lines: readonly string[]) {
 }
 
 const startsWithEvent = (lines: readonly string[], pattern = ''): boolean =>
-  lines.join('\n').search(compile(pattern)) === 0;
+  lines.join('\n').search(compileEventPattern(pattern)) === 0;
 
 /** Anchors the expression to whole lines, as ShiViz does, but tolerates trailing spaces. */
-function compile(source: string): RegExp {
+function compileEventPattern(source: string): RegExp {
   try {
     return new RegExp(`^(?:${new RegExp(source).source})[ \\t]*$`, 'gm');
   } catch (thrown) {
@@ -84,8 +86,8 @@ function compile(source: string): RegExp {
 }
 
 /** Spaces before a line break can hide every event from an expression that spans several lines. */
-const fitSpacing = (log: string, pattern: string): string =>
-  compile(pattern).test(log)
+const normaliseSpacingIfUnmatched = (log: string, pattern: string): string =>
+  compileEventPattern(pattern).test(log)
     ? log
     : log
         .split('\n')
@@ -96,7 +98,7 @@ function splitExecutions(
   log: string,
   delimiter: string,
 ): readonly { readonly name: string | undefined; readonly body: string }[] {
-  const matches = [...log.matchAll(compile(delimiter))];
+  const matches = [...log.matchAll(compileEventPattern(delimiter))];
   return [undefined, ...matches].map((match, i) => ({
     name: match?.groups?.trace,
     body: log.slice(match === undefined ? 0 : match.index + match[0].length, matches[i]?.index),
@@ -110,7 +112,7 @@ function matchEvents(
 ): { readonly events: readonly ClockedEvent[]; readonly rest: string } {
   const missing = REQUIRED_GROUPS.find((group) => !pattern.includes(group));
   if (missing !== undefined) return rejectData(`its regular expression has no ${missing}…) group`);
-  const expression = compile(pattern);
+  const expression = compileEventPattern(pattern);
   const events: ClockedEvent[] = [];
   for (const { groups: { host = '', clock: clockText = '', event = '' } = {} } of body.matchAll(expression)) {
     const clock = parseClock(clockText);
@@ -140,7 +142,7 @@ function hasClock(line: string): boolean {
 }
 
 /** Parses `alice {"alice":2,"bob":1}`, optionally after GoVector's timestamp. */
-function hostLine(line: string): { readonly host: string; readonly clock: string } | undefined {
+function parseHostLine(line: string): { readonly host: string; readonly clock: string } | undefined {
   const clock = CLOCK.exec(line);
   if (clock === null || line.slice(clock.index + clock[0].length).trim() !== '') return undefined;
   const prefix = line.slice(0, clock.index).trim();
@@ -154,14 +156,14 @@ function hostLine(line: string): { readonly host: string; readonly clock: string
  */
 function inferEvents(log: string): readonly ClockedEvent[] {
   const filled = log.split('\n').filter((line) => line.trim() !== '');
-  const clockFirst = hostLine(filled[0] ?? '') !== undefined;
+  const clockFirst = parseHostLine(filled[0] ?? '') !== undefined;
   // If clocks have their own lines, anything that resembles a clock on another line is event text.
-  const hasHostLines = filled.slice(0, SAMPLE_LINES).some((line) => hostLine(line) !== undefined);
+  const hasHostLines = filled.slice(0, SAMPLE_LINES).some((line) => parseHostLine(line) !== undefined);
   const events: ClockedEvent[] = [];
   const counts = new Map<string, number>();
   let words: string[] = [];
   for (const line of filled) {
-    const own = hostLine(line);
+    const own = parseHostLine(line);
     const inline = hasHostLines ? undefined : CLOCK.exec(line)?.[0];
     if (own === undefined && inline === undefined) {
       const last = events.at(-1);
@@ -171,7 +173,7 @@ function inferEvents(log: string): readonly ClockedEvent[] {
     }
     const clock = parseClock(own?.clock ?? inline ?? '{}');
     const rest = inline === undefined ? '' : line.replace(inline, '').replace(/\s+/g, ' ').trim();
-    const host = own?.host ?? hostOf(rest, clock, counts);
+    const host = own?.host ?? inferHost(rest, clock, counts);
     counts.set(host, clock.get(host) ?? 0);
     events.push({ host, clock, text: inline === undefined ? words.join(' ') : rest });
     words = [];
@@ -181,7 +183,7 @@ function inferEvents(log: string): readonly ClockedEvent[] {
 }
 
 /** Picks a host whose counter advanced by one, preferring one that the line mentions. */
-function hostOf(text: string, clock: ReadonlyMap<string, number>, counts: ReadonlyMap<string, number>): string {
+function inferHost(text: string, clock: ReadonlyMap<string, number>, counts: ReadonlyMap<string, number>): string {
   const next = [...clock.keys()].filter((host) => clock.get(host) === (counts.get(host) ?? 0) + 1);
   return next.find((host) => text.includes(host)) ?? next[0] ?? clock.keys().next().value ?? '';
 }
@@ -192,7 +194,7 @@ interface ClockedEvent {
   readonly clock: ReadonlyMap<string, number>;
 }
 
-const sumOf = ({ clock }: ClockedEvent): number => [...clock.values()].reduce((sum, count) => sum + count, 0);
+const clockSum = ({ clock }: ClockedEvent): number => [...clock.values()].reduce((sum, count) => sum + count, 0);
 
 /** Keeps the file order if it is causal. Otherwise sorts by clock sum, which is consistent with happens-before. */
 function inCausalOrder(events: readonly ClockedEvent[]): readonly ClockedEvent[] {
@@ -202,7 +204,7 @@ function inCausalOrder(events: readonly ClockedEvent[]): readonly ClockedEvent[]
     return [...clock].every(([other, count]) => other === host || count <= (seen.get(other) ?? 0));
   });
   if (isInOrder) return events;
-  const sums = new Map(events.map((event) => [event, sumOf(event)]));
+  const sums = new Map(events.map((event) => [event, clockSum(event)]));
   return events.toSorted((a, b) => (sums.get(a) ?? 0) - (sums.get(b) ?? 0));
 }
 
@@ -221,11 +223,11 @@ function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
     const advanced = [...clock].filter(([other, count]) => other !== host && count > (before?.get(other) ?? 0));
     const from = advanced.flatMap(([other, count]) => rowOf.get(`${count} ${other}`) ?? []);
     // An event that another candidate has already seen arrived transitively and gets no arrow.
-    const isDirect = (row: number): boolean => {
+    const isDirectCause = (row: number): boolean => {
       const { host: sender, clock: sent } = events[row] as ClockedEvent;
       return !from.some((other) => other !== row && (events[other]?.clock.get(sender) ?? 0) >= (sent.get(sender) ?? 0));
     };
-    return from.filter(isDirect).map((row) => ({ from: row, to }));
+    return from.filter(isDirectCause).map((row) => ({ from: row, to }));
   });
   return { ...assignColumns(events), arrows, spans: [] };
 }

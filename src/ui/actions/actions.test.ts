@@ -4,13 +4,15 @@ import { createSingleFlight } from './actions';
 it('shares one call among concurrent callers and starts a new one after it settles', async () => {
   const once = createSingleFlight();
   let count = 0;
-  const ask = async () => {
+  const countCall = async () => {
     count += 1;
     return count;
   };
-  expect(await Promise.all([once('put', ask), once('put', ask), once('delete', ask)])).toEqual([1, 1, 2]);
-  expect(await once('put', ask)).toBe(3);
-  const refused = () => once('put', () => Promise.reject(new Error('refused')));
-  await expect(refused()).rejects.toThrow('refused');
-  expect(await once('put', ask)).toBe(4);
+  expect(await Promise.all([once('put', countCall), once('put', countCall), once('delete', countCall)])).toEqual([
+    1, 1, 2,
+  ]);
+  expect(await once('put', countCall)).toBe(3);
+  const rejectingCall = () => once('put', () => Promise.reject(new Error('refused')));
+  await expect(rejectingCall()).rejects.toThrow('refused');
+  expect(await once('put', countCall)).toBe(4);
 });

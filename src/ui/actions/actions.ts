@@ -119,11 +119,11 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   const once = createSingleFlight();
   // Read existing keys first, so that loading again overwrites them instead of creating siblings.
   const writeAll = async (samples: readonly Sample[]): Promise<void> => {
-    const write = async ({ key, value }: Sample) => {
+    const writeSample = async ({ key, value }: Sample) => {
       const context = lab.view('versions').has(key) ? (await lab.get(key)).context : undefined;
       return lab.put(key, value, context === undefined ? {} : { context });
     };
-    await runRequest(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(write))));
+    await runRequest(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
     const request = async () => {
@@ -218,7 +218,7 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
  */
 function showPartitionTip(): void {
   const { clients, forms } = useUiStore.getState();
-  if (useTeaching.getState().isTeaching) return; // students have a node on their side
+  if (useTeaching.getState().isTeaching) return; // students are already assigned a node
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {
     id: 'partition',
@@ -232,15 +232,15 @@ const groupText = (group: readonly NodeId[]): string =>
 
 function linkActions(lab: ObservableLab, run: ActionRunner) {
   /** Applies a link change and records an undo that restores the previous set of cuts. */
-  const change = (label: string, act: () => Promise<unknown>) =>
+  const changeLinks = (label: string, act: () => Promise<unknown>) =>
     run(async () => {
       const before = new Set(lab.view('links').cut.keys());
       await act();
       faultHistory.push(lab, label, () => restoreLinks(lab, before));
     });
   const cutLink = (a: NodeId, b: NodeId, oneWay = false) =>
-    change(oneWay ? `cut ${a} → ${b}` : `cut ${a} – ${b}`, () => lab.cut(a, b, { oneWay }));
-  const healLink = (a: NodeId, b: NodeId) => change(`heal ${a} – ${b}`, () => lab.heal(a, b));
+    changeLinks(oneWay ? `cut ${a} → ${b}` : `cut ${a} – ${b}`, () => lab.cut(a, b, { oneWay }));
+  const healLink = (a: NodeId, b: NodeId) => changeLinks(`heal ${a} – ${b}`, () => lab.heal(a, b));
   const isCut = (a: NodeId, b: NodeId) => {
     const { cut } = lab.view('links');
     return cut.has(`${a}>${b}`) || cut.has(`${b}>${a}`);
@@ -253,23 +253,23 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     toggleLink: (a: NodeId, b: NodeId) => (isCut(a, b) ? healLink(a, b) : cutLink(a, b)),
     /** Cuts several links as one fault, so that a single undo restores them all. */
     cutLinks: (links: readonly (readonly [NodeId, NodeId])[]) =>
-      change(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
+      changeLinks(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
     /** Delivers, drops, delays or duplicates an in-flight message. */
     meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
-    isolateNode: (node: NodeId) => change(`isolate ${node}`, () => lab.partition([[node]])),
-    rejoinNode: (node: NodeId) => change(`heal all links of ${node}`, () => lab.heal(node)),
+    isolateNode: (node: NodeId) => changeLinks(`isolate ${node}`, () => lab.partition([[node]])),
+    rejoinNode: (node: NodeId) => changeLinks(`heal all links of ${node}`, () => lab.heal(node)),
     isolateDatacenter: (dc: string) =>
-      change(`isolate datacenter ${dc}`, async () => {
+      changeLinks(`isolate datacenter ${dc}`, async () => {
         await lab.isolateDatacenter(dc);
         showPartitionTip();
       }),
-    healDatacenter: (dc: string) => change(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
+    healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
     partition: (groups: readonly (readonly NodeId[])[]) =>
-      change(`partition ${groups.map(groupText).join(' | ')}`, async () => {
+      changeLinks(`partition ${groups.map(groupText).join(' | ')}`, async () => {
         await lab.partition(groups);
         showPartitionTip();
       }),
-    healAll: () => change('heal every link', () => lab.heal()),
+    healAll: () => changeLinks('heal every link', () => lab.heal()),
     undoLastFault: async () => {
       const fault = faultHistory.last(lab);
       if (fault === undefined) return;

@@ -5,7 +5,7 @@ import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
 import { endsStep, findNextStep, findPreviousStep, type StepMode } from '../state/step-modes';
 import { useUiStore } from '../state/ui-store';
-import { indexOf, nextStepIndex, positionAfter, previousStepIndex } from '../state/view-at';
+import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';
@@ -17,7 +17,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => endsStep(event, stride, selectedKey);
   };
-  const toStart = async (playing?: true): Promise<void> => {
+  const seekToStart = async (playing?: true): Promise<void> => {
     if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
@@ -37,7 +37,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       const { stride } = useUiStore.getState();
       const shown = position();
       if (shown !== 'live') {
-        const index = indexOf(lab, shown);
+        const index = traceIndexOf(lab, shown);
         const next =
           stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, endsStride(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
@@ -48,7 +48,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     back: async () => {
       const { stride } = useUiStore.getState();
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
-      const index = indexOf(lab, position());
+      const index = traceIndexOf(lab, position());
       const before =
         stride === 'event' ? previousStepIndex(lab, index) : findPreviousStep(lab.trace, index, endsStride(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
@@ -57,8 +57,8 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     setSpeed: (speed: Speed) => withErrorToast(() => lab.speed(speed)),
     backToNow: () => player.backToNow(),
     /** Pauses the lab and seeks to the start of the retained trace. */
-    toStart: () => toStart(),
-    playFromStart: () => toStart(true),
+    toStart: () => seekToStart(),
+    playFromStart: () => seekToStart(true),
   };
 }
 

@@ -49,7 +49,9 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
     const flush = () => {
       timer = undefined;
       const more = waiting.length - MAX_PER_ANNOUNCEMENT;
-      setText(`${waiting.slice(-MAX_PER_ANNOUNCEMENT).join('. ')}.${more > 0 ? ` Plus ${more} earlier.` : ''}`);
+      setText(
+        `${waiting.slice(-MAX_PER_ANNOUNCEMENT).join('. ')}.${more > 0 ? ` Plus ${more} earlier ${more === 1 ? 'event' : 'events'}.` : ''}`,
+      );
       waiting = [];
     };
     const enqueue = (messages: readonly string[]) => {

@@ -84,26 +84,27 @@ function useLargeType(enabled: boolean): void {
   }, [enabled]);
 }
 
-const namedDialog = (): Dialog | undefined => ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
+const dialogInAddress = (): Dialog | undefined =>
+  ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
 
 /** Syncs the URL hash with dialogs that have their own route, such as `#placement`. */
 function useDialogRoute(): void {
   useEffect(() => {
-    const open = (): void => {
-      const dialog = namedDialog();
+    const openRoutedDialog = (): void => {
+      const dialog = dialogInAddress();
       if (dialog !== undefined) useUiStore.getState().choose({ dialog });
     };
-    open();
-    window.addEventListener('hashchange', open);
+    openRoutedDialog();
+    window.addEventListener('hashchange', openRoutedDialog);
     const stop = useUiStore.subscribe(({ dialog }, before) => {
       if (dialog === before.dialog) return;
       const { hash, pathname, search } = window.location;
-      if (hash !== '' && namedDialog() === undefined) return; // do not overwrite a run or lesson link
+      if (hash !== '' && dialogInAddress() === undefined) return; // do not overwrite a run or lesson link
       const routed = ROUTED_DIALOGS.find((each) => each === dialog);
       window.history.replaceState(null, '', pathname + search + (routed === undefined ? '' : `#${routed}`));
     });
     return () => {
-      window.removeEventListener('hashchange', open);
+      window.removeEventListener('hashchange', openRoutedDialog);
       stop();
     };
   }, []);

@@ -1,12 +1,12 @@
 // Mounts the React app. The static shell in index.html stays visible until the lab is open.
 
 import { createRoot } from 'react-dom/client';
-import { watchForms } from '../browser/frame-sandbox';
+import { warnOnBlockedForms } from '../browser/frame-sandbox';
 import { persistForms } from '../state/persist-forms';
 import { App } from './app';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
-  watchForms();
+  warnOnBlockedForms();
   createRoot(root).render(<App />);
 }

@@ -27,7 +27,7 @@ export function useRunRoute(): void {
   useEffect(() => {
     const { choose } = useUiStore.getState();
     let navigation = new AbortController();
-    const open = (): void => {
+    const followAddress = (): void => {
       navigation.abort();
       navigation = new AbortController();
       void followLink(window.location.hash, navigation.signal);
@@ -38,11 +38,11 @@ export function useRunRoute(): void {
       const stage = stageInAddress() ?? (hash === '' && oldURL.includes('#stage=') ? 'ring' : undefined);
       if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
       if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
-      open();
+      followAddress();
     };
     const linked = stageInAddress();
     if (linked !== undefined) choose({ stage: linked });
-    open();
+    followAddress();
     window.addEventListener('hashchange', onHashChange);
     const subscriptions = [
       useUiStore.subscribe(({ stage }, before) => stage !== before.stage && writeStageAddress()),

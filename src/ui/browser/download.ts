@@ -1,11 +1,11 @@
 // Saves a blob as a browser download.
-import { expectDownload } from './frame-sandbox';
+import { warnIfDownloadBlocked } from './frame-sandbox';
 
 export function download(file: Blob, name: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(file);
   link.download = name;
-  expectDownload();
+  warnIfDownloadBlocked();
   link.click();
   URL.revokeObjectURL(link.href);
 }

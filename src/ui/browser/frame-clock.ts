@@ -57,7 +57,7 @@ class FrameClock {
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   follow(source: FrameSource): void {
-    this.advance(); // under the old bound, or the display would skip what has just arrived
+    this.advance(); // advance under the old bound first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;

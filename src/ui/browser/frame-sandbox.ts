@@ -6,7 +6,7 @@ const DOWNLOAD_START_MS = 1000;
 
 const isFramed = (): boolean => window.parent !== window;
 
-const report = (blocked: 'forms' | 'downloads'): void =>
+const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
   toast.error(
     `This page is in a frame that blocks ${blocked}. The course page’s author must add “allow-forms allow-downloads” to the frame’s sandbox attribute.`,
     { id: 'frame-sandbox', duration: Number.POSITIVE_INFINITY, closeButton: true },
@@ -23,20 +23,20 @@ export function checkForms(): void {
   };
   form.requestSubmit();
   form.remove();
-  if (!isAllowed) report('forms');
+  if (!isAllowed) reportBlocked('forms');
 }
 
 /** Checks whenever the user submits a form. Enter also clicks the submit button. */
-export const watchForms = (): void =>
+export const warnOnBlockedForms = (): void =>
   document.addEventListener('click', ({ target }) => {
     const button = target instanceof Element ? target.closest('button') : null;
     if (button?.type === 'submit' && button.form !== null) checkForms();
   });
 
 /** Call before starting a download. A blocked one fires no `navigate` event, in browsers that have that event. */
-export function expectDownload(): void {
+export function warnIfDownloadBlocked(): void {
   const { navigation } = window as { navigation?: EventTarget };
   if (!isFramed() || navigation === undefined) return;
-  const timer = setTimeout(() => report('downloads'), DOWNLOAD_START_MS);
+  const timer = setTimeout(() => reportBlocked('downloads'), DOWNLOAD_START_MS);
   navigation.addEventListener('navigate', () => clearTimeout(timer), { once: true });
 }

@@ -4,7 +4,7 @@ import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 /** Returns a function that connects to the database. An upgrade creates the object stores that are missing. */
 export function lazyDatabase(name: string, version: number, stores: readonly string[]): () => Promise<IDBPDatabase> {
   let connection: Promise<IDBPDatabase> | undefined;
-  const forget = (): void => {
+  const forgetConnection = (): void => {
     connection = undefined;
   };
   return async () => {
@@ -14,14 +14,14 @@ export function lazyDatabase(name: string, version: number, stores: readonly str
       },
       blocking() {
         void connection?.then((database) => database.close());
-        forget();
+        forgetConnection();
       },
-      terminated: forget,
+      terminated: forgetConnection,
     });
     try {
       return await connection;
     } catch (thrown) {
-      forget();
+      forgetConnection();
       throw thrown;
     }
   };

@@ -44,7 +44,7 @@ async function checkForUpdate(): Promise<void> {
   const { serviceWorker } = navigator;
   // Updating fails without a network, and registering also if the browser forbids it. The page works either way.
   const found = await serviceWorker.getRegistration().catch(() => undefined);
-  const registration = found?.scope === siteUrl() ? found : undefined; // not that of a parent folder
+  const registration = found?.scope === siteUrl() ? found : undefined; // ignore a parent folder's registration
   await (registration?.update() ?? serviceWorker.register('sw.js')).catch(() => undefined);
   // While an update installs, the active worker may be older than this page; `controllerchange` follows.
   if (registration?.installing === null && registration.waiting === null) registration.active?.postMessage('status');

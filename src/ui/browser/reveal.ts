@@ -1,2 +1,2 @@
 // A ref callback that scrolls a result into view when it appears, because it may be below the fold on a phone.
-export const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+export const revealElement = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });

@@ -2,7 +2,7 @@
 import type { MouseEvent } from 'react';
 
 /** Omit `act` for a submit button. */
-export const singleClick =
+export const ignoreDoubleClick =
   (act?: () => void) =>
   (event: Pick<MouseEvent, 'detail' | 'preventDefault'>): void => {
     if (event.detail > 1) event.preventDefault();

@@ -7,7 +7,7 @@ interface Hold {
   readonly cancel: () => void;
 }
 
-/** Further input is dropped. */
+/** Input beyond this many buffered items is dropped. */
 const MAX_BUFFERED = 1000;
 
 const holds = new Set<Hold>();
@@ -24,7 +24,8 @@ export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: H
     if (!isLoading) return undefined;
     const hold = { blocks, cancel: () => cancel() };
     holds.add(hold);
-    // Adding the same listener twice has no effect. They outlive the hold, to keep new input behind the replay.
+    // Adding the same listener twice has no effect. The listeners stay after loading ends, so that new input queues
+    // behind the replay.
     window.addEventListener('keydown', onKeyDown, true);
     window.addEventListener('paste', onPaste, true);
     window.addEventListener('pointerdown', onPointerDown, true);
@@ -44,26 +45,26 @@ const isErrorShown = (): boolean => document.querySelector('dialog[open]') !== n
 function onKeyDown(event: KeyboardEvent): void {
   if (!event.isTrusted || isErrorShown() || !isReplayable(event)) return;
   if (event.key === 'Escape' && holds.size > 0) {
-    consume(event);
+    consumeEvent(event);
     cancelHolds();
-  } else capture(event, event);
+  } else bufferInput(event, event);
 }
 
 function onPaste(event: ClipboardEvent): void {
-  capture(event, event.clipboardData?.getData('text/plain') ?? '');
+  bufferInput(event, event.clipboardData?.getData('text/plain') ?? '');
 }
 
 function onPointerDown({ target }: PointerEvent): void {
   if (holds.size > 0 && !isErrorShown() && target instanceof Element && target.closest(OVERLAY) === null) cancelHolds();
 }
 
-function capture(event: Event, input: BufferedInput): void {
+function bufferInput(event: Event, input: BufferedInput): void {
   if (buffer.length === 0 && !isBlocked(input)) return;
-  consume(event);
+  consumeEvent(event);
   if (buffer.length < MAX_BUFFERED) buffer.push(input);
 }
 
-function consume(event: Event): void {
+function consumeEvent(event: Event): void {
   event.preventDefault();
   event.stopImmediatePropagation();
 }

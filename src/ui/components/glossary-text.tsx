@@ -29,16 +29,17 @@ export function LinkedText({ spans }: { readonly spans: readonly TextSpan[] }) {
 function renderParts(parts: readonly TextPart[], skipTabStops: boolean) {
   let at = 0;
   // A line may break after a button, so the punctuation that follows a term is kept with it.
-  const punctuationOf = (part: TextPart | undefined): string =>
+  const leadingPunctuation = (part: TextPart | undefined): string =>
     part === undefined || part.term !== undefined ? '' : (/^[,.:;”]+/.exec(part.text)?.[0] ?? '');
   return parts.map((part, i) => {
     const key = at;
     at += part.text.length;
-    if (part.term === undefined) return parts[i - 1]?.term ? part.text.slice(punctuationOf(part).length) : part.text;
+    if (part.term === undefined)
+      return parts[i - 1]?.term ? part.text.slice(leadingPunctuation(part).length) : part.text;
     return (
       <span key={key} className="whitespace-nowrap">
         <TermPopover text={part.text} term={part.term} skipTabStops={skipTabStops} />
-        {punctuationOf(parts[i + 1])}
+        {leadingPunctuation(parts[i + 1])}
       </span>
     );
   });

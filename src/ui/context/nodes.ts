@@ -6,10 +6,10 @@ import type { ClusterView } from '../../trace/views/views';
 import { useLab, useViewSelector } from './lab-context';
 
 /** Returns a view's nodes, including joining and leaving ones. Before the first event, returns the configured nodes. */
-export const nodesIn = (view: ClusterView, lab: ObservableLab): readonly NodeId[] =>
+export const nodesInView = (view: ClusterView, lab: ObservableLab): readonly NodeId[] =>
   view.nodes.size > 0 ? [...view.nodes.keys()] : lab.config.nodes.map(({ id }) => id);
 
-export const nodesNow = (lab: ObservableLab): readonly NodeId[] => nodesIn(lab.trace.latest(), lab);
+export const currentNodes = (lab: ObservableLab): readonly NodeId[] => nodesInView(lab.trace.latest(), lab);
 
 /** Returns the node's colour index, or -1 if it has none. */
 export function colourIndexOf(lab: ObservableLab, node: string): number {
@@ -24,6 +24,6 @@ const formerNumber = (node: string): number => Number(/^n(\d+)$/.exec(node)?.[1]
 /** Returns the nodes at the displayed time. The array keeps its identity until membership changes. */
 export function useNodes(): readonly NodeId[] {
   const lab = useLab();
-  const names = useViewSelector(({ view }) => nodesIn(view, lab).join(' ')); // node ids contain no spaces
+  const names = useViewSelector(({ view }) => nodesInView(view, lab).join(' ')); // node ids contain no spaces
   return useMemo(() => (names === '' ? [] : names.split(' ').map(nodeId)), [names]);
 }

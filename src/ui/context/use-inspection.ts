@@ -22,7 +22,7 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
   );
   useEffect(() => {
     if (source === undefined) return;
-    const follow = (): void => {
+    const followView = (): void => {
       const shown = views.snapshot();
       const { viewPosition } = useUiStore.getState();
       const live = at === undefined && shown.live;
@@ -35,8 +35,8 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
         hasLoad: [...shown.view.loads.all.values()].some(({ endedAt }) => endedAt === undefined),
       });
     };
-    follow();
-    const unsubscribe = at === undefined ? views.subscribe(follow) : undefined;
+    followView();
+    const unsubscribe = at === undefined ? views.subscribe(followView) : undefined;
     return () => {
       unsubscribe?.();
       source.stop();

@@ -113,7 +113,7 @@ function usePauseOffScreen(): void {
   useEffect(() => {
     if (isVisible) return undefined;
     let paused: 'cluster' | 'replay' | undefined;
-    const pause = (): void => {
+    const pausePlayback = (): void => {
       const { viewPosition } = useUiStore.getState();
       if (viewPosition === 'live' && lab.status().transport === 'playing') {
         paused = 'cluster';
@@ -123,9 +123,9 @@ function usePauseOffScreen(): void {
         void togglePlay();
       }
     };
-    pause();
+    pausePlayback();
     // Playback can also start later: when loading finishes, or when the demo advances.
-    const stops = [lab.on('status', pause), useUiStore.subscribe(pause)];
+    const stops = [lab.on('status', pausePlayback), useUiStore.subscribe(pausePlayback)];
     return () => {
       for (const stop of stops) stop();
       if (paused === 'cluster') autoResume(lab);

@@ -6,10 +6,10 @@ const PATTERNS = ['solid', 'striped', 'dotted'] as const;
 
 export type NodePattern = (typeof PATTERNS)[number];
 
-/** For strokes and areas. */
+/** Returns a node's colour for strokes and areas. */
 export const nodeColour = (index: number): string => `var(--node-${index % COLOURS})`;
 
-/** For text: the same hue with enough contrast. */
+/** Returns a node's colour for text: the same hue with enough contrast. */
 export const nodeTextColour = (index: number): string => `var(--node-${index % COLOURS}-ink)`;
 
 /** Distinguishes nodes that share a colour. */

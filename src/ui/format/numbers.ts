@@ -26,13 +26,13 @@ export function durationText(ms: number): string {
   return `${Number((ms / 86_400_000).toFixed(1))} d`;
 }
 
-/** `0.25×`, `max`, `auto`, `auto 3 s`. */
+/** Formats a speed, such as `0.25×`, `max`, `auto` or `auto 3 s`. */
 export function speedText(speed: Speed): string {
   if (typeof speed === 'number') return `${Number(speed.toPrecision(2))}×`;
   return typeof speed === 'string' ? speed : `auto ${speed.messageSeconds} s`;
 }
 
-/** `812 B`, `4.1 KiB`, `2.0 MiB`. */
+/** Formats a size, such as `812 B`, `4.1 KiB` or `2.0 MiB`. */
 export function bytesText(bytes: number): string {
   if (bytes < 1024) return `${bytes} B`;
   if (bytes < 1024 * 1024) return `${(bytes / 1024).toFixed(1)} KiB`;
@@ -42,6 +42,6 @@ export function bytesText(bytes: number): string {
 /** Shared, because constructing a formatter costs more than formatting a thousand numbers. */
 const grouped = new Intl.NumberFormat('en');
 
-/** `1 key`, `3 keys`. */
+/** Formats a count with its noun, such as `1 key` or `3 keys`. */
 export const countText = (count: number, noun: string): string =>
   `${grouped.format(count)} ${noun}${count === 1 ? '' : 's'}`;

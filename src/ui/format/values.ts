@@ -18,38 +18,40 @@ export function parseValueInput(text: string, type: ValueType): ParsedValue {
     case 'string':
       return { ok: true, value: text, as: 'text' };
     case 'bytes':
-      return readBytes(text);
+      return parseAsBytes(text);
     case 'json':
-      return readJson(text);
+      return parseAsJson(text);
     case 'auto':
-      return readAuto(text);
+      return parseAuto(text);
   }
 }
 
-function readAuto(text: string): ParsedValue {
+function parseAuto(text: string): ParsedValue {
   const asText = { ok: true, value: text, as: 'text' } as const;
-  const json = jsonOf(text);
+  const json = tryParseJson(text);
   if (json instanceof Error || typeof json.value === 'string') return asText;
   const { value, lost, respelt } = json;
   if (lost !== undefined) return { ...asText, note: `As JSON, ${lost.what}.` };
   if (typeof value === 'number' && respelt !== undefined)
     return { ...asText, note: `As JSON it would be ${respelt.becomes}.` };
-  return asJson(json);
+  return jsonToParsedValue(json);
 }
 
-function readJson(text: string): ParsedValue {
-  const json = jsonOf(text);
+function parseAsJson(text: string): ParsedValue {
+  const json = tryParseJson(text);
   if (json instanceof Error) return { ok: false, problem: `Not JSON: ${json.message}.` };
   const { lost } = json;
-  return lost === undefined ? asJson(json) : { ok: false, problem: `At ${lost.at}, ${lost.what}: ${lost.advice}.` };
+  return lost === undefined
+    ? jsonToParsedValue(json)
+    : { ok: false, problem: `At ${lost.at}, ${lost.what}: ${lost.advice}.` };
 }
 
-function asJson({ value, respelt }: JsonText): ParsedValue {
+function jsonToParsedValue({ value, respelt }: JsonText): ParsedValue {
   const note = respelt && `${respelt.written} is stored as ${respelt.becomes}.`;
   return { ok: true, value: value as PlainValue, as: `JSON ${jsonKind(value as PlainValue)}`, note };
 }
 
-function jsonOf(text: string): JsonText | Error {
+function tryParseJson(text: string): JsonText | Error {
   try {
     return parseJson(text);
   } catch (thrown) {
@@ -63,7 +65,7 @@ function jsonKind(value: PlainValue): string {
   return typeof value;
 }
 
-function readBytes(text: string): ParsedValue {
+function parseAsBytes(text: string): ParsedValue {
   const hex = text.replace(/\s+|0x/g, '');
   if (!/^(?:[0-9a-f]{2})*$/i.test(hex))
     return { ok: false, problem: 'Enter bytes as pairs of hex digits, such as de ad be ef.' };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { foldOf } from '../../trace/testing/plain-view';
 import { clock, dot, ms, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
-import { describeKeyNote, falseSiblingsIn, lostWritesIn, mergeOf, purgedIn } from './key-notes';
+import { describeKeyNote, falseSiblingsIn, findMergeNote, lostWritesIn, purgedVersionIds } from './key-notes';
 
-const minted = (trace: TraceBuilder, dotText: string, context: string, text?: string) =>
+const emitMinted = (trace: TraceBuilder, dotText: string, context: string, text?: string) =>
   trace.by(dotText.split(':')[0] ?? '', {
     kind: 'VersionMinted',
     request: req(1),
@@ -15,7 +15,7 @@ const minted = (trace: TraceBuilder, dotText: string, context: string, text?: st
     writtenMs: 0,
     replaced: [],
   });
-const stored = (trace: TraceBuilder, at: string, ...dots: string[]) =>
+const emitStored = (trace: TraceBuilder, at: string, ...dots: string[]) =>
   trace.by(at, {
     kind: 'VersionStored',
     key: 'k',
@@ -23,12 +23,12 @@ const stored = (trace: TraceBuilder, at: string, ...dots: string[]) =>
     clock: [],
     siblings: dots.map((each) => sibling(each, 'x')),
   });
-const fork = () => {
+const traceWithFork = () => {
   const trace = new TraceBuilder().at(10);
-  minted(trace, 'n1:1', '', 'a');
-  minted(trace, 'n2:1', 'n1:1', 'b');
-  minted(trace, 'n3:1', 'n1:1', 'c');
-  return stored(trace, 'n4', 'n2:1', 'n3:1').at(20);
+  emitMinted(trace, 'n1:1', '', 'a');
+  emitMinted(trace, 'n2:1', 'n1:1', 'b');
+  emitMinted(trace, 'n3:1', 'n1:1', 'c');
+  return emitStored(trace, 'n4', 'n2:1', 'n3:1').at(20);
 };
 const keyOf = (trace: TraceBuilder) => {
   const key = foldOf(trace.events).versions.get('k');
@@ -44,7 +44,7 @@ describe('key event descriptions', () => {
   it('name the ancestor of a merge, or the conflicting fields', () => {
     const base = { kind: 'SiblingsMerged', request: req(9), key: 'k', ancestor: [dot('n1:1')] } as const;
     const merged = [dot('n2:1'), dot('n3:1')];
-    const trace = fork()
+    const trace = traceWithFork()
       .by('n4', { ...base, outcome: 'merged', merged, value: value('bc'), conflicts: [] })
       .by('n4', {
         ...base,
@@ -59,12 +59,12 @@ describe('key event descriptions', () => {
     ]);
     const key = keyOf(trace);
     const siblings = ['n2:1', 'n3:1'].flatMap((id) => key.versions.get(id) ?? []);
-    expect(mergeOf(key, siblings)).toMatchObject({ outcome: 'conflict', ancestor: ['n1:1'] });
-    expect(mergeOf(key, siblings.slice(1))).toBeUndefined();
+    expect(findMergeNote(key, siblings)).toMatchObject({ outcome: 'conflict', ancestor: ['n1:1'] });
+    expect(findMergeNote(key, siblings.slice(1))).toBeUndefined();
   });
 
   it('give the timestamps of a last-write-wins decision', () => {
-    const trace = fork().by('n4', {
+    const trace = traceWithFork().by('n4', {
       kind: 'WriteOverruled',
       key: 'k',
       winner: { dot: dot('n3:1'), writtenMs: 12_730 },
@@ -77,7 +77,7 @@ describe('key event descriptions', () => {
   });
 
   it('use microseconds for writes within the same millisecond', () => {
-    const trace = fork().by('n4', {
+    const trace = traceWithFork().by('n4', {
       kind: 'WriteOverruled',
       key: 'k',
       winner: { dot: dot('n3:1'), writtenMs: 12_480.251 },
@@ -87,27 +87,27 @@ describe('key event descriptions', () => {
   });
 
   it('rule 14: name the false siblings caused by clock truncation', () => {
-    const trace = fork().by('n4', {
+    const trace = traceWithFork().by('n4', {
       kind: 'ClockTruncated',
       key: 'k',
       dropped: clock('n1:1'),
       kept: clock('n2:1 n3:1'),
     });
     expect(falseSiblingsIn(keyOf(trace)).size).toBe(0);
-    stored(trace, 'n4', 'n1:1', 'n3:1');
+    emitStored(trace, 'n4', 'n1:1', 'n3:1');
     expect([...falseSiblingsIn(keyOf(trace))]).toEqual(['n1:1']);
     expect(messages(trace)[0]).toMatch(/^n4 truncated the vector clock to 2 entries and dropped n1:1/);
   });
 
   it('rule 28: report purged tombstones and resurrected values', () => {
-    const trace = fork()
+    const trace = traceWithFork()
       .by('n4', { kind: 'TombstoneReaped', key: 'k', dots: [dot('n3:1')], because: 'confirmed' })
       .by('n4', { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: ms(20) });
     expect(messages(trace)).toEqual([
       'n4 purged the tombstone D3: its grace period had expired and every replica is known to have it',
       'D1 was resurrected on n4, which had purged its tombstone at 00:00.020',
     ]);
-    expect([...purgedIn(keyOf(trace))]).toEqual(['n3:1']);
+    expect([...purgedVersionIds(keyOf(trace))]).toEqual(['n3:1']);
     expect([...keyOf(trace).holders.keys()]).toEqual([]);
   });
 });

@@ -4,10 +4,10 @@ import type { KeyNote, KeyView, VersionNode } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
 import { contextText, summaryText } from '../format/values';
 
-const nameOf = (key: KeyView, id: string): string => key.versions.get(id)?.label ?? id;
+const versionName = (key: KeyView, id: string): string => key.versions.get(id)?.label ?? id;
 
 const versionNames = (key: KeyView, ids: readonly string[]): string =>
-  ids.length === 0 ? 'nothing' : ids.map((id) => nameOf(key, id)).join(' and ');
+  ids.length === 0 ? 'nothing' : ids.map((id) => versionName(key, id)).join(' and ');
 
 export function describeKeyNote(key: KeyView, note: KeyNote): string {
   switch (note.kind) {
@@ -15,8 +15,8 @@ export function describeKeyNote(key: KeyView, note: KeyNote): string {
       return describeMerge(key, note);
     case 'overruled': {
       const { winner, losers } = note;
-      const lost = losers.map((loser) => `${nameOf(key, loser.id)} (written ${timestampText(loser, note)})`);
-      return `Last-write-wins permanently discarded ${lost.join(', ')} in favour of the concurrent write ${nameOf(key, winner.id)} (${timestampText(winner, note)})`;
+      const lost = losers.map((loser) => `${versionName(key, loser.id)} (written ${timestampText(loser, note)})`);
+      return `Last-write-wins permanently discarded ${lost.join(', ')} in favour of the concurrent write ${versionName(key, winner.id)} (${timestampText(winner, note)})`;
     }
     case 'truncated':
       return `${note.node} truncated the vector clock to ${note.kept.length} entries and dropped ${contextText(note.dropped)}: versions covered only by the dropped entries can return as false siblings`;
@@ -58,7 +58,7 @@ const conflictText = ({ path, ours, theirs }: { path: string; ours: string | und
   `${path === '' ? 'the value' : path}: ${ours ?? 'removed'} or ${theirs ?? 'removed'}`;
 
 /** The last merge of exactly these siblings. */
-export const mergeOf = (key: KeyView, siblings: readonly VersionNode[]) =>
+export const findMergeNote = (key: KeyView, siblings: readonly VersionNode[]) =>
   key.notes.findLast(
     (note): note is Extract<KeyNote, { readonly kind: 'merged' }> =>
       note.kind === 'merged' &&
@@ -74,7 +74,7 @@ export function lostWritesIn(key: KeyView): ReadonlyMap<string, string> {
     for (const loser of note.losers)
       overruled.set(
         loser.id,
-        `discarded: written ${timestampText(loser, note)}, ${nameOf(key, note.winner.id)} ${timestampText(note.winner, note)}`,
+        `discarded: written ${timestampText(loser, note)}, ${versionName(key, note.winner.id)} ${timestampText(note.winner, note)}`,
       );
   }
   return overruled;
@@ -85,5 +85,5 @@ export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
 
 /** Returns the ids of tombstones that at least one node has purged. */
-export const purgedIn = (key: KeyView): ReadonlySet<string> =>
+export const purgedVersionIds = (key: KeyView): ReadonlySet<string> =>
   new Set(key.notes.flatMap((note) => (note.kind === 'reaped' ? note.ids : [])));

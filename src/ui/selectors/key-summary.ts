@@ -28,7 +28,7 @@ export function summarizeKey(view: ClusterView, keyName: string, includes = (_: 
   ].join(' · ');
   const held = key === undefined ? [] : heldVersions(key, nodes, hints);
   const concurrent = newestVersions(held);
-  const winner = winnerOf(held, concurrent, view.cluster.settings);
+  const winner = winningVersion(held, concurrent, view.cluster.settings);
   if (winner === undefined) return { key, siblings: concurrent, losing: [], where, hints };
   return { key, siblings: [winner], losing: concurrent.filter((one) => one !== winner), where, hints };
 }
@@ -56,7 +56,11 @@ export function replicaStatus({ key, siblings }: KeySummary, node: NodeId): Repl
 }
 
 /** Returns the one version that replicas converge on, in the modes that keep no siblings. */
-function winnerOf(held: readonly VersionNode[], concurrent: readonly VersionNode[], settings: Settings | undefined) {
+function winningVersion(
+  held: readonly VersionNode[],
+  concurrent: readonly VersionNode[],
+  settings: Settings | undefined,
+) {
   if (settings?.consistency === 'cp') return concurrent.toSorted((a, b) => compareRegisterDots(a.dot, b.dot)).at(-1);
   if (settings?.conflicts !== 'last-write-wins') return undefined;
   return latestOf(held) ?? latestOf(concurrent);

@@ -3,7 +3,7 @@ import type { PlainValue } from '../../lab/api/lab-api';
 import { changesText } from '../features/merging/sibling-text';
 import { alternativeProposal, describeProposal, findResurrected, proposeMerge, safeMergeValue } from './merge-proposal';
 
-const ground = (base: PlainValue, together: PlainValue | undefined) => ({
+const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({
   base,
   together,
   latest: undefined,
@@ -12,7 +12,7 @@ const ground = (base: PlainValue, together: PlainValue | undefined) => ({
 const CARTS = [['ink'], ['pen', 'ink', 'cup']];
 
 it('prefers the three-way merge and offers the union with its resurrected items', () => {
-  const proposal = proposeMerge(CARTS, ground(['pen', 'ink'], ['ink', 'cup']));
+  const proposal = proposeMerge(CARTS, ancestryOf(['pen', 'ink'], ['ink', 'cup']));
   expect(safeMergeValue(proposal)).toEqual(['ink', 'cup']);
   expect(alternativeProposal(proposal)).toEqual({
     words: 'Use the union, which resurrects "pen"',
@@ -21,10 +21,10 @@ it('prefers the three-way merge and offers the union with its resurrected items'
 });
 
 it('warns about a union that resurrects items and never applies it automatically', () => {
-  const named = (qty: number) => ({ sku: 'pen', qty });
+  const penItem = (qty: number) => ({ sku: 'pen', qty });
   const proposal = proposeMerge(
-    [{ items: [] }, { items: [named(1), { sku: 'cup', qty: 1 }] }],
-    ground({ items: [named(2)] }, undefined),
+    [{ items: [] }, { items: [penItem(1), { sku: 'cup', qty: 1 }] }],
+    ancestryOf({ items: [penItem(2)] }, undefined),
   );
   expect(describeProposal(proposal)).toContain('This resurrects pen');
   expect(safeMergeValue(proposal)).toBeUndefined();

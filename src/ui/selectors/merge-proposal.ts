@@ -30,20 +30,20 @@ export const safeMergeValue = ({ threeWay, union, resurrected }: MergeProposal):
 export function describeProposal({ threeWay, union, resurrected }: MergeProposal): string {
   if (threeWay !== undefined) return 'Or merge: combine the changes from each sibling';
   if (union === undefined) return 'Or enter your own value';
-  return `Or merge: the union of the siblings${resurrected.length === 0 ? '' : `. This resurrects ${itemNames(resurrected)}`}`;
+  return `Or merge: the union of the siblings${resurrected.length === 0 ? '' : `. This resurrects ${itemNamesText(resurrected)}`}`;
 }
 
 /** Lists the resurrected items. Undefined if there are none. */
 export const resurrectedText = ({ resurrected }: Pick<MergeProposal, 'resurrected'>): string | undefined =>
-  resurrected.length === 0 ? undefined : `resurrects ${itemNames(resurrected)}`;
+  resurrected.length === 0 ? undefined : `resurrects ${itemNamesText(resurrected)}`;
 
 /** Offers the union as an alternative to the three-way merge if it would resurrect items. */
 export function alternativeProposal({ threeWay, union, resurrected }: MergeProposal) {
   if (threeWay === undefined || union === undefined || resurrected.length === 0) return undefined;
-  return { words: `Use the union, which resurrects ${itemNames(resurrected)}`, value: union };
+  return { words: `Use the union, which resurrects ${itemNamesText(resurrected)}`, value: union };
 }
 
-const itemNames = (resurrected: readonly string[]): string =>
+const itemNamesText = (resurrected: readonly string[]): string =>
   joinWithAnd(resurrected.map((name) => truncateMiddle(name, 30)));
 
 /** Returns the items and fields that a sibling removed but `merged` contains. */

@@ -18,7 +18,7 @@ export function summarizeNode(view: ClusterView, node: NodeId): NodeSummary {
   if (state.state === 'dead') return { text: `down${waitingText(view, node)}`, tone: 'bad' };
   if (state.paused) return { text: ['paused: unresponsive', ...conditionsOf(state)].join(' · '), tone: 'warn' };
   if (state.selfDoubt) return { text: 'up, but isolated', tone: 'warn' };
-  const belief = beliefText(view, node);
+  const belief = suspicionSummary(view, node);
   if (belief !== undefined) return belief;
   const role = ringRole(view, node);
   const parts = [
@@ -39,8 +39,11 @@ const waitingText = (view: ClusterView, node: NodeId): string => {
   return waiting === 0 ? '' : ` · ${waiting} ◆ pending`;
 };
 
-/** Describes a running node that live peers suspect or have marked down. A cut link to each of them explains it. */
-function beliefText(view: ClusterView, node: NodeId): NodeSummary | undefined {
+/**
+ * Describes a running node that live peers suspect or have marked down, and says so if its links to all of them are
+ * cut.
+ */
+function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefined {
   const doubters = { suspected: [] as NodeId[], down: [] as NodeId[] };
   for (const [observer, entries] of view.membership) {
     const status = entries.get(node)?.status ?? 'up';
@@ -60,7 +63,7 @@ const countCutOff = ({ nodes, links }: ClusterView, node: NodeId): number =>
 
 const MAX_NAMES = 3;
 
-/** `n1`, `n1 and n2`, `n1, n2 and n3`, or `4 nodes`. */
+/** Lists nodes as `n1`, `n1 and n2` or `n1, n2 and n3`, and counts a longer list: `4 nodes`. */
 export function namesText(nodes: readonly string[]): string {
   if (nodes.length > MAX_NAMES) return countText(nodes.length, 'node');
   return nodes.length < 2 ? nodes.join('') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;

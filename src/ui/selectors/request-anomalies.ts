@@ -37,13 +37,13 @@ export function anomalyOf(request: RequestView, view: ClusterView): Anomaly | un
 
 const CONCURRENT_WRITE = 'This write was concurrent with another';
 
-const labelOf = (view: ClusterView, key: string, id: string): string =>
+const versionLabel = (view: ClusterView, key: string, id: string): string =>
   view.versions.get(key)?.versions.get(id)?.label ?? id;
 
 function explainStaleRead(request: RequestView, view: ClusterView): string {
   const { missed, key, needed } = request;
   if (missed === undefined) return '';
-  const version = labelOf(view, key, `${missed.dot.actor}:${missed.dot.counter}`);
+  const version = versionLabel(view, key, `${missed.dot.actor}:${missed.dot.counter}`);
   const answered = request.replicas.filter((replica) => answeredInTime(request, replica));
   const names = answered.map(({ node }) => node).join(' and ');
   const notHeard = `${names === '' ? 'the responding replicas' : names} had not received ${version}, acknowledged at ${clockText(missed.at)}`;
@@ -67,6 +67,6 @@ export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, 
 
 function explainLostWrite({ overruledBy, minted, key }: RequestView, view: ClusterView): string {
   if (overruledBy === undefined || minted === undefined) return '';
-  const winner = labelOf(view, key, `${overruledBy.dot.actor}:${overruledBy.dot.counter}`);
+  const winner = versionLabel(view, key, `${overruledBy.dot.actor}:${overruledBy.dot.counter}`);
   return `${winner} was concurrent with this write and replaced it because it has the later timestamp (${clockText(Math.round(overruledBy.writtenMs * 1000))})`;
 }

@@ -68,17 +68,17 @@ describe('request outcome text', () => {
   });
 
   it('names PW when it sets the number of acknowledgements', () => {
-    const missed = (quorum: NonNullable<RequestView['quorum']>) =>
+    const missedQuorumVerdict = (quorum: NonNullable<RequestView['quorum']>) =>
       verdictOf(request({ outcome: 'unknown', answered: 1, quorum })).text;
-    expect(missed({ pw: 'quorum' })).toBe('unknown · 1 ack (PW=2)');
-    expect(missed({ pw: 1 })).toBe('unknown · 1 ack (W=2)');
+    expect(missedQuorumVerdict({ pw: 'quorum' })).toBe('unknown · 1 ack (PW=2)');
+    expect(missedQuorumVerdict({ pw: 1 })).toBe('unknown · 1 ack (W=2)');
   });
 
   it('reports automatically merged siblings', () => {
     const value = { type: 'json', preview: '{}', sizeBytes: 2, digest: '' } as const;
     const siblings = [1, 2].map((counter) => ({ dot: { actor: 'n1', counter }, value }));
-    const got = request({ op: 'get', outcome: 'ok', answered: 2, siblings, merged: { value } });
-    expect(verdictOf(got)).toEqual({ text: 'ok · merged 2 siblings', tone: 'ok' });
+    const getVerdict = request({ op: 'get', outcome: 'ok', answered: 2, siblings, merged: { value } });
+    expect(verdictOf(getVerdict)).toEqual({ text: 'ok · merged 2 siblings', tone: 'ok' });
   });
 
   it('reports siblings and missing keys', () => {

@@ -76,10 +76,14 @@ export function replicaRows(request: RequestView): readonly ReplicaRow[] {
     preference.includes(node) ? preference.indexOf(node) : preference.length;
   return replicas
     .toSorted((a, b) => preferenceRank(a) - preferenceRank(b))
-    .map((replica) => ({ node: replica.node, role: roleOf(request, replica), ...responseOf(request, replica) }));
+    .map((replica) => ({
+      node: replica.node,
+      role: replicaRole(request, replica),
+      ...replicaVerdict(request, replica),
+    }));
 }
 
-function roleOf({ op, coordinator, preference }: RequestView, { node, standsInFor, state }: ReplicaView): string {
+function replicaRole({ op, coordinator, preference }: RequestView, { node, standsInFor, state }: ReplicaView): string {
   // Only an acknowledgement shows that the fallback stored a hint.
   if (standsInFor !== undefined)
     return `${op !== 'get' && state === 'acknowledged' ? 'hint' : 'fallback'} for ${standsInFor}`;
@@ -87,7 +91,7 @@ function roleOf({ op, coordinator, preference }: RequestView, { node, standsInFo
   return preference.includes(node) ? 'replica' : 'fallback';
 }
 
-function responseOf({ closedAt, skipped }: RequestView, replica: ReplicaView): Verdict {
+function replicaVerdict({ closedAt, skipped }: RequestView, replica: ReplicaView): Verdict {
   switch (replica.state) {
     case 'acknowledged': {
       const latency = replica.ms === undefined ? '' : ` ${durationText(replica.ms)}`;

@@ -21,19 +21,19 @@ function withModuloPlacement(settings: Settings): Settings {
 
 /** Returns the fraction of sample keys whose first replica changes. */
 export function movedShare(before: Ring, after: Ring): number {
-  const moved = sampleKeys.filter((key) => ownerIn(before, key) !== ownerIn(after, key)).length;
+  const moved = sampleKeys.filter((key) => ownerOfKey(before, key) !== ownerOfKey(after, key)).length;
   return moved / SAMPLES;
 }
 
-const ownerIn = (ring: Ring, key: string): NodeId => ring.ownerOf(ring.tokenOf(key));
+const ownerOfKey = (ring: Ring, key: string): NodeId => ring.ownerOf(ring.tokenOf(key));
 
 /** Describes the share of keys that `change` moves and the share that modulo placement would move. */
 export function describeKeyMovement(settings: Settings, changes: readonly RingChange[], change: RingChange): string {
-  const shareWith = (s: Settings) => movedShare(ringOf(s, changes), ringOf(s, [...changes, change]));
-  const share = `${percent(shareWith(settings))} of the keys change owner`;
+  const movedShareWith = (s: Settings) => movedShare(ringOf(s, changes), ringOf(s, [...changes, change]));
+  const share = `${percent(movedShareWith(settings))} of the keys change owner`;
   if (change.kind === 'replace') return `${share}.`; // a replacement inherits its ranges under any placement
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;
-  return `${share}; modulo would move ${percent(shareWith(withModuloPlacement(settings)))}.`;
+  return `${share}; modulo would move ${percent(movedShareWith(withModuloPlacement(settings)))}.`;
 }
 
 const percent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;

@@ -4,7 +4,7 @@ import type { VersionNode } from '../../trace/views/views';
 import { durationText } from '../format/numbers';
 
 /** Returns the remaining grace period in µs, or 0 if it has ended. */
-export const graceLeft = ({ mintedAt }: VersionNode, at: number, { tombstoneGraceMs }: Settings): number =>
+export const graceLeftUs = ({ mintedAt }: VersionNode, at: number, { tombstoneGraceMs }: Settings): number =>
   Math.max(0, mintedAt + tombstoneGraceMs * 1000 - at);
 
 /** Formats the remaining time, rounded to tenths of a second below a minute to avoid flicker. */
@@ -13,7 +13,7 @@ export const graceText = (leftUs: number): string =>
 
 /** Explains when the tombstone will be purged. */
 export function describeTombstone(version: VersionNode, at: number, settings: Settings): string {
-  const left = graceLeft(version, at, settings);
+  const left = graceLeftUs(version, at, settings);
   const then =
     settings.tombstoneReap === 'confirmed'
       ? 'it is purged once every replica is known to have it'

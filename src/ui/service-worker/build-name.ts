@@ -1,4 +1,4 @@
-// Shared by the page and the service worker.
+// Definitions that the page and the service worker share.
 
 /**
  * Names both the cache that holds a build and the Web Lock that its open pages hold. `scope` is the site's folder URL,

@@ -3,49 +3,54 @@ import { requestId } from '../../base/ids';
 import type { OperationResult, PlainValue } from '../../lab/api/lab-api';
 import { adoptLastValue, afterPut, afterRead, applyEdit, canAdoptLastValue, DEFAULT_FORM } from './client-form';
 
-const answer = (...siblings: PlainValue[]): OperationResult =>
+const responseWith = (...siblings: PlainValue[]): OperationResult =>
   ({ request: requestId('r1'), outcome: 'ok', siblings }) as unknown as OperationResult;
 const KEY = DEFAULT_FORM.key;
-const shown = ({ text, type }: typeof DEFAULT_FORM) => [text, type];
+const valueField = ({ text, type }: typeof DEFAULT_FORM) => [text, type];
 
 describe('the value field', () => {
   it('shows the value read, in input syntax', () => {
-    expect(shown(afterRead(DEFAULT_FORM, KEY, answer(['pen'])))).toEqual(['["pen"]', 'auto']);
-    expect(shown(afterRead(DEFAULT_FORM, KEY, answer('Alice')))).toEqual(['Alice', 'auto']);
-    expect(shown(afterRead(DEFAULT_FORM, KEY, answer('30')))).toEqual(['30', 'string']);
-    expect(shown(afterRead(DEFAULT_FORM, KEY, answer(new Uint8Array([222, 173]))))).toEqual(['de ad', 'bytes']);
+    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'])))).toEqual(['["pen"]', 'auto']);
+    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('Alice')))).toEqual(['Alice', 'auto']);
+    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('30')))).toEqual(['30', 'string']);
+    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(new Uint8Array([222, 173]))))).toEqual([
+      'de ad',
+      'bytes',
+    ]);
   });
 
   it('shows merged siblings, and is unchanged if there is no merge or no value', () => {
-    expect(afterRead(DEFAULT_FORM, KEY, answer(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
-    expect(afterRead(DEFAULT_FORM, KEY, answer('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
-    expect(afterRead(DEFAULT_FORM, KEY, answer()).text).toBe(DEFAULT_FORM.text);
+    expect(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
+    expect(afterRead(DEFAULT_FORM, KEY, responseWith('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
+    expect(afterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);
   });
 
   it('keeps unsaved input until it is written, and offers the value read', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: 'mine' });
-    const read = afterRead(typed, KEY, answer('theirs'));
+    const read = afterRead(typed, KEY, responseWith('theirs'));
     expect(read.text).toBe('mine');
     expect(canAdoptLastValue(read)).toBe(true);
     expect(adoptLastValue(read).text).toBe('theirs');
-    const put = afterPut(read, KEY, 'mine', answer('mine'));
+    const put = afterPut(read, KEY, 'mine', responseWith('mine'));
     expect(canAdoptLastValue(put)).toBe(false);
-    expect(afterRead(put, KEY, answer('theirs')).text).toBe('theirs');
+    expect(afterRead(put, KEY, responseWith('theirs')).text).toBe('theirs');
   });
 
   it('shows the value that resolved siblings, unless it has unsaved input', () => {
-    expect(afterPut(DEFAULT_FORM, KEY, ['both'], answer(['both'])).text).toBe('["both"]');
-    expect(afterPut(applyEdit(DEFAULT_FORM, { text: 'mine' }), KEY, ['both'], answer(['both'])).text).toBe('mine');
+    expect(afterPut(DEFAULT_FORM, KEY, ['both'], responseWith(['both'])).text).toBe('["both"]');
+    expect(afterPut(applyEdit(DEFAULT_FORM, { text: 'mine' }), KEY, ['both'], responseWith(['both'])).text).toBe(
+      'mine',
+    );
   });
 
   it('shows the merged result of a put, and otherwise keeps the typed text', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: '[ "pen" ]' });
-    expect(afterPut(typed, KEY, ['pen'], answer(['pen'])).text).toBe('[ "pen" ]');
-    expect(afterPut(typed, KEY, ['pen'], answer(['pen', 'ink'])).text).toBe('["pen","ink"]');
+    expect(afterPut(typed, KEY, ['pen'], responseWith(['pen'])).text).toBe('[ "pen" ]');
+    expect(afterPut(typed, KEY, ['pen'], responseWith(['pen', 'ink'])).text).toBe('["pen","ink"]');
   });
 
   it('ignores responses for other keys', () => {
-    expect(afterRead(DEFAULT_FORM, 'other', answer('x')).text).toBe(DEFAULT_FORM.text);
-    expect(afterPut(DEFAULT_FORM, 'other', 'x', answer('x')).text).toBe(DEFAULT_FORM.text);
+    expect(afterRead(DEFAULT_FORM, 'other', responseWith('x')).text).toBe(DEFAULT_FORM.text);
+    expect(afterPut(DEFAULT_FORM, 'other', 'x', responseWith('x')).text).toBe(DEFAULT_FORM.text);
   });
 });

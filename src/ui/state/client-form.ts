@@ -57,7 +57,7 @@ export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): Client
 /** Fills the value field from a get of `key`, unless it has unsaved edits. `merged` is the merge of any siblings. */
 export function afterRead(form: ClientForm, key: string, result: OperationResult, merged?: PlainValue): ClientForm {
   const read = withResponse(form, result, merged);
-  return form.typed || form.key !== key ? read : withValue(read, singleOf(result, merged));
+  return form.typed || form.key !== key ? read : withValue(read, singleValueOf(result, merged));
 }
 
 /**
@@ -73,7 +73,7 @@ export function afterPut(
 ): ClientForm {
   const answered = withResponse(form, result, merged);
   if (result.outcome !== 'ok' || form.key !== key || (form.typed && !hasValue(form, value))) return answered;
-  return { ...withValue(answered, singleOf(result, merged) ?? value), typed: false };
+  return { ...withValue(answered, singleValueOf(result, merged) ?? value), typed: false };
 }
 
 export const afterDelete = (form: ClientForm, result: OperationResult): ClientForm => withResponse(form, result);
@@ -99,10 +99,10 @@ function hasValue(form: ClientForm, value: PlainValue): boolean {
 
 const withResponse = (form: ClientForm, result: OperationResult, merged?: PlainValue): ClientForm => {
   const { request, siblings } = result;
-  return siblings === undefined ? form : { ...form, given: { request, single: singleOf(result, merged) } };
+  return siblings === undefined ? form : { ...form, given: { request, single: singleValueOf(result, merged) } };
 };
 
-const singleOf = ({ siblings = [] }: OperationResult, merged: PlainValue | undefined): PlainValue | undefined =>
+const singleValueOf = ({ siblings = [] }: OperationResult, merged: PlainValue | undefined): PlainValue | undefined =>
   siblings.length > 1 ? merged : siblings[0];
 
 export function withValue(form: ClientForm, value: PlainValue | undefined): ClientForm {

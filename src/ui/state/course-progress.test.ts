@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { importProgress, markExercise, markLesson, serializeProgress, useProgress } from './course-progress';
+import { importProgress, markExerciseSolved, markLessonDone, serializeProgress, useProgress } from './course-progress';
 
 const refusalOf = (text: string): string => {
   try {
@@ -14,17 +14,17 @@ describe('course progress', () => {
   beforeEach(() => useProgress.setState({ lessons: [], exercises: {} }));
 
   it('records each lesson once and keeps the lowest command count per exercise', () => {
-    markLesson('consistent-hashing');
-    markLesson('consistent-hashing');
-    markExercise('two-truths', { commands: 6 });
-    markExercise('two-truths', { commands: 5 });
-    markExercise('two-truths', { commands: 9 });
+    markLessonDone('consistent-hashing');
+    markLessonDone('consistent-hashing');
+    markExerciseSolved('two-truths', { commands: 6 });
+    markExerciseSolved('two-truths', { commands: 5 });
+    markExerciseSolved('two-truths', { commands: 9 });
     expect(useProgress.getState()).toEqual({ lessons: ['consistent-hashing'], exercises: { 'two-truths': 5 } });
   });
 
   it('exports to a file and merges on import', () => {
-    markLesson('consistent-hashing');
-    markExercise('two-truths', { commands: 6 });
+    markLessonDone('consistent-hashing');
+    markExerciseSolved('two-truths', { commands: 6 });
     const file = serializeProgress(useProgress.getState());
     useProgress.setState({ lessons: ['virtual-nodes'], exercises: { 'two-truths': 4 } });
     importProgress(file);
@@ -35,13 +35,13 @@ describe('course progress', () => {
   });
 
   it('imports a lesson that was completed under its former name', () => {
-    markLesson('consistent-hashing');
+    markLessonDone('consistent-hashing');
     importProgress(serializeProgress({ lessons: ['the-ring', 'copies', 'my-lesson'], exercises: {} }));
     expect(useProgress.getState().lessons).toEqual(['consistent-hashing', 'replication', 'my-lesson']);
   });
 
   it('rejects an invalid file with the error location and leaves progress unchanged', () => {
-    markLesson('consistent-hashing');
+    markLessonDone('consistent-hashing');
     const before = useProgress.getState();
     const file = serializeProgress(before);
     expect(refusalOf('{"format": "ringside-run"}')).toContain('Choose a file saved with “Export progress”');

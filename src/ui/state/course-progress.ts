@@ -35,10 +35,10 @@ const loadProgress = (): Progress => readStored(STORAGE_KEY, storedSchema) ?? { 
 
 export const useProgress = create<Progress>()(loadProgress);
 
-export const markLesson = (lesson: string): void => add({ lessons: [lesson], exercises: {} });
+export const markLessonDone = (lesson: string): void => addProgress({ lessons: [lesson], exercises: {} });
 
-export const markExercise = (exercise: string, solved: { readonly commands: number }): void =>
-  add({ lessons: [], exercises: { [exercise]: solved.commands } });
+export const markExerciseSolved = (exercise: string, solved: { readonly commands: number }): void =>
+  addProgress({ lessons: [], exercises: { [exercise]: solved.commands } });
 
 export const serializeProgress = ({ lessons, exercises }: Progress): string =>
   `${JSON.stringify({ format: FORMAT, version: VERSION, lessons, exercises }, undefined, 2)}\n`;
@@ -46,18 +46,18 @@ export const serializeProgress = ({ lessons, exercises }: Progress): string =>
 /** Merges an exported file into the current progress. Throws LabError `bad-progress` with the location and cause. */
 export function importProgress(text: string): void {
   const advice = 'This is not a progress file. Choose a file saved with “Export progress”.';
-  add(parseFile(text, fileSchema, 'bad-progress', 'The progress file is invalid', advice));
+  addProgress(parseFile(text, fileSchema, 'bad-progress', 'The progress file is invalid', advice));
 }
 
 /** Merges in progress made in other tabs. Returns an unsubscribe function. */
 export function syncProgressAcrossTabs(): () => void {
-  const read = (): void => useProgress.setState(mergeProgress(useProgress.getState(), loadProgress()));
-  read();
-  window.addEventListener('storage', read);
-  return () => window.removeEventListener('storage', read);
+  const reloadProgress = (): void => useProgress.setState(mergeProgress(useProgress.getState(), loadProgress()));
+  reloadProgress();
+  window.addEventListener('storage', reloadProgress);
+  return () => window.removeEventListener('storage', reloadProgress);
 }
 
-function add(more: Progress): void {
+function addProgress(more: Progress): void {
   const all = mergeProgress(mergeProgress(useProgress.getState(), loadProgress()), more);
   useProgress.setState(all);
   writeStored(STORAGE_KEY, all);

@@ -17,7 +17,7 @@ const enrolmentSchema = z.object({
 
 type Enrolment = z.output<typeof enrolmentSchema>;
 
-/** Used if storage is blocked. */
+/** Holds the enrolments if storage is blocked. */
 let inMemory: readonly Enrolment[] = [];
 
 /** The most recently opened comes first. */

@@ -6,18 +6,18 @@ import { faultHistory, restoreDisk, restoreLinks, snapshotDisk } from './fault-h
 describe('undoing a link fault', () => {
   it('restores exactly the previous cuts, including one-way cuts', async () => {
     const lab = await create();
-    const cuts = () => [...lab.view('links').cut.keys()].sort();
+    const cutLinks = () => [...lab.view('links').cut.keys()].sort();
     await lab.cut('n1', 'n2', { oneWay: true });
     await lab.cut('n3', 'n4');
-    const before = cuts();
+    const before = cutLinks();
     await lab.partition([['n1', 'n2']]);
     await lab.heal('n3', 'n4');
     await restoreLinks(lab, new Set(before));
-    expect(cuts()).toEqual(before);
+    expect(cutLinks()).toEqual(before);
     expect(before).toEqual(['n1>n2', 'n3>n4', 'n4>n3']);
     const { length } = lab.commandLog();
     await restoreLinks(lab, new Set());
-    expect(cuts()).toEqual([]);
+    expect(cutLinks()).toEqual([]);
     expect(lab.commandLog()).toHaveLength(length + 1); // healing link by link would take minutes in a large cluster
     await lab.close();
   });

@@ -14,7 +14,7 @@ interface UndoEntry {
 const MAX_ENTRIES = 50;
 const MAX_SNAPSHOT_BYTES = 64 * 1024 * 1024;
 
-/** Oldest first. Entries are garbage-collected with their lab. */
+/** The undo entries of each lab, oldest first. They are garbage-collected with their lab. */
 const faults = new WeakMap<ObservableLab, readonly UndoEntry[]>();
 /** A change counter that makes `faults` observable. */
 const useChanges = create<number>()(() => 0);

@@ -8,7 +8,7 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { type GuaranteeChecker, openGuaranteeChecker } from '../../lab/guarantees/guarantee-checker';
 import type { LabEvent } from '../../trace/events/event';
 import { useUiStore } from './ui-store';
-import { indexOf } from './view-at';
+import { traceIndexOf } from './view-at';
 
 export interface GuaranteeSnapshot {
   /** Empty until the first result. */
@@ -83,7 +83,7 @@ export class GuaranteeMonitor {
     this.#wakeIn(BATCH_PAUSE_MS);
     return () => {
       for (const stop of stops) stop();
-      this.#end(undefined);
+      this.#shutDown(undefined);
     };
   }
 
@@ -111,7 +111,7 @@ export class GuaranteeMonitor {
       trace.firstIndex > this.#next ||
       (this.#next === 0 && trace.length > 0 && trace.eventAt(0)?.kind !== 'LabOpened')
     ) {
-      this.#end(NO_BEGINNING);
+      this.#shutDown(NO_BEGINNING);
       return;
     }
     const end = Math.min(trace.length, this.#next + BATCH_SIZE);
@@ -122,12 +122,12 @@ export class GuaranteeMonitor {
       batch.push(event);
       this.#traceIndexes.push(this.#next + 1);
     }
-    if (this.#traceIndexes.length > MAX_CHECKED_EVENTS) this.#end(TOO_LONG);
+    if (this.#traceIndexes.length > MAX_CHECKED_EVENTS) this.#shutDown(TOO_LONG);
     else if (batch.length > 0) this.#checker?.call('take', batch).catch(this.#failureHandler());
   }
 
   #requestCheck(): void {
-    const shown = indexOf(this.#lab, useUiStore.getState().viewPosition);
+    const shown = traceIndexOf(this.#lab, useUiStore.getState().viewPosition);
     const index = this.#isPlaying() ? Math.min(shown, this.#next) : shown; // at full speed the trace outpaces the batches
     if (index > this.#next) return;
     const count = countUpTo(this.#traceIndexes, index);
@@ -149,7 +149,7 @@ export class GuaranteeMonitor {
   #failureHandler(): (thrown: unknown) => void {
     const checker = this.#checker;
     return (thrown) =>
-      checker === this.#checker && this.#end(`Guarantees are not being checked. ${thrownMessage(thrown)}`);
+      checker === this.#checker && this.#shutDown(`Guarantees are not being checked. ${thrownMessage(thrown)}`);
   }
 
   #onResult(count: number, guarantees: readonly GuaranteeState[]): void {
@@ -169,7 +169,7 @@ export class GuaranteeMonitor {
    */
   #isStale(count: number): boolean {
     const { trace } = this.#lab;
-    const index = indexOf(this.#lab, useUiStore.getState().viewPosition);
+    const index = traceIndexOf(this.#lab, useUiStore.getState().viewPosition);
     if (index <= this.#next && countUpTo(this.#traceIndexes, index) === count) return false;
     if (useUiStore.getState().viewPosition === 'live' && this.#lab.status().transport === 'on-demand') return true;
     const timeBefore = (place: number): number => trace.eventAt(place - 1)?.at ?? 0;
@@ -198,7 +198,7 @@ export class GuaranteeMonitor {
     for (const listener of this.#listeners) listener();
   }
 
-  #end(without: string | undefined): void {
+  #shutDown(without: string | undefined): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#checker?.terminate();

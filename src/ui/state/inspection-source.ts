@@ -64,7 +64,7 @@ export class InspectionSource<Q extends Query> {
       this.#asked = position;
       return;
     }
-    // A replay is cancelled only for a playhead that has stopped, so that playback cannot starve it.
+    // Cancel a replay only once the playhead has stopped; otherwise playback would keep every replay from finishing.
     if (this.#inFlight !== undefined && (position.isPlaying || this.#inFlight.live)) return;
     const waitMs = position.isPlaying ? this.#askedAtMs + PLAYING_INTERVAL_MS - performance.now() : 0;
     if (waitMs > 0) this.#timer = setTimeout(() => this.moveTo(position), waitMs);
@@ -119,6 +119,6 @@ const READ_ONLY_KINDS: ReadonlySet<LabEvent['kind']> = new Set([
   'AntiEntropyEnded',
 ]);
 
-/** False for everything that an idle cluster does. */
+/** Whether an event can change stored data. False for the background events of an idle cluster. */
 const mayChangeData = (event: LabEvent | undefined): boolean =>
   event === undefined || !(READ_ONLY_KINDS.has(event.kind) || ['gossip', 'network'].includes(classOf(event)));

@@ -9,7 +9,7 @@ import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
-import { markLesson } from './course-progress';
+import { markLessonDone } from './course-progress';
 import { type Scene, sceneOf, showScene } from './lesson-scene';
 import { closeRun, labOf, MAIN_RUN, openRuns, setRunRoute, showRun, useRuns } from './runs';
 import { useUiStore, type ViewPosition } from './ui-store';
@@ -51,7 +51,7 @@ export const useLessonPlayer = create<LessonPlayerState>()(() => ({
 const SLOW_FACTOR = 2;
 const AUTOPLAY_FACTOR = 0.55;
 
-function change(changes: Partial<ActiveLesson>): void {
+function updateActiveLesson(changes: Partial<ActiveLesson>): void {
   const { active } = useLessonPlayer.getState();
   if (active === undefined) return;
   const changed = { ...active, ...changes };
@@ -159,7 +159,7 @@ async function enterStep(step: number): Promise<void> {
   const asks = next.ask !== undefined && !active.answers.has(step);
   await advanceRunsTo(active, next.from);
   if (useLessonPlayer.getState().active?.run !== active.run) return;
-  change({ step, phase: asks ? 'asking' : 'playing' });
+  updateActiveLesson({ step, phase: asks ? 'asking' : 'playing' });
   goTo(active, { at: next.from });
   if (asks) showCurrentScene();
   else await playStep();
@@ -170,7 +170,7 @@ async function playStep(): Promise<void> {
   const step = active?.story.steps[active.step];
   if (active === undefined || step === undefined) return;
   const { from, to } = step;
-  change({ phase: 'playing' });
+  updateActiveLesson({ phase: 'playing' });
   showCurrentScene();
   goTo(active, { at: from });
   const lab = await advanceRunsTo(active, to);
@@ -218,8 +218,8 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   const lab = await advanceRunsTo(active, labTime((story.run.until ?? 1) - 1));
   if (lab === undefined || useLessonPlayer.getState().active?.run !== run) return;
   const isEnd = lab.now() === story.run.until;
-  change({ step: story.steps.length, phase: 'finished' });
-  if (isBuiltInLesson(active)) markLesson(story.name);
+  updateActiveLesson({ step: story.steps.length, phase: 'finished' });
+  if (isBuiltInLesson(active)) markLessonDone(story.name);
   const { matchesTraceHash: isTraceOf } = await withChunkRetry(() => import('../../lab/runs/run-file'));
   if (isEnd && !isTraceOf(story.run, await lab.traceHash()))
     toast('A browser storage error changed this run, so it may not match the lesson text.');
@@ -255,12 +255,12 @@ export function previousStep(): void {
   const active = shownLesson();
   const before = active?.story.steps[active.step - 1];
   if (active === undefined || before === undefined) return;
-  change({ step: active.step - 1, phase: 'finished', autoplay: false });
+  updateActiveLesson({ step: active.step - 1, phase: 'finished', autoplay: false });
   useUiStore.getState().goTo({ at: before.to });
   showCurrentScene();
 }
 
-export const setAutoplay = (autoplay: boolean): void => change({ autoplay });
+export const setAutoplay = (autoplay: boolean): void => updateActiveLesson({ autoplay });
 
 export const replayStep = withErrorToast(playStep);
 
@@ -273,7 +273,7 @@ export function selectAnswer(choice: number): void {
   const active = shownLesson();
   const answers = active?.story.steps[active.step]?.ask?.answers ?? [];
   if (active?.phase === 'asking' && choice < answers.length)
-    change({ answers: new Map(active.answers).set(active.step, choice) });
+    updateActiveLesson({ answers: new Map(active.answers).set(active.step, choice) });
 }
 
 /** Calls `branch` to open an unrestricted branch at the displayed time, then plays it. */
@@ -318,7 +318,7 @@ function completeStepIfAtEnd(): void {
   const { viewPosition } = useUiStore.getState();
   const step = active?.story.steps[active.step];
   if (active?.phase !== 'playing' || step === undefined || viewPosition === 'live' || viewPosition.playing) return;
-  if (viewPosition.at >= step.to) change({ phase: 'finished' });
+  if (viewPosition.at >= step.to) updateActiveLesson({ phase: 'finished' });
 }
 
 useUiStore.subscribe((now, before) => {

@@ -35,7 +35,7 @@ export function sceneOf({ version, steps }: PreparedLesson, step: number, isAski
 
 /** Selects the scene's subject and view, and fills the client forms so that the student can continue from `time`. */
 export function showScene({ stage, tab, view, key, node, request }: Scene, run: Run, time: LabTime): void {
-  const selectedKey = key ?? keyOf(run, request);
+  const selectedKey = key ?? keyOfRequest(run, request);
   fillLessonForms(run, time, selectedKey);
   const { select, choose } = useUiStore.getState();
   select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
@@ -45,7 +45,7 @@ export function showScene({ stage, tab, view, key, node, request }: Scene, run: 
   if (tab !== undefined) choose({ inspectorTab: tab });
 }
 
-const keyOf = ({ commands }: Run, request: RequestId | undefined): string | undefined =>
+const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string | undefined =>
   commands
     .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []))
     .find((each) => each.request === request)?.key;

@@ -16,7 +16,7 @@ import { type UiState, useUiStore, type ViewPosition } from './ui-store';
 /** Run id of the main cluster. */
 export const MAIN_RUN = 'own';
 
-/** Limited because each run has a worker per node. */
+/** The number of open runs is limited because each has a worker per node. */
 const MAX_RUNS = 4;
 
 /** A branch's parent run and branch time. */
@@ -86,7 +86,7 @@ export function comparedRunIds({ mainLab, runs, shown, compares }: Runs): readon
   return all.filter((id) => id === shown || others.includes(id));
 }
 
-export const nameOf = ({ runs }: Runs, id: string): string => runs.find((run) => run.id === id)?.name ?? 'my cluster';
+export const runName = ({ runs }: Runs, id: string): string => runs.find((run) => run.id === id)?.name ?? 'my cluster';
 
 interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
   /** Defaults to the run's own name. */
@@ -302,21 +302,21 @@ export function labOf(id: string): ObservableLab | undefined {
 }
 
 /** Follows branch parents up to the original run. */
-function rootOf(id: string): string {
+function rootRunId(id: string): string {
   const parent = useRuns.getState().runs.find((run) => run.id === id)?.fork?.run;
-  return parent === undefined ? id : rootOf(parent);
+  return parent === undefined ? id : rootRunId(parent);
 }
 
 /** Returns the main cluster's client forms, whichever run is displayed. */
 export const mainRunForms = (): UiState['forms'] =>
-  rootOf(useRuns.getState().shown) === MAIN_RUN ? useUiStore.getState().forms : savedForms(MAIN_RUN);
+  rootRunId(useRuns.getState().shown) === MAIN_RUN ? useUiStore.getState().forms : savedForms(MAIN_RUN);
 
 function switchTo(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
   // A run clears only its own address. Any other belongs to a page, such as the code editor, or to a pending link.
   if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeAddress(routeOf(id));
   if (id === shown) return;
-  const [from, to] = [rootOf(shown), rootOf(id)];
+  const [from, to] = [rootRunId(shown), rootRunId(id)];
   const isCompared = comparedRunIds(useRuns.getState()).includes(id); // compared runs share one selection
   const before = labOf(shown);
   const next = labOf(id);
@@ -348,7 +348,7 @@ const INITIAL_STATE: Omit<RunUiState, 'inspectorTab'> = {
   forms: new Map(),
 };
 
-/** By run id. */
+/** The UI state of the runs that are not displayed, by run id. */
 const savedStates = new Map<string, RunUiState>();
 
 /**

@@ -25,7 +25,7 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
 };
 export type PhoneTab = 'ring' | 'client' | 'inspect' | 'timeline';
 
-/** These validate a name from an address, a run or a lesson file. */
+/** These functions validate a name from an address, a run or a lesson file. */
 export const parseInspectorTab = (name: string | undefined): InspectorTab | undefined =>
   INSPECTOR_TABS.find((tab) => tab === name);
 export const parseStage = (name: string | undefined): Stage | undefined => STAGES.find((stage) => stage === name);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
-import { indexOf, nextStepIndex, positionAfter, previousStepIndex, viewAt } from './view-at';
+import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf, viewAt } from './view-at';
 
 describe('seeking backwards and forwards in the trace', () => {
   it('restores the same view after n steps forward and n back', async () => {
@@ -26,9 +26,9 @@ describe('seeking backwards and forwards in the trace', () => {
     const lab = await create();
     await lab.runFor(2000);
     expect(positionAfter(lab, lab.trace.length)).toBe('live');
-    expect(indexOf(lab, 'live')).toBe(lab.trace.length);
+    expect(traceIndexOf(lab, 'live')).toBe(lab.trace.length);
     expect(positionAfter(lab, -3)).toMatchObject({ at: 0, index: 0 });
-    expect(indexOf(lab, { at: lab.now() })).toBe(lab.trace.length);
+    expect(traceIndexOf(lab, { at: lab.now() })).toBe(lab.trace.length);
     await lab.close();
   });
 });

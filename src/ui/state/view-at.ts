@@ -26,7 +26,7 @@ export function positionAfter({ trace }: ObservableLab, index: number): ViewPosi
 export function previousStepIndex({ trace }: ObservableLab, index: number): number {
   const last = trace.eventAt(index - 1);
   let start = index - 1;
-  while (start > trace.firstIndex && sameStep(trace.eventAt(start - 1), last)) start--;
+  while (start > trace.firstIndex && isSameStep(trace.eventAt(start - 1), last)) start--;
   return Math.max(start, trace.firstIndex);
 }
 
@@ -34,15 +34,15 @@ export function previousStepIndex({ trace }: ObservableLab, index: number): numb
 export function nextStepIndex({ trace }: ObservableLab, index: number): number {
   const first = trace.eventAt(index);
   let end = index + 1;
-  while (end < trace.length && sameStep(trace.eventAt(end), first)) end++;
+  while (end < trace.length && isSameStep(trace.eventAt(end), first)) end++;
   return end;
 }
 
-const sameStep = (a: LabEvent | undefined, b: LabEvent | undefined): boolean =>
+const isSameStep = (a: LabEvent | undefined, b: LabEvent | undefined): boolean =>
   a !== undefined && a.at === b?.at && a.node === b.node;
 
 /** Returns the number of events applied at the position. */
-export function indexOf({ trace }: ObservableLab, position: ViewPosition): number {
+export function traceIndexOf({ trace }: ObservableLab, position: ViewPosition): number {
   if (position === 'live') return trace.length;
   return position.index ?? trace.indexAfter(position.at);
 }

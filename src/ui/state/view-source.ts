@@ -22,7 +22,7 @@ export interface ShownView {
 
 /** The time between refreshes: normally, while only background traffic arrives, and under load. */
 const INTERVAL_MS = { normal: 110, quiet: 360, loaded: 1000 };
-/** When the lab sends nothing for this long, what is pending is shown. */
+/** When the lab sends nothing for this long, pending events are shown. */
 const SETTLE_MS = 160;
 /** Above this many recent events the lab is under load. Each event counts half as much after `HALF_LIFE_MS`. */
 const LOADED_EVENTS = 250;
@@ -91,7 +91,7 @@ export class ViewSource {
     return this.recent.events * 2 ** ((this.recent.atMs - performance.now()) / HALF_LIFE_MS);
   }
 
-  private isLoaded(): boolean {
+  private isUnderLoad(): boolean {
     return this.recentEvents() > LOADED_EVENTS;
   }
 
@@ -102,7 +102,7 @@ export class ViewSource {
       before.phase !== status.phase || before.transport !== status.transport || before.speed !== status.speed;
     if (playbackChanged) this.refresh();
     else {
-      if (!this.isLoaded()) this.updateFrameClock();
+      if (!this.isUnderLoad()) this.updateFrameClock();
       this.scheduleRefresh();
     }
   }
@@ -116,7 +116,7 @@ export class ViewSource {
 
   private intervalMs(): number {
     if (this.pending === 'fault' || this.lastStatus.transport === 'paused') return INTERVAL_MS.normal;
-    if (this.isLoaded()) return INTERVAL_MS.loaded;
+    if (this.isUnderLoad()) return INTERVAL_MS.loaded;
     return this.pending === 'background' && this.lastStatus.transport === 'playing'
       ? INTERVAL_MS.quiet
       : INTERVAL_MS.normal;
@@ -145,7 +145,7 @@ export class ViewSource {
     const position = this.position();
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
-      const moves = transport === 'playing' && phase === 'open' && !this.isLoaded(); // a load has too many messages to show individually
+      const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // a load has too many messages to show individually
       frameClock.follow({
         motion: moves ? 'live' : 'still',
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,

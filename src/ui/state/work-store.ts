@@ -76,7 +76,7 @@ const code = recordStore('code', codeSchema, (stored, change) => ({ ...stored, .
 export const readAttempt = attempts.read;
 export const writeAttempt = attempts.write;
 
-/** Without a link, the solutions of all tasks. */
+/** Returns the solution of the task with this link or, without a link, those of all tasks. */
 export async function readSolutions(link?: string): Promise<readonly StoredSolution[]> {
   if (link === undefined) return solutions.readAll();
   const best = await solutions.read(link);

@@ -16,7 +16,10 @@ import { type Conflict, isArray, isObject, isPresent, propertyOf, textOf } from 
 import type { MergeCheck } from './check-input';
 import type { LoadedCode, MergeResult } from './user-code';
 
-/** The signature that the user chose, or else the default: for a module, the one that its parameters suggest. */
+/**
+ * Returns the signature that the user chose, or else the default. For a module, the default follows its parameter
+ * names.
+ */
 export function statedSignature(
   { signature, siblings }: MergeCheck,
   { isDirect, isHandler, parameters, source }: LoadedCode,
@@ -46,7 +49,7 @@ export function signatureByNames(check: MergeCheck, code: LoadedCode): string | 
 }
 
 /** Returns signatures with the base in other positions, unless a parameter name confirms the current one. */
-export function otherOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
+export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
   const roles = positionalRoles(signature);
   const position = roles.indexOf('base');
   if (parameters.length < 3 || !roles.includes('local') || roleOf(parameters[position] ?? '') === 'base') return [];
@@ -57,7 +60,7 @@ export function otherOrders(signature: string, { parameters }: LoadedCode): read
 }
 
 /** True if the function is written for two different sides, such as a client and a server. */
-export function hasSides(signature: string, { parameters }: LoadedCode): boolean {
+export function distinguishesSides(signature: string, { parameters }: LoadedCode): boolean {
   const { framework, args = [] } = parseSignature(signature) ?? {};
   if (framework !== undefined) return framework !== 'pouchdb';
   return rolesIn(args).includes('local') && (parameters.some(isSideName) || /local|remote|server/.test(signature));
@@ -94,7 +97,7 @@ function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Confl
 }
 
 /** Adds `with dates` to the signature if a module's function crashes on times as text, but not on Date objects. */
-export function* withDates(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
+export function* detectDateArguments(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
   if (!code.isDirect || signature.endsWith(WITH_DATES)) return signature;
   const [, own] = probeConflicts(conflict);
   const asText = yield* wait(code.in(code.sandbox, signature).merge(own));
@@ -106,7 +109,7 @@ export function* withDates(signature: string, conflict: Conflict, code: LoadedCo
 const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|winner|state)/;
 
 /** Adds `=> { merged }` to the signature if the function returns the merged value inside an object. */
-export function* withWrapper(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
+export function* detectResultWrapper(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
   if (signature.includes('=>')) return signature;
   const known = new Set(
     [conflict.base, ...conflict.siblings].flatMap((one) => (isObject(one) ? Object.keys(one) : [])),

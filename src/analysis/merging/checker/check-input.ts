@@ -11,7 +11,7 @@ import { type ModelSpec, modelSchema, sourceSchema, type UserFunction } from '..
 export interface MergeCheckInput {
   /** The siblings' common ancestor, as JSON. Omit it if there is none. */
   readonly base?: unknown;
-  /** Two or more concurrent JSON values. Undefined is a deletion. */
+  /** Two or more concurrent JSON values. Undefined stands for a deletion. */
   readonly siblings: readonly unknown[];
   /** Runs in the sandbox. Required unless the options name a module. */
   readonly mergeFunction?: UserFunction | undefined;
@@ -23,7 +23,7 @@ export interface MergeCheckInput {
 }
 
 export interface MergeCheck extends Conflict {
-  /** Includes the signature, as a comment. */
+  /** The function's source, including its signature as a comment. */
   readonly mergeFunction: string | undefined;
   readonly signature: string | undefined;
   readonly model: ModelSpec;
@@ -70,12 +70,12 @@ const parse = <T>(schema: z.ZodType<T>, input: unknown, name: string): T =>
     throw new LabError('bad-arguments', `Invalid ${issue.path.join('.') || name}: ${message}.`);
   });
 
-/** Throws LabError `bad-arguments`. */
+/** Validates the input of a merge check. Throws LabError `bad-arguments`. */
 export function parseMergeCheck(input: unknown): MergeCheck {
   const { base, signature, mergeFunction, ...rest } = parse(checkSchema, input, 'input');
   const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
   return { ...rest, base, mergeFunction: source, signature: declaredSignature(source ?? '') ?? signature };
 }
 
-/** Throws LabError `bad-arguments`. */
+/** Validates a data model. Throws LabError `bad-arguments`. */
 export const parseModel = (input: unknown): ModelSpec => parse(modelSchema, input, 'model');

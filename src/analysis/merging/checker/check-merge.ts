@@ -16,7 +16,14 @@ import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isTime, isWithin } from '../model/field';
 import { ALGEBRAIC_LAWS } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
-import { callProblem, otherOrders, signatureByNames, statedSignature, withDates, withWrapper } from './calling';
+import {
+  callProblem,
+  detectDateArguments,
+  detectResultWrapper,
+  otherArgumentOrders,
+  signatureByNames,
+  statedSignature,
+} from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { CLIENTS } from './edits';
@@ -112,7 +119,7 @@ function* decideWithCall(search: Search): Steps<CallDecision> {
     return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''] };
   }
   const suggestSignature = (signature: string, decision: Decision): CallDecision => {
-    const question = `Specify the signature: the function fails as ${search.signature}, and its parameters and result look like ${signature}.`;
+    const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${signature}.`;
     return {
       signature,
       decision: { ...decision, questions: [question, ...decision.questions] },
@@ -122,12 +129,16 @@ function* decideWithCall(search: Search): Steps<CallDecision> {
 
   const named = signatureByNames(check, code);
   const fails = named !== undefined && (yield* runTrial(search)).violation !== undefined;
-  const signature = yield* withWrapper(yield* withDates(fails ? named : search.signature, check, code), check, code);
+  const signature = yield* detectResultWrapper(
+    yield* detectDateArguments(fails ? named : search.signature, check, code),
+    check,
+    code,
+  );
   const decision = yield* trySignature(signature);
   if (fails || (signature !== search.signature && !code.isDirect)) return suggestSignature(signature, decision);
   const isAccused =
     decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
-  for (const order of isAccused ? otherOrders(signature, code) : []) {
+  for (const order of isAccused ? otherArgumentOrders(signature, code) : []) {
     const other = yield* trySignature(order);
     if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestSignature(order, other);
   }
@@ -149,7 +160,7 @@ function* mergeConflict({ code, signature }: Search, { base, siblings }: Conflic
 
 function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   const fields = allFields(root);
-  const list = (label: string, matches: (field: Field) => boolean): readonly string[] => {
+  const describeMatching = (label: string, matches: (field: Field) => boolean): readonly string[] => {
     const paths = fields.filter(matches).map(({ path }) => `"${path}"`);
     return paths.length === 0 ? [] : [`${label} ${paths.join(', ')}`];
   };
@@ -163,18 +174,21 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   return [
     ...(deletesKey(check) ? [] : ['deletion of the key (set model.deletes)']),
     ...(omitsBase(check) ? [] : ['siblings without a base (set model.missingBase)']),
-    ...list('changes to', ({ spec }) => spec.type === 'constant' || spec.type === 'ignore'),
-    ...list('the order of items in', ({ spec }) => (spec.type === 'set' || spec.type === 'keyed-list') && !spec.sorted),
-    ...list('null or missing values of', (field) => !hasEdits && isNeverCleared(field)),
-    ...list('values lower than your data in', (field) => !hasEdits && isUnbounded(field, 'max')),
-    ...list('values higher than your data in', (field) => !hasEdits && isUnbounded(field, 'min')),
-    ...list(
+    ...describeMatching('changes to', ({ spec }) => spec.type === 'constant' || spec.type === 'ignore'),
+    ...describeMatching(
+      'the order of items in',
+      ({ spec }) => (spec.type === 'set' || spec.type === 'keyed-list') && !spec.sorted,
+    ),
+    ...describeMatching('null or missing values of', (field) => !hasEdits && isNeverCleared(field)),
+    ...describeMatching('values lower than your data in', (field) => !hasEdits && isUnbounded(field, 'max')),
+    ...describeMatching('values higher than your data in', (field) => !hasEdits && isUnbounded(field, 'min')),
+    ...describeMatching(
       'different UTC offsets in',
       (field) =>
         isTime(field.spec) && field.samples.some((one) => isDate(one) && zoneOf(one)) && zonesOf(field).length === 0,
     ),
-    ...list('sums below the minimum of', ({ spec }) => spec.min !== undefined),
-    ...list(
+    ...describeMatching('sums below the minimum of', ({ spec }) => spec.min !== undefined),
+    ...describeMatching(
       'whether a removal or a concurrent update wins in',
       (field) => field.item !== undefined && !field.spec.growOnly && !field.spec.conflict && !isAtomic(field),
     ),
@@ -232,13 +246,13 @@ function counterexampleRun({ base, siblings, law }: Finding, mergeFunction: stri
   if (law === 'commutativity' || law === 'associativity')
     writeConflict(`${KEY}-reordered`, [...siblings.slice(1), siblings[0]]);
   writeConflict(KEY, siblings);
-  const timeOf = (index: number) => labTime(usFromMs((index + 1) * STEP_MS));
+  const timeOfStep = (index: number) => labTime(usFromMs((index + 1) * STEP_MS));
   return {
     name: `Merge counterexample (${law})`,
     settings,
     seed: 1,
-    commands: commands.map((command, i) => ({ at: timeOf(i), command })),
-    until: timeOf(commands.length),
+    commands: commands.map((command, i) => ({ at: timeOfStep(i), command })),
+    until: timeOfStep(commands.length),
     trace: undefined,
     shown: { key: KEY, request: requestId(`r${commands.length}`) },
   };

@@ -49,7 +49,7 @@ export class Coverage {
     else this.#hasResolved ||= siblings.filter((one) => textOf(one) !== textOf(base)).length > 1;
     if (underflowed) return;
     const sides = siblings.map((sibling) => diff(this.#root, base, sibling));
-    const seen = new Set(sides.flat().map(kindOf));
+    const seen = new Set(sides.flat().map(changeKind));
     if (declined) seen.add('left unresolved');
     if (siblings.length > 2) seen.add('three siblings');
     if (base === undefined) seen.add('missing base');
@@ -93,7 +93,7 @@ export class Coverage {
 const isMetadata = ({ spec, item }: Field): boolean =>
   spec.type === 'version' || (spec.growOnly === true && item !== undefined && isTime(item.spec));
 
-function kindOf({ field, at, before, after, isReorder }: Change): string {
+function changeKind({ field, at, before, after, isReorder }: Change): string {
   if (isReorder) return 'move';
   if (after === undefined) return at === ROOT ? 'key deletion' : 'removal';
   if (before === undefined) return 'addition';

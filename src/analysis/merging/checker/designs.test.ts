@@ -20,7 +20,7 @@ const newer = (x, y) => later(x.updatedAt, y.updatedAt, x, y);
 
 interface Design {
   readonly values: readonly [base: unknown, ...siblings: unknown[]];
-  /** An expression of `o`, `a` and `b`. */
+  /** The merge, as an expression over the base `o` and the siblings `a` and `b`. */
   readonly merge: string;
   /** Part of the suggested model. Omitted if the inferred model is right. */
   readonly suggests?: string;

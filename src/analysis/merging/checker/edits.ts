@@ -24,9 +24,9 @@ import {
   textOf,
   withProperty,
 } from '../model/field';
-import { separatorOf, unitsOf } from '../model/text-edits';
-import { decimalsOf, nthValue, round } from './sample-values';
-import { advanceDate, advanceHlc, timeLike } from './timestamps';
+import { separatorOf, splitIntoUnits } from '../model/text-edits';
+import { decimalsOf, nthValue, roundTo } from './sample-values';
+import { advanceDate, advanceHlc, inTimeFormatOf } from './timestamps';
 
 export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
 
@@ -35,9 +35,9 @@ export interface EditContext {
   readonly client: number;
   /** Rotates the entries that clients own in a per-client counter. The same for all edits of a conflict. */
   readonly round: number;
-  /** Chooses the field or item. Clients with equal streams edit the same one. */
+  /** The random stream that chooses the field or item. Clients with equal streams edit the same one. */
   readonly where: RandomStream;
-  /** Chooses the operation and the new value. */
+  /** The random stream that chooses the operation and the new value. */
   readonly what: RandomStream;
   /** Favours additions, to reach large collections. */
   readonly grows: boolean;
@@ -54,21 +54,21 @@ export function isEditable({ spec, children }: Field): boolean {
  * Returns `value` itself if no edit is possible. An edit never re-adds an item of `base` or restores a register to it,
  * because a merge function could not detect that.
  */
-export function edit(field: Field, value: OptionalJson, base: OptionalJson, context: EditContext): OptionalJson {
+export function editValue(field: Field, value: OptionalJson, base: OptionalJson, context: EditContext): OptionalJson {
   const { spec } = field;
   if (!isEditable(field)) return value;
   if (spec.type === 'register') return assignRegister(field, value, base, context.what);
-  if (!isPresent(value)) return isPresent(base) ? value : create(field, field.samples[0], context);
+  if (!isPresent(value)) return isPresent(base) ? value : createValue(field, field.samples[0], context);
   if (isRecord(spec)) return editRecord(field, value, base, context);
   if (isCollection(spec)) return editCollection(field, value, base, context);
   if (spec.type === 'per-client-counter') return incrementOwnEntry(field, value, context);
-  if (spec.type === 'counter') return count(field, Number(value), context.what);
+  if (spec.type === 'counter') return editCounter(field, Number(value), context.what);
   if (spec.type === 'text') return editText(field, String(value), String(base ?? ''), context);
-  return advance(field, value, context);
+  return advanceValue(field, value, context);
 }
 
 /** Returns a new value modelled on `example`, whose constants it keeps. */
-function create(field: Field, example: OptionalJson, context: EditContext): OptionalJson {
+function createValue(field: Field, example: OptionalJson, context: EditContext): OptionalJson {
   const { spec, children } = field;
   if (spec.type === 'writer') return writerId(field, context);
   if (!isEditable(field)) return example;
@@ -76,15 +76,15 @@ function create(field: Field, example: OptionalJson, context: EditContext): Opti
     const parts = [...entriesOf(spec, example)].map(([name, part]) => {
       const child = children.get(name);
       const isFixed = child === undefined || part === null || name === spec.deletedFlag || spec.by === `${name}.*`;
-      return [name, isFixed ? part : (create(child, part, context) ?? part)] as const;
+      return [name, isFixed ? part : (createValue(child, part, context) ?? part)] as const;
     });
     return fromEntries(field, parts);
   }
   if (isCollection(spec) || spec.type === 'per-client-counter')
-    return edit(field, fromEntries(field, []), undefined, context);
+    return editValue(field, fromEntries(field, []), undefined, context);
   if (spec.type === 'counter') return Math.max(spec.min ?? 0, stepSize(field, context.what));
   if (example !== undefined && context.what.chance(0.4)) return example;
-  return edit(field, example ?? spec.values?.[0] ?? 1, undefined, context);
+  return editValue(field, example ?? spec.values?.[0] ?? 1, undefined, context);
 }
 
 function assignRegister(
@@ -104,11 +104,11 @@ function assignRegister(
 function editText({ spec, samples }: Field, value: string, base: string, { where, what, client, round }: EditContext) {
   if (base !== '' && what.chance(0.05)) return '';
   const separator = separatorOf(samples.map(String));
-  const units = unitsOf(value, separator);
+  const units = splitIntoUnits(value, separator);
   const at = where.integer(0, Math.max(0, units.length - 1));
   const word = `${CLIENTS[client]}${round}x${what.integer(100, 999)}`;
   const operation = spec.inPlace ? 'rewrite' : pick(what, ['rewrite', 'rewrite', 'insert', 'append', 'remove']);
-  if (operation === 'remove' && unitsOf(base, separator).includes(units[at] ?? '')) units.splice(at, 1);
+  if (operation === 'remove' && splitIntoUnits(base, separator).includes(units[at] ?? '')) units.splice(at, 1);
   else if (operation === 'insert') units.splice(at, 0, word);
   else if (operation === 'append') units.push(word);
   else if (value !== '' || !spec.inPlace) units[at] = word;
@@ -120,15 +120,15 @@ function stepSize({ samples }: Field, random: RandomStream): number {
   return random.integer(1, pick(random, [2, 3, 3, 3, 5, 20, 150, 2000]) * scale) / scale;
 }
 
-function count(field: Field, value: number, random: RandomStream): number {
+function editCounter(field: Field, value: number, random: RandomStream): number {
   const { growOnly, min = -Infinity } = field.spec;
   const step = stepSize(field, random);
   const lower = random.chance(0.2) ? 0 : value - step;
-  return round(!growOnly && lower >= min && random.chance(0.5) ? lower : value + step, decimalsOf(field.samples));
+  return roundTo(!growOnly && lower >= min && random.chance(0.5) ? lower : value + step, decimalsOf(field.samples));
 }
 
 /** Raises a maximum or timestamp, or lowers a minimum. Small steps make ties between clients common. */
-function advance(field: Field, value: Json, { what: random, client }: EditContext): Json {
+function advanceValue(field: Field, value: Json, { what: random, client }: EditContext): Json {
   const { spec, samples } = field;
   const direction = spec.type === 'min' ? -1 : 1;
   const values = spec.values ?? (typeof value === 'boolean' ? [false, true] : undefined);
@@ -139,7 +139,7 @@ function advance(field: Field, value: Json, { what: random, client }: EditContex
   const step = direction * stepSize(field, random);
   if (isDate(value)) return advanceDate(field, value, step, random);
   if (isHlc(value)) return advanceHlc(field, value, step, client, random);
-  const next = round(Number(value) + step, decimalsOf(samples));
+  const next = roundTo(Number(value) + step, decimalsOf(samples));
   return Number(value) * next < 0 && random.chance(0.5) ? 0 : next;
 }
 
@@ -168,10 +168,11 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
     return withProperty(
       stamped,
       flag,
-      isClock(example) ? timeLike(example, latestTime(field, stamped) ?? example) : true,
+      isClock(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true,
     );
   }
-  // A last-write-wins object may be rewritten with the same content. Other timestamps move only with their record.
+  // A last-write-wins object may be rewritten with the same content. Other timestamps advance only when their record
+  // changes.
   const content = editable.filter(([, child]) => spec.type === 'lww' || !isTime(child.spec));
   if (editable.length === 0) return value;
   const [name, child] = pick(where, content.length > 0 ? content : editable);
@@ -180,7 +181,7 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   const cleared = [...(child.spec.optional ? [undefined] : []), ...(child.spec.nullable ? [null] : [])];
   const clears = cleared.length > 0 && isPresent(original) && what.chance(0.25);
   const tombstones = child.spec.tombstones === undefined ? undefined : propertyAt(value, child.spec.tombstones);
-  const next = clears ? pick(what, cleared) : edit(child, current, original, { ...context, tombstones });
+  const next = clears ? pick(what, cleared) : editValue(child, current, original, { ...context, tombstones });
   if (next === current) return value;
   if (next === undefined) parts.delete(name);
   else parts.set(name, next);
@@ -214,7 +215,11 @@ function advanceTimestamps(field: Field, value: Json, name: string, context: Edi
       const isShared = !(meta.spec.unique ?? !hasWallClock) && context.round % SHARED_WRITER_INTERVAL === 0;
       stamped = withProperty(stamped, path, writerId(meta, isShared ? { client: 0 } : context));
     } else if (meta !== undefined && isTime(meta.spec))
-      stamped = withProperty(stamped, path, advance(meta, propertyAt(value, path) ?? meta.samples[0] ?? 0, context));
+      stamped = withProperty(
+        stamped,
+        path,
+        advanceValue(meta, propertyAt(value, path) ?? meta.samples[0] ?? 0, context),
+      );
   }
   return stamped;
 }
@@ -239,7 +244,10 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
   const example = examples.find((one) => references.some((known) => isTombstoneOf(one, known))) ?? examples[0];
   const nextTimestamp = (time: Json): Json => {
     const last = (list.item && latestTime(list.item, item)) ?? time;
-    return timeLike(time, advance({ ...field, spec: { type: 'timestamp' }, samples: [last] }, last, context));
+    return inTimeFormatOf(
+      time,
+      advanceValue({ ...field, spec: { type: 'timestamp' }, samples: [last] }, last, context),
+    );
   };
   const parts = Object.entries(isObject(example) ? example : {});
   const [key] =
@@ -280,7 +288,7 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
   const [id, part] = pick(where, entries);
   const operation = pick(what, operations);
   if (item !== undefined && operation === 'update') {
-    const updated = item.spec.nullable && what.chance(0.2) ? null : edit(item, part, original.get(id), context);
+    const updated = item.spec.nullable && what.chance(0.2) ? null : editValue(item, part, original.get(id), context);
     return updated === undefined || updated === part ? value : fromEntries(field, current.set(id, updated));
   }
   // A tombstone for an item that the base lacks would hide another client's addition, by design.
@@ -296,18 +304,19 @@ function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext
   const { spec, item, samples } = field;
   const known = distinct(samples.flatMap((one) => (isArray(one) ? one : Object.keys(one ?? {}))));
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-    const draw = (from: readonly Json[] = known) =>
+    const drawValue = (from: readonly Json[] = known) =>
       nthValue(from, context.where.integer(0, from.length + attempt * (2 + taken.size)));
     const key = keyFields(spec).map(
-      (path) => [path, draw(distinct(known.map((one) => propertyAt(one, path) ?? null)))] as const,
+      (path) => [path, drawValue(distinct(known.map((one) => propertyAt(one, path) ?? null)))] as const,
     );
     const withKey = (value: Json) => key.reduce((keyed, [path, part]) => withProperty(keyed, path, part), value);
-    const identity = spec.key !== undefined ? withKey({}) : spec.values ? pick(context.where, spec.values) : draw();
+    const identity =
+      spec.key !== undefined ? withKey({}) : spec.values ? pick(context.where, spec.values) : drawValue();
     const id = spec.type === 'map' ? String(identity) : itemId(spec, identity);
     if (taken.has(id) || hasTombstone(context.tombstones, referenceTo(spec, id, identity))) continue;
     if (item === undefined) return [id, identity];
     // The example depends only on the id, so that clients who add the same item agree on its constants.
-    const created = create(item, pick(randomStream(0, id), item.samples), context);
+    const created = createValue(item, pick(randomStream(0, id), item.samples), context);
     if (created !== undefined) return [id, withKey(created)];
   }
   return undefined;

@@ -95,25 +95,30 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
   if (type === 'version' && exists(merged) && !(exists(ours) && exists(theirs))) return undefined;
   if (exists(ours) && exists(theirs)) return checkValues(field, at, merge);
   const [kept, absent] = exists(ours) ? [ours, theirs] : [theirs, ours];
-  const expect = (allowed: readonly OptionalJson[], reason: string) => expectOneOf(field, at, merged, allowed, reason);
+  const expectAllowed = (allowed: readonly OptionalJson[], reason: string) =>
+    expectOneOf(field, at, merged, allowed, reason);
   if (base === null && absent === undefined && exists(kept) && type !== 'register')
-    return expect([absent, kept], 'one sibling removed it and the other gave it a value');
+    return expectAllowed([absent, kept], 'one sibling removed it and the other gave it a value');
   if (!exists(base))
-    return exists(kept) ? expect([kept], 'one sibling added it') : expect([ours, theirs], 'neither sibling has it');
+    return exists(kept)
+      ? expectAllowed([kept], 'one sibling added it')
+      : expectAllowed([ours, theirs], 'neither sibling has it');
   // Without a policy, a deleted key may also merge as an empty value.
   const empty = emptyValueOf(field, base);
   const canBeEmpty =
     type !== 'lww' && allFields(field).some(({ spec }) => isCollection(spec) || spec.type.endsWith('counter'));
   const removed = at === ROOT && policy === undefined && canBeEmpty ? [absent, empty] : [absent];
-  if (!exists(kept)) return expect([...removed, kept], 'both siblings removed it');
-  if (textOf(kept) === textOf(base)) return expect(removed, 'one sibling removed it and the other did not change it');
-  if (policy === 'remove-wins') return expect(removed, 'a removal wins over a concurrent update');
+  if (!exists(kept)) return expectAllowed([...removed, kept], 'both siblings removed it');
+  if (textOf(kept) === textOf(base))
+    return expectAllowed(removed, 'one sibling removed it and the other did not change it');
+  if (policy === 'remove-wins') return expectAllowed(removed, 'a removal wins over a concurrent update');
   if (policy === 'update-wins' && !isEquivalent(field, base, kept))
-    return expect([kept], 'an update wins over a concurrent removal');
-  // Observed-remove semantics: the removal resets what it saw, and only the update survives.
+    return expectAllowed([kept], 'an update wins over a concurrent removal');
+  // Observed-remove semantics: the removal cancels the changes that it observed, so only the concurrent update
+  // survives.
   if (exists(merged) && checkValues(field, at, { base, ours: empty, theirs: kept, merged }) === undefined)
     return undefined;
-  return expect([absent, kept], 'one sibling removed it and the other updated it');
+  return expectAllowed([absent, kept], 'one sibling removed it and the other updated it');
 }
 
 const counterSum = ({ base, ours, theirs }: Merge): number =>
@@ -122,7 +127,8 @@ const counterSum = ({ base, ours, theirs }: Merge): number =>
 function checkValues(field: Field, at: string, merge: Merge): FieldError | undefined {
   const { spec } = field;
   const { base, ours, theirs, merged } = merge;
-  const expect = (allowed: readonly OptionalJson[], reason: string) => expectOneOf(field, at, merged, allowed, reason);
+  const expectAllowed = (allowed: readonly OptionalJson[], reason: string) =>
+    expectOneOf(field, at, merged, allowed, reason);
   const winningSides = (order: number) => (order === 0 ? [ours, theirs] : [order > 0 ? ours : theirs]);
   const { deletedFlag: flag } = spec;
   if (flag !== undefined && [ours, theirs].some((side) => propertyAt(side, flag))) {
@@ -138,7 +144,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
           : 'is marked as deleted, although an update wins',
       );
     }
-    if (isContested && spec.by === undefined && expect([ours, theirs], '') === undefined) return undefined;
+    if (isContested && spec.by === undefined && expectAllowed([ours, theirs], '') === undefined) return undefined;
   }
   switch (spec.atomic ? 'register' : spec.type) {
     case 'tombstones':
@@ -146,14 +152,14 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'custom':
       return undefined;
     case 'counter':
-      return expect(
+      return expectAllowed(
         [counterSum(merge)],
         `the siblings changed this counter from ${base ?? 0} to ${ours} and ${theirs}`,
       );
     case 'constant':
-      return expect([ours, theirs], 'it is a constant');
+      return expectAllowed([ours, theirs], 'it is a constant');
     case 'writer':
-      return expect([ours, theirs], 'it must name one of the writers');
+      return expectAllowed([ours, theirs], 'it must name one of the writers');
     case 'register':
       return checkRegister(field, at, merge);
     case 'text': {
@@ -173,9 +179,9 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     }
     case 'max':
     case 'timestamp':
-      return expect(winningSides(compare(spec, ours, theirs)), 'the greater value wins');
+      return expectAllowed(winningSides(compare(spec, ours, theirs)), 'the greater value wins');
     case 'min':
-      return expect(winningSides(compare(spec, theirs, ours)), 'the smaller value wins');
+      return expectAllowed(winningSides(compare(spec, theirs, ours)), 'the smaller value wins');
     case 'lww': {
       const times = mapMerge(merge, (value) => propertyAt(value, spec.by ?? ''));
       const later = laterSides(field, merge, times);
@@ -186,14 +192,14 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
       const widened = later.map((side) => (isObject(side) ? { ...Object.fromEntries(added), ...side } : side));
       if (widened.some((side) => matches(field, side, merged))) return undefined;
       const isExtra = Object.keys(merged ?? {}).some((name) => !field.children.has(name)) && !field.rules.extraFields;
-      const wrong = expect(later, `the sibling with the later ${spec.by} wins`);
+      const wrong = expectAllowed(later, `the sibling with the later ${spec.by} wins`);
       return wrong && { ...wrong, isExtra };
     }
     case 'per-client-counter': {
       const counts = entriesOf(spec, ours);
       for (const [id, count] of entriesOf(spec, theirs))
         counts.set(id, Math.max(Number(count), Number(counts.get(id) ?? 0)));
-      return expect([fromEntries(field, counts)], 'each client keeps its highest count');
+      return expectAllowed([fromEntries(field, counts)], 'each client keeps its highest count');
     }
     case 'record':
     case 'map':
@@ -249,11 +255,16 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path);
   if (field?.spec.type !== 'tombstones') return undefined;
-  const has = (side: OptionalJson, reference: OptionalJson) => hasTombstone(propertyAt(side, path), reference);
+  const sideHasTombstone = (side: OptionalJson, reference: OptionalJson) =>
+    hasTombstone(propertyAt(side, path), reference);
   const kept = entriesOf(list.spec, propertyAt(merge.merged, name));
   for (const [id, item] of entriesOf(list.spec, propertyAt(merge.base, name))) {
     const reference = referenceTo(list.spec, id, item);
-    if (!kept.has(id) && (has(merge.ours, reference) || has(merge.theirs, reference)) && !has(merge.merged, reference))
+    if (
+      !kept.has(id) &&
+      (sideHasTombstone(merge.ours, reference) || sideHasTombstone(merge.theirs, reference)) &&
+      !sideHasTombstone(merge.merged, reference)
+    )
       return fieldError(field, entryPath(record, at, path), `has lost the tombstone of ${valueText(reference)}`);
   }
   return undefined;

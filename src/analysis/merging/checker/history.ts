@@ -5,7 +5,7 @@ import { pick, type RandomStream, randomStream } from '../../../base/random';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Conflict, isPresent, textOf } from '../model/field';
 import type { Coverage } from './coverage';
-import { CLIENTS, edit } from './edits';
+import { CLIENTS, editValue } from './edits';
 import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
@@ -48,7 +48,7 @@ export function* playHistory(
     const conflict = applySteps(subject, round, coverage);
     if (conflict === undefined) continue;
     const outcome = yield* checkConflict(subject, conflict);
-    if ('law' in outcome) return yield* minimise(subject, round, start, outcome);
+    if ('law' in outcome) return yield* minimiseViolation(subject, round, start, outcome);
     coverage?.addConflict(conflict, outcome);
     if (isPresent(outcome.merged) && isUsable(outcome)) base = outcome.merged;
   }
@@ -57,16 +57,16 @@ export function* playHistory(
 
 /** Clients often share a seed, so that they edit the same place or even make the same edit. */
 function drawSteps(random: RandomStream, editsPerClient: number): readonly Step[] {
-  const draw = () => random.integer(0, 2 ** 30);
+  const drawSeed = () => random.integer(0, 2 ** 30);
   const clients = random.sample([...CLIENTS.keys()], random.chance(0.4) ? 3 : 2);
   return Array.from({ length: editsPerClient }, () => {
-    const [where, what] = [draw(), draw()];
+    const [where, what] = [drawSeed(), drawSeed()];
     return clients
       .filter(() => random.chance(0.9))
       .map((client) => ({
         client,
-        where: random.chance(0.7) ? where : draw(),
-        what: random.chance(0.35) ? what : draw(),
+        where: random.chance(0.7) ? where : drawSeed(),
+        what: random.chance(0.35) ? what : drawSeed(),
         deletes: random.chance(0.12 / editsPerClient),
       }));
   }).flat();
@@ -91,7 +91,7 @@ function applySteps(
     const ownSteps = steps.slice(0, position).filter((other) => other.client === client).length;
     const next =
       operation === undefined
-        ? edit(root, value, base, { client, round: seed + index, where, what, grows: favoursGrowth(seed) })
+        ? editValue(root, value, base, { client, round: seed + index, where, what, grows: favoursGrowth(seed) })
         : code.edit(operation, value, {
             client: CLIENTS[client] ?? '',
             id: `${CLIENTS[client]}-${index + 1}-${ownSteps + 1}`,
@@ -111,7 +111,7 @@ function applySteps(
 }
 
 /** Removes edits one at a time, as long as this law or a more serious one is still violated. */
-function* minimise(subject: Subject, round: Round, start: OptionalJson, found: Violation): Steps<Violation> {
+function* minimiseViolation(subject: Subject, round: Round, start: OptionalJson, found: Violation): Steps<Violation> {
   let smallest = found;
   let { base, steps } = round;
   function* keepIfFailing(otherBase: OptionalJson, otherSteps: readonly Step[]): Steps<void> {

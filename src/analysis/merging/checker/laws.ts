@@ -37,7 +37,7 @@ export interface Merged {
   readonly underflowed?: boolean;
   /** There is no result, and the siblings stay. */
   readonly declined?: boolean;
-  /** The result breaks a skipped rule. */
+  /** The result violates a rule that is being skipped. */
   readonly isInvalid?: boolean;
 }
 

@@ -7,14 +7,14 @@ import { dateMs, isDate } from '../model/clock';
 
 type Callable = (...args: unknown[]) => unknown;
 
-/** Called before each call of the function. The function that it returns is called after it. */
+/** Called before each call of the merge function. Returns a callback to run after the call. */
 export type CallListener = () => () => void;
 
 export interface ModuleFunction {
   /** The path by which it is exported, such as `Resolver.resolve`. */
   readonly name: string;
   readonly source: string;
-  /** It is the `resolve` method of an object that also has `isEqual`, as an RxDB conflict handler has. */
+  /** True for the `resolve` method of an object that also has `isEqual`, as an RxDB conflict handler does. */
   readonly isHandler: boolean;
   /** The result is converted to JSON, as it would be when stored. `withDates` passes times as Date objects. */
   call(
@@ -70,7 +70,7 @@ export function findModuleFunction(
   onCall?: CallListener,
 ): ModuleFunction {
   if (isCallable(module) && exportName === undefined)
-    return callerOf(module.name || 'default', module, undefined, onCall);
+    return toModuleFunction(module.name || 'default', module, undefined, onCall);
   const exports = isClass(module) ? { [module.name]: module } : module;
   const paths = [...new Set([...exportedFunctions(exports), ...methodsOf(exports)])];
   const inner = paths.filter((path) => path.startsWith(`${exportName}.`));
@@ -82,17 +82,17 @@ export function findModuleFunction(
         : (paths.find((path) => path.endsWith(`.${exportName}`)) ?? exportName);
   let [owner, member]: unknown[] = [undefined, exports];
   for (const part of name.split('.')) {
-    owner = isClass(member) && !(part in member) ? instanceOf(member) : member;
+    owner = isClass(member) && !(part in member) ? instantiate(member) : member;
     member = memberOf(owner, part);
   }
-  if (isCallable(member)) return callerOf(name, member, owner, onCall);
+  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall);
   throw new LabError(
     'bad-arguments',
     `The module has no function "${name}"${didYouMean(name, paths)}. It exports: ${paths.join(', ') || 'no function'}.`,
   );
 }
 
-function instanceOf(Class: new () => object): object {
+function instantiate(Class: new () => object): object {
   try {
     return new Class();
   } catch (thrown) {
@@ -101,14 +101,19 @@ function instanceOf(Class: new () => object): object {
   }
 }
 
-function callerOf(name: string, merge: Callable, owner: unknown, onCall: CallListener | undefined): ModuleFunction {
+function toModuleFunction(
+  name: string,
+  merge: Callable,
+  owner: unknown,
+  onCall: CallListener | undefined,
+): ModuleFunction {
   const thrownResult = (thrown: unknown) => ({ thrown });
   return {
     name,
     source: String(merge),
     isHandler: merge === memberOf(owner, 'resolve') && isCallable(memberOf(owner, 'isEqual')),
     call(args, withDates) {
-      // Each time's original text, so that one which the function returns unchanged keeps its format.
+      // Remember each date's original text, so that a date which the function returns unchanged keeps its format.
       const dates = new Map<string, string>();
       const copyOf = (value: unknown): unknown => {
         if (withDates && isDate(value) && value.includes(':')) {
@@ -131,7 +136,7 @@ function callerOf(name: string, merge: Callable, owner: unknown, onCall: CallLis
       const onReturn = onCall?.();
       let outcome: ReturnType<ModuleFunction['call']>;
       try {
-        // Separate copies, because the function may change one argument and read another.
+        // Copy each argument separately, because the function may change one argument and read another.
         const result = merge.apply(owner, args.map(copyOf));
         if (isPromise(result)) return Promise.resolve(result).then(toStoredJson).catch(thrownResult).finally(onReturn);
         outcome = toStoredJson(result);

@@ -45,7 +45,7 @@ export interface MergeReport {
   readonly questions: readonly string[];
   /** A model or signature that explains the function, if the verdict is inconclusive. */
   readonly suggestion: Suggestion | undefined;
-  /** One for each violated law, data loss first. */
+  /** One finding for each violated law, data loss first. */
   readonly violations: readonly Finding[];
   /** The first violation. With an inconclusive verdict, it applies only if the inferred model and the signature are right. */
   readonly counterexample: Counterexample | undefined;
@@ -72,7 +72,7 @@ export const callLine = ({ call: { name, signature, isDirect } }: Findings): str
   `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}.`;
 
 /** The messages of the other violated laws. */
-export const furtherViolations = ({ violations }: Findings): readonly string[] =>
+export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
 
 /** The first sibling is passed as the local side, and the second as the remote one. */
@@ -111,7 +111,7 @@ function editLines({ base, places, error }: MergedConflict, signature: string): 
   ];
 }
 
-/** The facts that need no model: what happened to each edit of the user's own conflict. */
+/** Describes what happened to each edit of the user's own conflict, which needs no data model. */
 export const conflictText = ({ conflict, call }: Findings): string =>
   ['Edits in your conflict:', ...editLines(conflict, call.signature)].join('\n');
 
@@ -158,7 +158,7 @@ export function reportText(findings: Findings): string {
       ...logs.map((line) => ['console', line] as const),
     ];
     if (rows.length > 0) lines.push('To reproduce:', ...alignColumns(rows));
-    lines.push(...furtherViolations(findings));
+    lines.push(...otherViolationLines(findings));
   }
   lines.push('', callLine(findings), '', 'Model:', ...alignColumns(modelRows(findings)), '', ...scopeLines(findings));
   if (counterexample?.runFile)

@@ -11,7 +11,7 @@ export const decimalsOf = (samples: readonly Json[]): number =>
     Math.max(0, ...samples.map((one) => (typeof one === 'number' ? (String(one).split('.')[1]?.length ?? 0) : 0))),
   );
 
-export const round = (value: number, decimals: number): number => Number(value.toFixed(decimals)) + 0;
+export const roundTo = (value: number, decimals: number): number => Number(value.toFixed(decimals)) + 0;
 
 /** Moves a date by days, minutes or seconds, whichever is its smallest unit. Keeps its format and zone. */
 export function shiftDate(date: string, steps: number): string {
@@ -30,7 +30,7 @@ export function nthValue(samples: readonly Json[], index: number): Json {
 function varyValue(value: Json, n: number): Json {
   if (value === null) return null;
   if (typeof value === 'boolean') return !value;
-  if (typeof value === 'number') return n === 0 ? 0 : round(value + n * (n % 3 === 0 ? 37 : 1), decimalsOf([value]));
+  if (typeof value === 'number') return n === 0 ? 0 : roundTo(value + n * (n % 3 === 0 ? 37 : 1), decimalsOf([value]));
   if (typeof value === 'string') return varyText(value, n);
   if (isArray(value)) return value.map((item, i) => (i === n % value.length ? varyValue(item, n) : item));
   if (!isObject(value)) return value;

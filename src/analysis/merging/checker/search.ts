@@ -17,7 +17,7 @@ import {
 } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
-import { hasSides, mayDecline } from './calling';
+import { distinguishesSides, mayDecline } from './calling';
 import type { MergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { fallsBelowMinimum } from './field-rules';
@@ -37,7 +37,7 @@ export interface Search {
   readonly onProgress: ((fraction: number) => void) | undefined;
 }
 
-/** The result under one model. */
+/** The result of a search under one data model. */
 export interface Trial {
   /** The user's model, with `declines` or `extraFields` added if the function needs them. */
   readonly model: ModelSpec;
@@ -63,13 +63,13 @@ export const withModel = (search: Search, model: ModelSpec): Search => ({
   check: { ...search.check, model },
 });
 
-function subjectOf({ check, code, signature, skipped }: Search, root: Field, run: Sandbox = code.sandbox): Subject {
+function buildSubject({ check, code, signature, skipped }: Search, root: Field, run: Sandbox = code.sandbox): Subject {
   return {
     root,
     code: code.in(run, signature),
     deletes: deletesKey(check),
     declines: mayDecline(signature, check),
-    hasSides: waivedLaws(check.model).includes('commutativity') || hasSides(signature, code),
+    hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(signature, code),
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
   };
 }
@@ -103,19 +103,19 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
     const guesses = violation === undefined ? [] : guessesInvolvedIn(root, violation, isGenerated);
     return { model: check.model, assumptions, root, coverage, violation, guesses };
   };
-  const given = yield* checkConflict(subjectOf(search, root), check);
+  const given = yield* checkConflict(buildSubject(search, root), check);
   if ('law' in given) return toTrial(given, false);
 
-  const starts = startingValues(check, subjectOf(search, root));
-  const play = (run: Sandbox, seed: number) =>
-    playHistory(subjectOf(search, root, run), starts[seed % starts.length], seed, coverage);
+  const starts = startingValues(check, buildSubject(search, root));
+  const playSeed = (run: Sandbox, seed: number) =>
+    playHistory(buildSubject(search, root, run), starts[seed % starts.length], seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
     // For an idempotence violation, the conflict is the repeated merge, whose result is wrong only in comparison with
     // the first.
     const outcome =
       found.law === 'idempotence'
-        ? yield* play(code.sandbox, seed - 1)
-        : yield* checkConflict(subjectOf(search, root), { base: found.base, siblings: found.siblings });
+        ? yield* playSeed(code.sandbox, seed - 1)
+        : yield* checkConflict(buildSubject(search, root), { base: found.base, siblings: found.siblings });
     return outcome !== undefined && 'law' in outcome ? outcome : 'clean';
   }
   let seed = 1;
@@ -124,13 +124,13 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
     const end = seed + HISTORIES_PER_BATCH;
     function* playBatch(run: Sandbox): Steps<Violation | 'clean'> {
       while (seed < end && !isDone()) {
-        const violation = yield* play(run, seed);
+        const violation = yield* playSeed(run, seed);
         seed++;
         if (violation !== undefined) return violation;
       }
       return 'clean';
     }
-    // A batch cannot wait for a promise or survive an exceeded limit. The remaining histories then run without it.
+    // A batch cannot wait for a promise or survive an exceeded limit. The remaining histories then run unbatched.
     const step = code.canBatch() ? code.sandbox.batch((run) => playBatch(run).next()) : undefined;
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
     // Calls in a batch share their globals, so a failure counts only if it recurs with each call isolated, as on a node.
@@ -143,17 +143,17 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
 
 const FIT_HISTORIES = 20;
 
-/** The fraction of generated conflicts that the function merges as the model requires. */
-export function* fitOf(search: Search, { root, model }: Trial): Steps<number> {
-  const subjectIn = (run: Sandbox) => subjectOf({ ...withModel(search, model), skipped: LAWS }, root, run);
-  const starts = startingValues(search.check, subjectIn(search.code.sandbox));
+/** Returns the fraction of generated conflicts that the function merges as the model requires. */
+export function* scoreModelFit(search: Search, { root, model }: Trial): Steps<number> {
+  const subjectForSandbox = (run: Sandbox) => buildSubject({ ...withModel(search, model), skipped: LAWS }, root, run);
+  const starts = startingValues(search.check, subjectForSandbox(search.code.sandbox));
   const coverage = new Coverage(root);
-  function* play(run: Sandbox): Steps<void> {
+  function* playFitHistories(run: Sandbox): Steps<void> {
     for (let seed = 1; seed <= FIT_HISTORIES; seed++)
-      yield* playHistory(subjectIn(run), starts[seed % starts.length], seed, coverage);
+      yield* playHistory(subjectForSandbox(run), starts[seed % starts.length], seed, coverage);
   }
-  if (!search.code.canBatch()) yield* play(search.code.sandbox);
-  else search.code.sandbox.batch((run) => play(run).next());
+  if (!search.code.canBatch()) yield* playFitHistories(search.code.sandbox);
+  else search.code.sandbox.batch((run) => playFitHistories(run).next());
   return coverage.valid / Math.max(1, coverage.conflicts);
 }
 
@@ -161,7 +161,7 @@ export function* fitOf(search: Search, { root, model }: Trial): Steps<number> {
 export function* findLostEdit(search: Search, root: Field): Steps<Violation | undefined> {
   const { base, siblings } = search.check;
   for (const sibling of base === undefined ? [] : siblings) {
-    const outcome = yield* checkConflict(subjectOf(search, root), { base, siblings: [sibling, base] });
+    const outcome = yield* checkConflict(buildSubject(search, root), { base, siblings: [sibling, base] });
     if ('law' in outcome) return outcome;
   }
   return undefined;

@@ -18,7 +18,7 @@ export function zonesOf({ spec, samples }: Field): readonly string[] {
 }
 
 /** The same instant in another zone. */
-function inZone(date: string, zone: string): string {
+function convertToZone(date: string, zone: string): string {
   const [local = ''] = /^.{11}\d\d:\d\d/.exec(date) ?? [];
   const own = zoneOf(date);
   if (own === '') return date;
@@ -31,7 +31,7 @@ export function advanceDate(field: Field, date: string, step: number, random: Ra
   const length = random.chance(0.25) ? 'YYYY-MM-DD'.length : date.length;
   const shifted = shiftDate(date.slice(0, length), step) + date.slice(length);
   const zones = zonesOf(field);
-  return zones.length === 0 ? shifted : inZone(shifted, pick(random, zones));
+  return zones.length === 0 ? shifted : convertToZone(shifted, pick(random, zones));
 }
 
 /** Advances the wall time and resets the counter, or advances only the counter. The node becomes the client's. */
@@ -59,7 +59,7 @@ export function advanceHlc({ samples }: Field, value: Json, step: number, client
 }
 
 /** Converts a time to the format of `example`, where one is a number of milliseconds and the other a date. */
-export function timeLike(example: Json, time: Json): Json {
+export function inTimeFormatOf(example: Json, time: Json): Json {
   if (typeof example === 'number' && isDate(time)) return dateMs(time);
   return isDate(example) && typeof time === 'number' ? isoText(time) : time;
 }

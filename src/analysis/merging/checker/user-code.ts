@@ -79,8 +79,8 @@ async function compile(name: string, source: string): Promise<string> {
 }
 
 /** The greatest number or date in a value. */
-function latestIn(value: unknown): number {
-  if (typeof value === 'object' && value !== null) return Math.max(0, ...Object.values(value).map(latestIn));
+function latestTimeIn(value: unknown): number {
+  if (typeof value === 'object' && value !== null) return Math.max(0, ...Object.values(value).map(latestTimeIn));
   return isDate(value) ? dateMs(value) : typeof value === 'number' ? Math.ceil(value) : 0;
 }
 
@@ -102,7 +102,7 @@ function callDirectly(
   const withDates = signature.endsWith(WITH_DATES);
   const call = prepareCall(signature, base, siblings);
   if (!('args' in call)) return call;
-  const read = (result: Awaited<ReturnType<ModuleFunction['call']>>): MergeResult => {
+  const toMergeResult = (result: Awaited<ReturnType<ModuleFunction['call']>>): MergeResult => {
     if ('value' in result) {
       const resolution = call.read(result.value);
       return resolution.isDeclined ? NO_VALUE : resolution;
@@ -114,7 +114,7 @@ function callDirectly(
     };
   };
   const result = direct.call(call.args, withDates);
-  return isPromise(result) ? Promise.resolve(result).then(read) : read(result);
+  return isPromise(result) ? Promise.resolve(result).then(toMergeResult) : toMergeResult(result);
 }
 
 /** Rejects with LabError `bad-arguments` if a source is not a function. */
@@ -134,7 +134,7 @@ export async function loadUserCode(
   const edits = new Map<string, string>();
   for (const [name, source] of Object.entries(model.edits ?? {}))
     edits.set(name, await compile(`the edit "${name}"`, source));
-  const startTime = latestIn([base, siblings]);
+  const startTime = latestTimeIn([base, siblings]);
   let isAsync = false;
   let missingFeature: string | undefined;
   const callMerge = (run: Sandbox, signature: string, conflict: Conflict): MaybePromise<MergeResult> => {

@@ -5,11 +5,11 @@ import type { Steps } from '../../../base/maybe-promise';
 import { allFields, type Field, isRecord, isWithin } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
-import { hasSides } from './calling';
+import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
-import { findLostEdit, fitOf, ORDER_LAWS, runTrial, type Search, type Trial, withModel } from './search';
+import { findLostEdit, ORDER_LAWS, runTrial, type Search, scoreModelFit, type Trial, withModel } from './search';
 
-/** The limit for each of the two search passes. */
+/** The most models that each of the two search passes tries. */
 const MAX_MODELS = 300;
 /** The margin by which another model must fit the function better for its counterexample to be shown instead. */
 const FIT_MARGIN = 0.1;
@@ -19,7 +19,7 @@ const FURTHER_CONFLICTS = 300;
 export interface Decision {
   /** The trial that the report describes. */
   readonly trial: Trial;
-  /** One for each violated law, data loss first. */
+  /** One entry for each violated law, data loss first. */
   readonly violations: readonly Violation[];
   /** Empty if the verdict is definite. */
   readonly questions: readonly string[];
@@ -27,14 +27,15 @@ export interface Decision {
   readonly model?: ModelSpec | undefined;
 }
 
-const typesOf = ({ candidates }: Field): string => [...new Set(candidates.map(({ type }) => type))].join(' or ');
+const candidateTypesText = ({ candidates }: Field): string =>
+  [...new Set(candidates.map(({ type }) => type))].join(' or ');
 const isAlgebraic = (law: Law | undefined): boolean => ALGEBRAIC_LAWS.some((one) => one === law);
 const trialViolations = (trial: Trial): readonly Violation[] =>
   trial.violation === undefined ? [] : [trial.violation];
 
 export function* decideVerdict(search: Search): Steps<Decision> {
   // A client-server merge usually prefers one side on purpose, so commutativity and associativity are checked last.
-  const isSided = hasSides(search.signature, search.code);
+  const isSided = distinguishesSides(search.signature, search.code);
   const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
   const first = yield* runTrial(main);
   let best = first.violation === undefined ? first : yield* tryOtherModels(main, first);
@@ -47,7 +48,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   }
   if (best === undefined) {
     const questions = first.guesses.map(
-      (field) => `Specify the type of "${field.path}": it could be ${typesOf(field)}.`,
+      (field) => `Specify the type of "${field.path}": it could be ${candidateTypesText(field)}.`,
     );
     return { trial: first, violations: trialViolations(first), questions };
   }
@@ -78,7 +79,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
       ? yield* findLostEdit({ ...base, skipped: ALGEBRAIC_LAWS }, trial.root)
       : found;
   if (violation === undefined) {
-    const question = `Specify the type of "${found.path}": the function fails as ${field && typesOf(field)}. For another kind of value, supply model.edits and model.invariant.`;
+    const question = `Specify the type of "${found.path}": the function fails if the field is ${field && candidateTypesText(field)}. For another kind of value, supply model.edits and model.invariant.`;
     return { trial, violations: [found], questions: [question] };
   }
   const violations = [violation];
@@ -153,9 +154,9 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
       candidates: [first = spec],
     } = field;
     if (isAssumed(field))
-      return `Specify the type of "${path}": the function fails as ${specText(first)}, but not as ${specText(spec)}.${describeAssumption(spec, first)}`;
+      return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.${describeAssumption(spec, first)}`;
     if (source !== 'ambiguous') return [];
-    return `Specify the type of "${path}": the function passes as ${spec.type}, but the data fits ${typesOf(field)}.`;
+    return `Specify the type of "${path}": the function passes if the field is ${spec.type}, but the data fits ${candidateTypesText(field)}.`;
   });
   const properties = {
     declines: 'the function may leave a conflict unresolved',
@@ -217,15 +218,15 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
   const trials = new Map([[modelKey(search, failed.assumptions), failed]]);
   let budget = MAX_MODELS;
   const fits = new Map<Trial, number>();
-  function* cachedFit(trial: Trial): Steps<number> {
-    if (!fits.has(trial)) fits.set(trial, yield* fitOf(search, trial));
+  function* cachedFitScore(trial: Trial): Steps<number> {
+    if (!fits.has(trial)) fits.set(trial, yield* scoreModelFit(search, trial));
     return fits.get(trial) ?? 0;
   }
 
   /** True if `other` is the better counterexample, after `field` was given another type. */
-  function* isBetter(field: Field, other: Trial, best: Trial): Steps<boolean> {
+  function* isBetterModel(field: Field, other: Trial, best: Trial): Steps<boolean> {
     if (isRecord(field.spec) || other.assumptions.get(field.path)?.type === 'text')
-      return (yield* cachedFit(other)) > (yield* cachedFit(best)) + FIT_MARGIN;
+      return (yield* cachedFitScore(other)) > (yield* cachedFitScore(best)) + FIT_MARGIN;
     // Changing a container's type hides the guesses inside it, which does not make the failure more certain.
     return field.item === undefined && !other.guesses.some(({ path }) => path === field.path);
   }
@@ -250,7 +251,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
       const result = yield* searchModels(other, next, allows);
       if (result?.trial.violation === undefined || !result.causes.has(field.path)) return result;
       for (const cause of result.causes) causes.add(cause);
-      if (best === undefined || (yield* isBetter(field, result.trial, best))) best = result.trial;
+      if (best === undefined || (yield* isBetterModel(field, result.trial, best))) best = result.trial;
     }
     return { trial: best ?? trial, causes };
   }

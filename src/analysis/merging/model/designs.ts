@@ -4,7 +4,15 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isClock, isHlc, isWallTime } from './clock';
 import { entriesOf, isArray, isObject, isPresent, keyFields, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
-import { hasMoved, isChanged, NAMES, type Occurrences, occurrencesAt, samplesOf, stepsOf } from './occurrences';
+import {
+  baseSiblingPairs,
+  hasMovedInDirection,
+  isChanged,
+  NAMES,
+  type Occurrences,
+  occurrencesAt,
+  samplesOf,
+} from './occurrences';
 
 const fieldNames = (seen: Occurrences): readonly string[] => [
   ...new Set(samplesOf(seen).filter(isObject).flatMap(Object.keys)),
@@ -13,22 +21,22 @@ const fieldNames = (seen: Occurrences): readonly string[] => [
 /** A record's fields, followed by the fields of the objects in it. */
 function fieldPaths(seen: Occurrences): readonly string[] {
   const names = fieldNames(seen);
-  const inner = (name: string) => {
+  const innerPaths = (name: string) => {
     const field = occurrencesAt(seen, name);
     return samplesOf(field).some(isHlc) ? [] : fieldNames(field).map((part) => `${name}.${part}`);
   };
-  return [...names, ...names.flatMap(inner)];
+  return [...names, ...names.flatMap(innerPaths)];
 }
 
 /** True if the values are timestamps or numbers, and no sibling lowered them. */
 export function mayBeClock(seen: Occurrences): boolean {
   const samples = samplesOf(seen);
-  return samples.length > 0 && samples.every(isClock) && !hasMoved(seen, -1);
+  return samples.length > 0 && samples.every(isClock) && !hasMovedInDirection(seen, -1);
 }
 
 export interface Clock {
   readonly path: string;
-  /** False for a plain number that merely rose with every edit. */
+  /** False for a plain number that only happened to increase with every edit. */
   readonly isLikely: boolean;
 }
 
@@ -36,7 +44,7 @@ export interface Clock {
 export function findClocks(seen: Occurrences): readonly Clock[] {
   // Without a base, two siblings show which fields differ together.
   const pairs = seen.flatMap((one) =>
-    stepsOf([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
+    baseSiblingPairs([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
   );
   const edits = pairs.filter(([before, after]) => textOf(before) !== textOf(after));
   const differs = (path: string, [before, after]: readonly [Json, Json]) =>

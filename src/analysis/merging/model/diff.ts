@@ -92,8 +92,8 @@ const CONTEXT_LENGTH = 20;
 export type Excerpt = readonly [before: string, changed: string, after: string];
 
 export function excerpt(value: OptionalJson, other: OptionalJson): Excerpt {
-  const split = (one: OptionalJson) => JSON.stringify(one)?.match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
-  const [tokens, others] = [value === undefined ? ['missing'] : split(value), split(other)];
+  const tokenise = (one: OptionalJson) => JSON.stringify(one)?.match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
+  const [tokens, others] = [value === undefined ? ['missing'] : tokenise(value), tokenise(other)];
   const isComparable = typeof value === typeof other && typeof value !== 'number';
   let [start, end] = [0, 0];
   const shared = isComparable ? Math.min(tokens.length, others.length) : 0;

@@ -25,7 +25,7 @@ export type EditOutcome = 'kept' | 'combined' | 'dropped';
 export interface SiblingEdit {
   /** An index into the conflict's siblings. */
   readonly sibling: number;
-  /** Undefined is a removal. */
+  /** Undefined means that the sibling removed the value. */
   readonly value: OptionalJson;
   /** Undefined if the merge has no result. */
   readonly outcome: EditOutcome | undefined;
@@ -33,7 +33,7 @@ export interface SiblingEdit {
 
 /** A place that a sibling or the merge changed. */
 export interface EditedPlace {
-  /** For example `items["tea"].qty`. */
+  /** The location, such as `items["tea"].qty`. */
   readonly at: string;
   readonly base: OptionalJson;
   /** Empty if only the merge changed this place. */
@@ -57,7 +57,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     const holders = siblings.filter((value) => value !== undefined).length;
     // An addition by one sibling and a removal are single edits, whatever the item contains.
     const isWhole = (base === undefined ? holders < 2 : holders < siblings.length) || (result && merged === undefined);
-    const spec = isWhole ? undefined : containerOf(present);
+    const spec = isWhole ? undefined : inferContainerSpec(present);
     if (spec === undefined) {
       const isEdit = (value: OptionalJson) =>
         isUnknown
@@ -113,7 +113,7 @@ export function droppedFirst(places: readonly EditedPlace[], limit: number): rea
 }
 
 /** How to match the entries of these values. Undefined if they can only be compared whole. */
-function containerOf(values: readonly Json[]): FieldSpec | undefined {
+function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;
   const [key] = findKeys(values);

@@ -4,7 +4,7 @@ import { canonicalText, type OptionalJson } from '../../../protocol/versions/thr
 import { clockParts } from './clock';
 import type { FieldSpec, ModelSpec } from './model-spec';
 
-/** Concurrent values and their common ancestor. Undefined is a deletion, or a missing ancestor. */
+/** Concurrent values and their common ancestor. Undefined stands for a deletion or a missing ancestor. */
 export interface Conflict {
   readonly base: OptionalJson;
   readonly siblings: readonly OptionalJson[];
@@ -15,7 +15,7 @@ export interface Field {
   readonly spec: FieldSpec;
   /** `ambiguous`: the data fits types that require different merge results. */
   readonly source: 'given' | 'inferred' | 'ambiguous';
-  /** Every type that fits the data, most demanding first. Includes `spec`. */
+  /** Every type that fits the data, strictest first. Includes `spec`. */
   readonly candidates: readonly FieldSpec[];
   /** The distinct non-null values of this field in the user's data. */
   readonly samples: readonly Json[];

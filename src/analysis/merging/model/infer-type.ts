@@ -7,18 +7,21 @@ import { inSameOrder } from './diff';
 import { compare, distinct, entriesOf, isArray, isObject, isPresent, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
 import {
+  baseSiblingPairs,
   entryOccurrences,
-  hasMoved,
+  hasMovedInDirection,
   hasRemoval,
   isChanged,
   NAMES,
   type Occurrences,
   samplesOf,
-  stepsOf,
 } from './occurrences';
 
 export interface Inference {
-  /** Most demanding first. The checker reports a counterexample only if a function fails under all of them. */
+  /**
+   * The candidate types, strictest first. The checker reports a counterexample only if a function fails under all of
+   * them.
+   */
   readonly candidates: readonly FieldSpec[];
   /** True if passing under the first candidate is not enough, because another is as likely and contradicts it. */
   readonly isAmbiguous?: boolean;
@@ -67,14 +70,17 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
 }
 
 function inferScalar(name: string, samples: readonly Json[], seen: Occurrences): Inference {
-  const bounds = [...specsIf(!hasMoved(seen, -1), { type: 'max' }), ...specsIf(!hasMoved(seen, 1), { type: 'min' })];
+  const bounds = [
+    ...specsIf(!hasMovedInDirection(seen, -1), { type: 'max' }),
+    ...specsIf(!hasMovedInDirection(seen, 1), { type: 'min' }),
+  ];
   const stamp = specsIf(name !== '' && mayBeClock(seen), { type: 'timestamp' }, { type: 'version' });
   if (samples.every(isDate)) return { candidates: [REGISTER, ...bounds, ...stamp], isAmbiguous: bounds.length > 0 };
   if (samples.every(isNumber)) {
     const min = [1, 0].find((bound) => samples.every((value) => value >= bound));
     const counters: FieldSpec[] = [
       { type: 'counter', min: NAMES.quantity(name) ? min : undefined },
-      { type: 'counter', min, growOnly: !hasMoved(seen, -1) },
+      { type: 'counter', min, growOnly: !hasMovedInDirection(seen, -1) },
     ];
     if (NAMES.bound(name)) return { candidates: [...bounds, REGISTER, ...counters, ...stamp], isAmbiguous: true };
     if (NAMES.quantity(name) || NAMES.counter(name)) return { candidates: [...counters, REGISTER] };
@@ -86,7 +92,7 @@ function inferScalar(name: string, samples: readonly Json[], seen: Occurrences):
   const isText = samples.every((one) => typeof one === 'string') && /\s/.test(samples.join(''));
   const progressions = [samples, [...samples.slice(0, 1), ...samples.slice(1).reverse()]]
     .map((values): FieldSpec => ({ type: 'max', values }))
-    .filter((spec) => !hasMoved(seen, -1, spec));
+    .filter((spec) => !hasMovedInDirection(seen, -1, spec));
   return {
     candidates: [
       REGISTER,
@@ -101,7 +107,7 @@ function inferScalar(name: string, samples: readonly Json[], seen: Occurrences):
   };
 }
 
-const orGrowOnly = (spec: FieldSpec, seen: Occurrences): FieldSpec[] => [
+const withGrowOnlyVariant = (spec: FieldSpec, seen: Occurrences): FieldSpec[] => [
   spec,
   ...specsIf(!hasRemoval(spec, seen), { ...spec, growOnly: true }),
 ];
@@ -151,11 +157,11 @@ function inferObject(
     values.every(isNumber) &&
     !hasRemoval(RECORD, seen) &&
     ![...entryOccurrences(RECORD, seen)].some(
-      ([name, entry]) => hasMoved(entry, -1) || NAMES.counter(name) || NAMES.quantity(name),
+      ([name, entry]) => hasMovedInDirection(entry, -1) || NAMES.counter(name) || NAMES.quantity(name),
     );
   return {
     candidates: [
-      ...specsIf(isMap, ...orGrowOnly({ type: 'map' }, seen)),
+      ...specsIf(isMap, ...withGrowOnlyVariant({ type: 'map' }, seen)),
       ...designs,
       ...specsIf(isPerClient, { type: 'per-client-counter' }),
     ],
@@ -200,7 +206,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
     ...specsIf(key === undefined || !NAMES.id(key), SET),
   ];
   const ordered: FieldSpec = { type: 'ordered-list', key };
-  const steps = stepsOf(seen).map(
+  const steps = baseSiblingPairs(seen).map(
     ([before, after]) => [entriesOf(ordered, before), entriesOf(ordered, after)] as const,
   );
   const moves = steps.some(([before, after]) => !inSameOrder(before, after));
@@ -224,7 +230,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
         ...specsIf(!moves && !inserts, { ...ordered, appendOnly: true, growOnly: !hasRemoval(ordered, seen) }),
       ),
       // Clients that mark items as deleted do not also remove them.
-      ...unordered.flatMap((spec) => orGrowOnly(spec, seen).slice(hasFlags ? -1 : 0)),
+      ...unordered.flatMap((spec) => withGrowOnlyVariant(spec, seen).slice(hasFlags ? -1 : 0)),
       ...specsIf(lacksKey, { type: 'custom', unordered: true }),
     ],
     isAmbiguous: lacksKey,

@@ -146,7 +146,7 @@ export const modelSchema = exactObject('model property', {
   invariant: sourceSchema.optional(),
 });
 
-/** For example `keyed-list (key: "sku", growOnly)`. */
+/** Formats a field type, such as `keyed-list (key: "sku", growOnly)`. */
 export function specText({ type, ...options }: FieldSpec): string {
   const shown = Object.entries(options)
     .filter(([, value]) => value !== undefined && value !== false)

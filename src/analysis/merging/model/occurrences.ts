@@ -13,20 +13,23 @@ export const isChanged = (seen: Occurrences): boolean =>
   seen.some(({ base, siblings }) => distinct(base === undefined ? siblings : [base, ...siblings]).length > 1);
 
 /** The pairs of base and sibling in which both have a value. */
-export const stepsOf = (seen: Occurrences): readonly (readonly [Json, Json])[] =>
+export const baseSiblingPairs = (seen: Occurrences): readonly (readonly [Json, Json])[] =>
   seen.flatMap(({ base, siblings }) =>
     isPresent(base) ? siblings.filter(isPresent).map((one) => [base, one] as const) : [],
   );
 
 export const hasRemoval = (spec: FieldSpec, seen: Occurrences): boolean =>
-  stepsOf(seen).some(([before, after]) => {
+  baseSiblingPairs(seen).some(([before, after]) => {
     const kept = entriesOf(spec, after);
     return [...entriesOf(spec, before).keys()].some((id) => !kept.has(id));
   });
 
 /** True if a sibling raised (1) or lowered (-1) the value. */
-export const hasMoved = (seen: Occurrences, direction: 1 | -1, spec: FieldSpec = { type: 'register' }): boolean =>
-  stepsOf(seen).some(([before, after]) => compare(spec, after, before) === direction);
+export const hasMovedInDirection = (
+  seen: Occurrences,
+  direction: 1 | -1,
+  spec: FieldSpec = { type: 'register' },
+): boolean => baseSiblingPairs(seen).some(([before, after]) => compare(spec, after, before) === direction);
 
 /** Splits the occurrences of a container into those of each entry. */
 export function entryOccurrences(spec: FieldSpec, seen: Occurrences): ReadonlyMap<string, Occurrences> {
@@ -48,23 +51,23 @@ export const occurrencesAt = (seen: Occurrences, path: string): Occurrences =>
   }));
 
 /** Matches names whose last word, in camelCase or snake_case, is one of `words`. */
-function endsWith(words: string): (name: string) => boolean {
+function endsWithWord(words: string): (name: string) => boolean {
   const pattern = new RegExp(`(^| )(${words})$`, 'i');
   return (name) => pattern.test(name.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_.-]/g, ' '));
 }
 
 /** Field names determine which candidate type is tried first. */
 export const NAMES = {
-  quantity: endsWith('qty|quantity'),
-  counter: endsWith('count|counter|stock|balance|likes|views|votes|visits|hits|clicks|downloads'),
-  bound: endsWith('(max|min|best|peak|high|highest|low|lowest|first|last)( .*)?'),
-  timestamp: endsWith('(updated|modified|edited|changed)( at| on| ms)?|ts|timestamp|mtime|stamp'),
-  clock: endsWith('^at|^t|^time|version|rev|revision|clock|lamport|seq'),
-  writer: endsWith('(by|writer|node|actor|replica|client|device|site|origin|author)( id)?'),
-  id: endsWith('id|uuid|sku|key'),
-  fixed: endsWith('id|uuid|sku|price|currency|type|created( at| on| by)?'),
-  enumeration: endsWith('status|state|stage|phase|level|priority|role|tier|severity'),
-  ordered: endsWith('list|playlist|queue|steps|order|log|history|tracks|paragraphs|stops|route|ranking'),
-  deletion: endsWith('(deleted|deletions?|deletes|removed|removals|tombstones?|trashed)( .*)?'),
-  bookkeeping: endsWith('(sync|synced|dirty|etag|exported|checksum|conflicts?)( .*)?'),
+  quantity: endsWithWord('qty|quantity'),
+  counter: endsWithWord('count|counter|stock|balance|likes|views|votes|visits|hits|clicks|downloads'),
+  bound: endsWithWord('(max|min|best|peak|high|highest|low|lowest|first|last)( .*)?'),
+  timestamp: endsWithWord('(updated|modified|edited|changed)( at| on| ms)?|ts|timestamp|mtime|stamp'),
+  clock: endsWithWord('^at|^t|^time|version|rev|revision|clock|lamport|seq'),
+  writer: endsWithWord('(by|writer|node|actor|replica|client|device|site|origin|author)( id)?'),
+  id: endsWithWord('id|uuid|sku|key'),
+  fixed: endsWithWord('id|uuid|sku|price|currency|type|created( at| on| by)?'),
+  enumeration: endsWithWord('status|state|stage|phase|level|priority|role|tier|severity'),
+  ordered: endsWithWord('list|playlist|queue|steps|order|log|history|tracks|paragraphs|stops|route|ranking'),
+  deletion: endsWithWord('(deleted|deletions?|deletes|removed|removals|tombstones?|trashed)( .*)?'),
+  bookkeeping: endsWithWord('(sync|synced|dirty|etag|exported|checksum|conflicts?)( .*)?'),
 };

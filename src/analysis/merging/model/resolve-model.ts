@@ -24,7 +24,7 @@ import { findKeys, type Inference, inferType, recordDesigns } from './infer-type
 import { type FieldSpec, type ModelSpec, specText } from './model-spec';
 import {
   entryOccurrences,
-  hasMoved,
+  hasMovedInDirection,
   hasRemoval,
   isChanged,
   type Occurrences,
@@ -63,7 +63,7 @@ export const normalisePath = (path: string): string =>
 
 const segmentsOf = (path: string): readonly string[] => normalisePath(path).split('.').filter(Boolean);
 
-/** Throws LabError `bad-config`. */
+/** Builds the field tree for a conflict. Throws LabError `bad-config`. */
 export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: Assumptions = new Map()): Field {
   const rules = Object.entries(model.fields ?? {})
     .map(([path, spec]) => ({
@@ -89,7 +89,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
       ? { candidates: [completeSpec(given, position)] }
       : implied
         ? { candidates: implied }
-        : withTombstones(infer(position, below, model), position);
+        : withTombstones(inferPosition(position, below, model), position);
     const candidates = inferred.candidates.map((one) => ({
       ...(position.record && !implied && absenceOptions(one, seen)),
       ...one,
@@ -124,7 +124,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
 }
 
 /** `below`: the next path segment of each type that the user gave inside this field. */
-function infer(
+function inferPosition(
   { path, name, seen, keys = [], clocks = [], inLww }: Position,
   below: readonly string[],
   model: ModelSpec,
@@ -308,6 +308,7 @@ function changeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined 
   const { type, growOnly } = spec;
   if (type === 'constant' && isChanged(seen)) return 'a sibling changed it';
   if (isCollection(spec)) return growOnly && hasRemoval(spec, seen) ? 'a sibling removed an item' : undefined;
-  if ((growOnly || type === 'max' || isTime(spec)) && hasMoved(seen, -1, spec)) return 'a sibling lowered it';
-  return type === 'min' && hasMoved(seen, 1, spec) ? 'a sibling raised it' : undefined;
+  if ((growOnly || type === 'max' || isTime(spec)) && hasMovedInDirection(seen, -1, spec))
+    return 'a sibling lowered it';
+  return type === 'min' && hasMovedInDirection(seen, 1, spec) ? 'a sibling raised it' : undefined;
 }

@@ -1,17 +1,17 @@
 // Three-way comparison of text, by lines or, for a single line, by words.
 
 export const separatorOf = (texts: readonly string[]): string => (texts.some((one) => one.includes('\n')) ? '\n' : ' ');
-export const unitsOf = (text: string, separator: string): string[] => (text === '' ? [] : text.split(separator));
+export const splitIntoUnits = (text: string, separator: string): string[] => (text === '' ? [] : text.split(separator));
 
 interface TextEdit {
   readonly added: readonly string[];
   readonly removed: readonly string[];
-  /** Indexes of the base's units that were removed. An insertion lies halfway between two. */
+  /** Indexes of the base's lines or words that were removed. An insertion lies halfway between two indexes. */
   readonly positions: readonly number[];
 }
 
 function textEdit(base: string, edited: string, separator: string): TextEdit {
-  const [before, after] = [unitsOf(base, separator), unitsOf(edited, separator)];
+  const [before, after] = [splitIntoUnits(base, separator), splitIntoUnits(edited, separator)];
   const inserted = after.flatMap((unit, i) => {
     const previous = after.slice(0, i).findLast((one) => before.includes(one));
     return before.includes(unit) ? [] : [(previous === undefined ? -1 : before.indexOf(previous)) + 0.5];
@@ -27,12 +27,12 @@ function textEdit(base: string, edited: string, separator: string): TextEdit {
 export function containsEdit(base: string, edited: string, merged: string): boolean {
   const normaliseSpaces = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
   const { added, removed } = textEdit(normaliseSpaces(base), normaliseSpaces(edited), ' ');
-  const result = unitsOf(normaliseSpaces(merged), ' ');
+  const result = splitIntoUnits(normaliseSpaces(merged), ' ');
   if (added.length > 0) return added.every((word) => merged.includes(word));
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
-/** Returns a unit that the merge of two edited texts got wrong, with the reason. */
+/** Returns a line or word that the merge of two edited texts got wrong, with the reason. */
 export function textProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
   if (ours === theirs) return merged === ours ? undefined : 'differs from the text that both siblings wrote';
   // Conflict markers and concatenation keep both versions.
@@ -40,7 +40,7 @@ export function textProblem(base: string, ours: string, theirs: string, merged: 
     return undefined;
   const separator = separatorOf([base, ours, theirs]);
   const [a, b] = [textEdit(base, ours, separator), textEdit(base, theirs, separator)];
-  const result = unitsOf(merged, separator);
+  const result = splitIntoUnits(merged, separator);
   // As in diff3, edits of the same or adjacent lines conflict, and either may win.
   const overlaps = a.positions.some((i) => b.positions.some((j) => Math.abs(i - j) <= 1));
   if (overlaps || a.positions.length === 0 || b.positions.length === 0) {
@@ -52,9 +52,11 @@ export function textProblem(base: string, ours: string, theirs: string, merged: 
     return hasEdit ? undefined : 'has the edit of neither sibling';
   }
   const removed = [...a.removed, ...b.removed];
-  const lost = [...a.added, ...b.added, ...unitsOf(base, separator).filter((unit) => !removed.includes(unit))].find(
-    (unit) => !result.includes(unit),
-  );
+  const lost = [
+    ...a.added,
+    ...b.added,
+    ...splitIntoUnits(base, separator).filter((unit) => !removed.includes(unit)),
+  ].find((unit) => !result.includes(unit));
   if (lost !== undefined) return `lacks ${JSON.stringify(lost)}, although the siblings edited different places`;
   const restored = removed.find((unit) => result.includes(unit));
   return restored === undefined ? undefined : `still has ${JSON.stringify(restored)}, which a sibling removed`;

@@ -14,15 +14,15 @@ const REQUEST_MS = 150;
 
 const generateList = <T>(count: number, make: (i: number) => T): T[] =>
   Array.from({ length: count }, (_, i) => make(i));
-const namesOf = ({ nodes }: Settings): string[] => nodes.map(({ id }) => id);
+const nodeNames = ({ nodes }: Settings): string[] => nodes.map(({ id }) => id);
 const withDelays = (steps: readonly Step[], firstMs = REQUEST_MS): Scenario =>
   steps.map((step, i) => [i === 0 ? firstMs : REQUEST_MS, step]);
 
 /** Clients read, write and delete one key on both sides of changing partitions. */
 export function partitionedWrites(random: RandomStream, settings: Settings): Scenario {
-  const nodes = namesOf(settings);
+  const nodes = nodeNames(settings);
   let count = 0;
-  const request = (): Step => {
+  const randomRequest = (): Step => {
     const [client, via] = [pick(random, CLIENTS), pick(random, nodes)];
     if (random.chance(0.3)) return get(client, CART, via);
     if (random.chance(0.1)) return remove(client, CART, via);
@@ -35,7 +35,7 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
     const others = rest.join(' ');
     return [
       cut(alone, others),
-      ...generateList(4, request),
+      ...generateList(4, randomRequest),
       heal(alone, others),
       get('reader', CART, pick(random, nodes)),
     ];
@@ -48,7 +48,7 @@ export function keysAroundRing(random: RandomStream, settings: Settings): Scenar
   const { token } = pick(random, createRing(settings).tokens);
   const onToken = `0x${BigInt.asUintN(64, token).toString(16).padStart(16, '0')}`;
   const keys = ['0x7fffffffffffffff', onToken, ...generateList(4, () => `user:${random.integer(1, 999)}`)];
-  const [victim = '', via] = random.sample(namesOf(settings), 2);
+  const [victim = '', via] = random.sample(nodeNames(settings), 2);
   return withDelays([
     ...keys.map((key, i) => put('phone', key, `v${i + 1}`, via)),
     kill(victim),
@@ -58,7 +58,7 @@ export function keysAroundRing(random: RandomStream, settings: Settings): Scenar
 
 /** Writes while up to four nodes are known to be down, and reads after they have returned. */
 export function writesDuringOutage(random: RandomStream, settings: Settings): Scenario {
-  const [via, ...victims] = random.sample(namesOf(settings), random.integer(2, 5));
+  const [via, ...victims] = random.sample(nodeNames(settings), random.integer(2, 5));
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   return [
     ...withDelays(victims.map(kill)),
@@ -80,7 +80,7 @@ export function writesDuringOutage(random: RandomStream, settings: Settings): Sc
  */
 export function missedWrites(random: RandomStream, settings: Settings): Scenario {
   const ring = createRing(settings);
-  const [victim = '', fallback = '', ...healthy] = random.sample(namesOf(settings), settings.n + 1);
+  const [victim = '', fallback = '', ...healthy] = random.sample(nodeNames(settings), settings.n + 1);
   const keys = generateList(100, (i) => `user:${i}`)
     .filter((key) => ring.walk(ring.tokenOf(key)).at(-1) === fallback)
     .slice(0, 3);
@@ -100,7 +100,7 @@ export function missedWrites(random: RandomStream, settings: Settings): Scenario
 
 /** A node misses new keys and overwrites. Nothing reads them, so only anti-entropy can repair it. */
 export function divergingReplicas(random: RandomStream, settings: Settings): Scenario {
-  const [victim = '', via] = random.sample(namesOf(settings), 2);
+  const [victim = '', via] = random.sample(nodeNames(settings), 2);
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   const write = (count: number, value: string) =>
     random.sample(keys, count).map((key) => put('phone', key, value, via));
@@ -109,20 +109,20 @@ export function divergingReplicas(random: RandomStream, settings: Settings): Sce
 
 /** Two clients edit the same carts on opposite sides of a partition. */
 export function concurrentCartEdits(random: RandomStream): Scenario {
-  const edit = (cart: Readonly<Record<string, number>>): Record<string, number> =>
+  const editCart = (cart: Readonly<Record<string, number>>): Record<string, number> =>
     Object.fromEntries(
       ['cup', 'ink', 'pen']
         .map((item) => [item, random.chance(0.6) ? random.integer(0, 3) : (cart[item] ?? 0)] as const)
         .filter(([, quantity]) => quantity > 0),
     );
   const cartEpisode = (key: string): Step[] => {
-    const base = edit({ ink: 2, pen: 1 });
+    const base = editCart({ ink: 2, pen: 1 });
     return [
       put('phone', key, base, 'n1'),
       get('laptop', key, 'n3'),
       cut('n1', 'n2 n3'),
-      put('phone', key, edit(base), 'n1'),
-      put('laptop', key, edit(base), 'n3'),
+      put('phone', key, editCart(base), 'n1'),
+      put('laptop', key, editCart(base), 'n3'),
       heal('n1', 'n2 n3'),
       get('tablet', key, 'n1'),
     ];

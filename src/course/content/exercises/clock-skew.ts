@@ -18,9 +18,9 @@ function setupCommands({ nodes, ...settings }: Settings, variant: number): Logge
   const nthNode = (i: number): NodeId => ids[i % ids.length] as NodeId;
   const skewedNodes = [nthNode(variant * 3), nthNode(variant * 3 + 1 + (variant % (ids.length - 1)))];
   const writes = ids.flatMap((node, i): [number, Step][] => {
-    const list = (name: string) => preferenceListOf({ nodes, ...settings }, `cart:${name}`);
-    const name = PEOPLE.find((each) => list(each).includes(node)) ?? 'alice';
-    const other = list(name).find((each) => each !== node && !skewedNodes.includes(each)) ?? node;
+    const cartPreferenceList = (name: string) => preferenceListOf({ nodes, ...settings }, `cart:${name}`);
+    const name = PEOPLE.find((each) => cartPreferenceList(each).includes(node)) ?? 'alice';
+    const other = cartPreferenceList(name).find((each) => each !== node && !skewedNodes.includes(each)) ?? node;
     const isSkewed = skewedNodes.includes(node);
     const away = nthNode(ids.indexOf(node) + 1 + variant);
     return [

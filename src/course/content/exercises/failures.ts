@@ -8,7 +8,7 @@ import {
   isKeyResurrected,
   recoversFromTableAndLog,
 } from '../../exercises/goals/failures';
-import { hintFor, markedDown, restartedNodeTarget } from '../../exercises/targets';
+import { hintTarget, markedDownTarget, restartedNodeTarget } from '../../exercises/targets';
 
 export const BRING_IT_HOME: Exercise = {
   name: 'bring-it-home',
@@ -26,7 +26,7 @@ export const BRING_IT_HOME: Exercise = {
   explains:
     'A fallback stores the write with a hint that names the intended replica. It delivers the write once that replica is reachable, and deletes the hint only after the replica acknowledges it.',
   goalOf: isHintDelivered,
-  variation: { key: 'cart:alice', target: hintFor('n4') },
+  variation: { key: 'cart:alice', target: hintTarget('n4') },
 };
 
 export const LIVING_DEAD: Exercise = {
@@ -46,7 +46,7 @@ export const LIVING_DEAD: Exercise = {
   explains:
     'A failure detector sees only missing heartbeats. It cannot distinguish a crashed node from an unreachable one, so membership views can disagree.',
   goalOf: isFalselyMarkedDown,
-  variation: { target: markedDown('n1') },
+  variation: { target: markedDownTarget('n1') },
 };
 
 export const ZOMBIE: Exercise = {

@@ -10,7 +10,7 @@ import {
   isRejectedByMinority,
   writesInBothDatacenters,
 } from '../../exercises/goals/quorums';
-import { getVia } from '../../exercises/targets';
+import { getViaTarget } from '../../exercises/targets';
 
 export const READ_THE_PAST: Exercise = {
   name: 'read-the-past',
@@ -28,7 +28,7 @@ export const READ_THE_PAST: Exercise = {
   explains:
     'A read can be stale when none of the nodes in its quorum has the latest write. With R + W ≤ N, read and write quorums need not overlap, even when nothing fails.',
   goalOf: hasStaleRead,
-  variation: { key: 'cart:alice', target: getVia('n4') },
+  variation: { key: 'cart:alice', target: getViaTarget('n4') },
 };
 
 export const STRICT_AND_STALE: Exercise = {
@@ -47,7 +47,7 @@ export const STRICT_AND_STALE: Exercise = {
   explains:
     'R + W > N guarantees overlap only if both quorums come from the same N nodes. A sloppy quorum also counts fallbacks, which improves availability but loses that guarantee.',
   goalOf: hasStaleQuorumRead,
-  variation: { key: 'cart:alice', target: getVia('n3') },
+  variation: { key: 'cart:alice', target: getViaTarget('n3') },
 };
 
 export const REFUSED: Exercise = {
@@ -67,7 +67,7 @@ export const REFUSED: Exercise = {
   explains:
     'At most one side of a partition has a majority of a key’s replicas. Strict majority quorums give up availability on the other side so that both cannot accept writes. This is the trade-off in the CAP theorem.',
   goalOf: isRejectedByMinority,
-  variation: { key: 'cart:alice', target: getVia('n3') },
+  variation: { key: 'cart:alice', target: getViaTarget('n3') },
 };
 
 export const READ_QUORUMS: Exercise = {
@@ -91,7 +91,7 @@ export const READ_QUORUMS: Exercise = {
   explains:
     'Quorum overlap depends on the W of the write and the R of the read, whatever the cluster’s defaults are. With N = 3 and W = 1, only R = 3 satisfies R + W > N.',
   goalOf: dependsOnReadQuorum,
-  variation: { key: 'cart:alice', target: getVia('n1') },
+  variation: { key: 'cart:alice', target: getViaTarget('n1') },
 };
 
 export const ISOLATED_DATACENTERS: Exercise = {

@@ -10,7 +10,7 @@ export interface ReferenceSolution {
 
 const CART = 'cart:alice';
 
-/** For the first attempt (`variant: 1`) with the default key and node names. */
+/** The solution for the first attempt (`variant: 1`), with the default key and node names. */
 export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
   'two-truths': {
     solution: [

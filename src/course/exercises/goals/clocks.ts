@@ -23,7 +23,7 @@ const TARGET_SIBLINGS = 10;
 export const hasWriteLostToSkew: Goal = (attempt) => {
   const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
   const lost = puts.flatMap((loser) => {
-    const winner = puts.find(({ minted }) => isSame(minted, loser.overruledBy?.dot));
+    const winner = puts.find(({ minted }) => isSameDot(minted, loser.overruledBy?.dot));
     return winner === undefined ? [] : [{ loser, winner }];
   });
   const wrong = lost.find(({ loser, winner }) => winner.answeredAt <= loser.startedAt);
@@ -35,7 +35,7 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
   );
 };
 
-const isSame = (a: RequestView['minted'], b: RequestView['minted']): boolean =>
+const isSameDot = (a: RequestView['minted'], b: RequestView['minted']): boolean =>
   a !== undefined && b !== undefined && a.actor === b.actor && a.counter === b.counter;
 
 function whyNotLost(
@@ -72,13 +72,13 @@ function whyNotLost(
 /** Met when the student has killed exactly the nodes whose clocks were skewed. */
 export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
   const before = { from: 0, to: begins };
-  const skewedNodes = [...new Set(events({ ...before, kind: 'NodeClockSet' }).flatMap(subjectOf))];
-  const killed = events({ from: begins, kind: 'NodeKilled' }).flatMap(subjectOf);
+  const skewedNodes = [...new Set(events({ ...before, kind: 'NodeClockSet' }).flatMap(subjectsOf))];
+  const killed = events({ from: begins, kind: 'NodeKilled' }).flatMap(subjectsOf);
   const [last] = killed;
   if (last === undefined) return goalMissed('You have not killed a node yet.');
   const wrong = killed.find((node) => !skewedNodes.includes(node));
   if (wrong !== undefined) {
-    const away = events({ ...before, kind: 'NodeKilled' }).find((event) => subjectOf(event).includes(wrong));
+    const away = events({ ...before, kind: 'NodeKilled' }).find((event) => subjectsOf(event).includes(wrong));
     return goalMissed(
       away === undefined
         ? `The clock of ${wrong} was always correct. Start again to get a new scenario.`
@@ -95,7 +95,7 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
   );
 };
 
-const subjectOf = (event: LabEvent) => ('subject' in event && event.subject !== undefined ? [event.subject] : []);
+const subjectsOf = (event: LabEvent) => ('subject' in event && event.subject !== undefined ? [event.subject] : []);
 
 /** Met when plain vector clocks produce ten siblings although two clients always write with their last context. */
 export const hasSiblingExplosion: Goal = (attempt) => {
@@ -119,7 +119,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
     return goalMissed(`${joinWithAnd(clients)} have written ${key}. Start again and use only two clients.`, where);
   if (holds.length < TARGET_SIBLINGS)
     return goalMissed(
-      `${node} holds ${holds.length} of ${TARGET_SIBLINGS} siblings of ${key}${whyFew(attempt, puts)}`,
+      `${node} holds ${holds.length} of ${TARGET_SIBLINGS} siblings of ${key}${whyTooFewSiblings(attempt, puts)}`,
       where,
     );
   return goalReached(
@@ -128,7 +128,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
 };
 
-function whyFew(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
+function whyTooFewSiblings(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
   const reader = requestsOf(attempt).find(
     (get) =>
       get.op === 'get' && puts.some((put) => clientLabel(put) === clientLabel(get) && put.startedAt > get.startedAt),

@@ -11,9 +11,9 @@ import {
   positionOf,
   quotedValue,
   requestsOf,
+  returnedValues,
   successfulRequests,
   timeText,
-  values,
 } from './helpers';
 
 const MAX_HASHES = 50;
@@ -33,7 +33,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const deletion = requests.filter(({ op }) => op === 'delete').at(-1);
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
   const where = positionOf(deletion);
-  const left = values(deletion);
+  const left = returnedValues(deletion);
   if (left.length > 0)
     return goalMissed(
       `The delete left ${joinWithAnd(left.map(quotedValue))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
@@ -189,7 +189,10 @@ export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
     : goalMissed(`${says}. At most ${MAX_HASHES} are allowed.`, { at: end, node: subject });
 };
 
-/** A restarted node has an SSTable. Only a write triggers a flush, so its log always has a record to replay too. */
+/**
+ * Met when a restarted node has an SSTable. Only a write triggers a flush, so its log always has a record to replay
+ * too.
+ */
 export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(
     (event) => event.kind === 'EngineRecovered',

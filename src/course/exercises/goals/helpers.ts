@@ -27,7 +27,7 @@ export const successfulRequests = (requests: readonly RequestView[]): readonly S
 export const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): LabTime | undefined =>
   ms === undefined ? undefined : ((startedAt + Math.round(ms * 1000)) as LabTime);
 
-export const values = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>
+export const returnedValues = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>
   siblings.flatMap(({ value }) => (value === undefined ? [] : [value]));
 
 /** The position of a request's response, for feedback. */

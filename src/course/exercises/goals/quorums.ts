@@ -15,16 +15,17 @@ import {
   quotedValue,
   requestsOf,
   responseTime,
+  returnedValues,
   type SuccessfulRequest,
   successfulRequests,
   timeText,
-  values,
   wasLinkCut,
 } from './helpers';
 
 type StaleRead = SuccessfulRequest & { readonly missed: AcknowledgedWrite };
 
-const isStale = (get: SuccessfulRequest): get is StaleRead => get.missed !== undefined && values(get).length > 0;
+const isStale = (get: SuccessfulRequest): get is StaleRead =>
+  get.missed !== undefined && returnedValues(get).length > 0;
 
 export const hasStaleRead: Goal = (attempt) => {
   const stale = staleReads(attempt)[0];
@@ -36,7 +37,7 @@ export const hasStaleQuorumRead: Goal = (attempt) => {
   const stale = staleReads(attempt)[0];
   if (stale !== undefined) return staleReadResult(attempt, stale);
   const gets = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'get');
-  const puts = writesOf(attempt);
+  const puts = successfulWrites(attempt);
   const get = gets.at(-1);
   const put = puts.filter(({ answeredAt }) => get !== undefined && answeredAt <= get.startedAt).at(-1);
   if (get === undefined || put === undefined || puts.length < 2) return whyNotStale(attempt);
@@ -58,13 +59,13 @@ const staleReads = (attempt: Attempt): readonly StaleRead[] =>
     .filter(({ op }) => op === 'get')
     .filter(isStale);
 
-const writesOf = (attempt: Attempt): readonly SuccessfulRequest[] =>
+const successfulWrites = (attempt: Attempt): readonly SuccessfulRequest[] =>
   successfulRequests([...attempt.view.requests.recent.values()]).filter(({ op }) => op === 'put');
 
 function staleReadResult({ view }: Attempt, get: StaleRead): GoalResult {
   const newer = view.requests.recent.get(get.missed.request);
   return goalReached(
-    `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${values(get).map(quotedValue).join(' and ')}, though ${quotedValue(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
+    `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${returnedValues(get).map(quotedValue).join(' and ')}, though ${quotedValue(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
     positionOf(get),
   );
 }
@@ -82,7 +83,7 @@ function describeQuorum(request: RequestView, quorum: 'R' | 'W'): string {
 function whyNotStale(attempt: Attempt): GoalResult {
   const requests = requestsOf(attempt);
   const gets = requests.filter(({ op }) => op === 'get');
-  const puts = writesOf(attempt);
+  const puts = successfulWrites(attempt);
   if (puts.length === 0)
     return goalMissed('No write has succeeded yet. A stale read needs an old value and a newer one.');
   const get = gets.at(-1);
@@ -176,7 +177,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
   );
 };
 
-const valuesText = (get: SuccessfulRequest): string => joinWithAnd(values(get).map(quotedValue)) || 'nothing';
+const valuesText = (get: SuccessfulRequest): string => joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing';
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
 export const dependsOnReadQuorum: Goal = (attempt) => {

@@ -12,20 +12,20 @@ import {
   positionOf,
   quotedValue,
   requestsOf,
+  returnedValues,
   type SuccessfulRequest,
   successfulRequests,
   timeText,
-  values,
   wasLinkCut,
 } from './helpers';
 
 export const hasReadSiblings: Goal = (attempt) => {
   const requests = requestsOf(attempt);
   const gets = successfulRequests(requests).filter(({ op }) => op === 'get');
-  const both = gets.find((get) => values(get).length > 1);
+  const both = gets.find((get) => returnedValues(get).length > 1);
   if (both !== undefined)
     return goalReached(
-      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(values(both).map(quotedValue))}.`,
+      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(returnedValues(both).map(quotedValue))}.`,
       positionOf(both),
     );
   return whyNoSiblings(attempt, requests, gets);
@@ -52,8 +52,8 @@ function whyNoSiblings(
       `You have written different keys, ${joinWithAnd(puts.map(({ key }) => key))}: each has one value.`,
       where,
     );
-  const concurrent = [...view.versions.values()].flatMap((key) => concurrentIn(key))[0];
-  if (concurrent === undefined) return goalMissed(whyCovered(puts, view.versions.get(last.key)), where);
+  const concurrent = [...view.versions.values()].flatMap((key) => concurrentPairs(key))[0];
+  if (concurrent === undefined) return goalMissed(whySuperseded(puts, view.versions.get(last.key)), where);
   const [a, b] = concurrent;
   const since = Math.max(a.mintedAt, b.mintedAt);
   const get = gets.filter(({ startedAt }) => startedAt >= since).at(-1);
@@ -63,13 +63,13 @@ function whyNoSiblings(
       where,
     );
   return goalMissed(
-    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(values(get).map(quotedValue)) || 'nothing'}.`,
+    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing'}.`,
     positionOf(get),
   );
 }
 
 /** Returns all pairs of concurrent values. */
-function concurrentIn({ versions }: KeyView): readonly [VersionNode, VersionNode][] {
+function concurrentPairs({ versions }: KeyView): readonly [VersionNode, VersionNode][] {
   const written = [...versions.values()].filter(({ value }) => value !== undefined);
   return written.flatMap((a, i) =>
     written
@@ -79,7 +79,7 @@ function concurrentIn({ versions }: KeyView): readonly [VersionNode, VersionNode
   );
 }
 
-function whyCovered(puts: readonly SuccessfulRequest[], key: KeyView | undefined): string {
+function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefined): string {
   const last = puts.at(-1) as SuccessfulRequest;
   const before = [...(key?.versions.values() ?? [])].filter(({ dot, request }) => {
     const isOlder = request !== last.request;
@@ -90,10 +90,10 @@ function whyCovered(puts: readonly SuccessfulRequest[], key: KeyView | undefined
 }
 
 /** Met when all home replicas hold the same single value, written by the student. */
-export const areSiblingsResolved: Goal = (attempt) => singleVersionGoal(attempt, keyOf(attempt));
+export const areSiblingsResolved: Goal = (attempt) => singleVersionGoal(attempt, latestKey(attempt));
 
 /** Returns the most recently created key, which is the setup's key unless the student wrote a new one. */
-const keyOf = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
+const latestKey = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
 
 function singleVersionGoal(attempt: Attempt, key: string | undefined): GoalResult {
   const { view, settings, begins } = attempt;
@@ -121,10 +121,10 @@ function singleVersionGoal(attempt: Attempt, key: string | undefined): GoalResul
     );
   }
   if (isSame && version?.value === undefined) return goalMissed(`${key} is deleted. Put a value instead.`, where);
-  return goalMissed(whyNotOne(attempt, known, last, held), where);
+  return goalMissed(whyNotSingleVersion(attempt, known, last, held), where);
 }
 
-function whyNotOne(
+function whyNotSingleVersion(
   { view }: Attempt,
   known: KeyView,
   last: SuccessfulRequest,
@@ -159,11 +159,11 @@ export const wroteOnBothSides: Goal = (attempt) => {
   const pair = puts
     .flatMap((a, i) => puts.slice(i + 1).map((b) => [a, b] as const))
     .find(([a, b]) => a.key === b.key && werePartitioned(attempt, a, b));
-  if (pair === undefined) return goalMissed(whyNoTwoSides(attempt, puts), { at: firstCut.at });
+  if (pair === undefined) return goalMissed(whyNotWrittenOnBothSides(attempt, puts), { at: firstCut.at });
   const [a, b] = pair;
   const known = view.versions.get(a.key);
   const where = positionOf(b);
-  const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : idOf(minted)));
+  const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : dotId(minted)));
   const [left, right] = written;
   if (left === undefined || right === undefined)
     return goalMissed('The history of that key is too long to follow.', where);
@@ -189,7 +189,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
     : goalMissed(`${quotedValue(lost.value)} was overwritten by a client that had not read it.`, where);
 };
 
-const idOf = ({ actor, counter }: { readonly actor: string; readonly counter: number }): string =>
+const dotId = ({ actor, counter }: { readonly actor: string; readonly counter: number }): string =>
   `${actor}:${counter}`;
 
 /** True if the link between the two coordinators was cut when each request began. */
@@ -198,7 +198,7 @@ function werePartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRe
   return from !== undefined && to !== undefined && wasLinkCut(attempt, from, to, a.startedAt, b.startedAt);
 }
 
-function whyNoTwoSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
+function whyNotWrittenOnBothSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
   const refused = requestsOf(attempt).find(
     ({ op, outcome }) => op === 'put' && outcome !== 'ok' && outcome !== 'running',
   );
@@ -221,7 +221,8 @@ export const keepsBothEdits =
   ({ view }) => {
     const get = [...view.requests.recent.values()].find(({ op, client }) => op === 'get' && client === reader);
     const where = { at: get?.answeredAt, request: get?.request };
-    const [cart, ...others] = get?.merged === undefined ? (get === undefined ? [] : values(get)) : [get.merged.value];
+    const [cart, ...others] =
+      get?.merged === undefined ? (get === undefined ? [] : returnedValues(get)) : [get.merged.value];
     if (cart === undefined) return goalMissed(`${reader} read no cart.`, where);
     if (others.length > 0)
       return goalMissed(
@@ -229,10 +230,11 @@ export const keepsBothEdits =
         where,
       );
     const says = `At ${timeText(get?.answeredAt ?? 0)} ${reader} read ${quotedValue(cart)}.`;
-    const has = (item: string): boolean => cart.preview.includes(JSON.stringify(item));
-    if (has(removed.item))
+    const hasItem = (item: string): boolean => cart.preview.includes(JSON.stringify(item));
+    if (hasItem(removed.item))
       return goalMissed(`${says} “${removed.item}” reappeared although ${removed.by} removed it.`, where);
-    if (!has(added.item)) return goalMissed(`${says} “${added.item}” is missing although ${added.by} added it.`, where);
+    if (!hasItem(added.item))
+      return goalMissed(`${says} “${added.item}” is missing although ${added.by} added it.`, where);
     return goalReached(
       `${says} The merge preserved the deletion by ${removed.by} and the addition by ${added.by}.`,
       where,

@@ -42,7 +42,7 @@ export function trackFocus(): () => void {
     focusedByPointer = pointer;
     if (!(target instanceof Element)) return;
     last = target;
-    if (target.closest(OVERLAY) === null) lastLocation = { path: pathOf(target), byPointer: pointer };
+    if (target.closest(OVERLAY) === null) lastLocation = { path: ancestorPath(target), byPointer: pointer };
   };
   const isLost = () =>
     last !== undefined && document.activeElement === document.body && !(last.isConnected && !last.matches(':disabled'));
@@ -80,7 +80,7 @@ function releaseArrowKeys({ target }: MouseEvent): void {
 }
 
 /** Returns the element and its ancestors, stopping before `main` or any element that contains it. */
-function pathOf(element: Element): readonly Element[] {
+function ancestorPath(element: Element): readonly Element[] {
   const main = document.querySelector('main');
   const path: Element[] = [];
   for (let each: Element | null = element; each !== null && !each.contains(main); each = each.parentElement)

@@ -4,7 +4,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
-import { nodesNow } from '../../context/nodes';
+import { currentNodes } from '../../context/nodes';
 import { leavePresentation, lessonShortcut } from '../../features/lessons/lesson-shortcuts';
 import { focusClientForm } from '../../state/clients';
 import { isLessonFinished, shownLesson } from '../../state/lesson-player';
@@ -22,7 +22,7 @@ export function useShortcuts(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing) return;
-      const act = actionFor(event, lab, actions);
+      const act = shortcutAction(event, lab, actions);
       if (act === undefined) return;
       event.preventDefault();
       if (!event.repeat || allowsRepeat(event.key)) act();
@@ -38,7 +38,7 @@ function allowsRepeat(key: string): boolean {
   return /^Arrow/.test(key) && (lesson === undefined || isLessonFinished(lesson));
 }
 
-function actionFor(event: KeyboardEvent, lab: ObservableLab, actions: Actions): (() => void) | undefined {
+function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actions): (() => void) | undefined {
   const { dialog, choose } = useUiStore.getState();
   const key = pressedKey(event);
   if ((event.ctrlKey || event.metaKey) && key === 'k') {
@@ -48,12 +48,12 @@ function actionFor(event: KeyboardEvent, lab: ObservableLab, actions: Actions): 
   if ((event.ctrlKey || event.metaKey) && key === 'z' && dialog === undefined && !isTyping(target))
     return () => void actions.undoLastFault();
   if (event.ctrlKey || event.metaKey || event.altKey || dialog !== undefined) return undefined;
-  if (key === 'Escape') return escapeFrom(target, actions);
+  if (key === 'Escape') return escapeAction(target, actions);
   if (isTyping(target) || target?.closest('[role=dialog],[role=menu]')) return undefined;
-  return plainKey(key, target, lab, actions);
+  return plainKeyAction(key, target, lab, actions);
 }
 
-function plainKey(
+function plainKeyAction(
   key: string,
   target: Element | undefined,
   lab: ObservableLab,
@@ -92,14 +92,14 @@ function plainKey(
     case '?':
       return () => openDialog('help');
     default: {
-      const node = /^[1-9]$/.test(key) ? nodesNow(lab)[Number(key) - 1] : undefined;
+      const node = /^[1-9]$/.test(key) ? currentNodes(lab)[Number(key) - 1] : undefined;
       return node === undefined ? undefined : () => select({ selectedNode: node });
     }
   }
 }
 
 /** Escape leaves whichever of these is active first: a text field, presentation mode, history, the selection. */
-function escapeFrom(target: Element | undefined, actions: Actions): () => void {
+function escapeAction(target: Element | undefined, actions: Actions): () => void {
   return () => {
     const { viewPosition, clearSelection } = useUiStore.getState();
     if (target instanceof HTMLElement && isTyping(target)) leaveField(target);

@@ -61,7 +61,7 @@ function Columns({ id, defaultSizes, isLow }: ColumnsProps) {
       {isFirstScreen ? <WelcomeCard /> : <InspectorPanel />}
     </ResizablePanel>
   );
-  const overTimeline = (columns: ReactNode) => (
+  const withTimelineBelow = (columns: ReactNode) => (
     <div className="flex h-full min-w-[360px] flex-1 flex-col">
       <div className="flex min-h-[280px] flex-1">{columns}</div>
       <ResizablePanel
@@ -77,7 +77,7 @@ function Columns({ id, defaultSizes, isLow }: ColumnsProps) {
     </div>
   );
   if (!isLow) {
-    return overTimeline(
+    return withTimelineBelow(
       <>
         {client}
         {stage}
@@ -88,7 +88,7 @@ function Columns({ id, defaultSizes, isLow }: ColumnsProps) {
   return (
     <div className="flex h-full">
       {client}
-      {overTimeline(
+      {withTimelineBelow(
         <>
           {stage}
           {inspector}

@@ -21,13 +21,13 @@ export function PhoneLayout() {
   const tab = useUiStore((ui) => ui.phoneTab);
   const isRing = useUiStore((ui) => ui.stage === 'ring');
   const choose = useUiStore((ui) => ui.choose);
-  const open = (value: string) => {
+  const selectTab = (value: string) => {
     const chosen = TABS.find((each) => each.value === value);
     if (chosen !== undefined) choose({ phoneTab: chosen.value });
   };
   const showsHistoryBanner = useViewSelector(({ live }) => !live) && tab !== 'ring'; // the stage has its own banner
   return (
-    <Tabs.Root value={tab} onValueChange={open} className="flex h-full flex-col">
+    <Tabs.Root value={tab} onValueChange={selectTab} className="flex h-full flex-col">
       <CourseCard className={`border-b border-line ${tab === 'ring' ? 'max-h-[45%]' : 'max-h-[35%]'}`} />
       {showsHistoryBanner && <HistoryBanner />}
       <div className={`min-h-0 flex-1 ${showsHistoryBanner ? 'pt-3' : ''}`}>

@@ -19,7 +19,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const choose = useUiStore((ui) => ui.choose);
   const canAct = useCanAct();
   const lastFault = useLastFault(lab);
-  const open = (dialog: Dialog) => () => choose({ dialog });
+  const dialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = compact ? (
     <IconButton icon={EllipsisVertical} label="Menu" framed />
   ) : (
@@ -34,14 +34,14 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <MenuItem disabled={!canAct} onSelect={() => void loadSamples()}>
             Load sample data
           </MenuItem>
-          <MenuItem onSelect={open('data')}>Import data…</MenuItem>
+          <MenuItem onSelect={dialogOpener('data')}>Import data…</MenuItem>
           <MenuItem onSelect={() => showTab('load')}>Generate load…</MenuItem>
         </Group>
         <Group label="Break and repair">
-          <MenuItem disabled={!canAct} onSelect={open('cut')} hint="c">
+          <MenuItem disabled={!canAct} onSelect={dialogOpener('cut')} hint="c">
             Cut a link…
           </MenuItem>
-          <MenuItem disabled={!canAct} onSelect={open('partition')} hint="p">
+          <MenuItem disabled={!canAct} onSelect={dialogOpener('partition')} hint="p">
             Make a partition…
           </MenuItem>
           <MenuItem disabled={!canAct} onSelect={() => void healAll()}>
@@ -52,42 +52,42 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           </MenuItem>
         </Group>
         <Group label="Configure">
-          <MenuItem disabled={!canAct} onSelect={open('add-node')}>
+          <MenuItem disabled={!canAct} onSelect={dialogOpener('add-node')}>
             Add a node…
           </MenuItem>
-          <MenuItem onSelect={open('new-cluster')}>New cluster…</MenuItem>
+          <MenuItem onSelect={dialogOpener('new-cluster')}>New cluster…</MenuItem>
           <MenuItem onSelect={() => choose({ dialog: 'switch-executor', showsExecutor: true })}>
             Workers or Simulation…
           </MenuItem>
-          <MenuItem onSelect={open('settings')}>All settings</MenuItem>
+          <MenuItem onSelect={dialogOpener('settings')}>All settings</MenuItem>
         </Group>
         <Group label="Investigate">
-          <MenuItem onSelect={open('debug-conflict')}>Debug a conflict…</MenuItem>
+          <MenuItem onSelect={dialogOpener('debug-conflict')}>Debug a conflict…</MenuItem>
           <MenuItem onSelect={() => void branchHere()} hint="b">
             Branch from here
           </MenuItem>
-          <MenuItem onSelect={open('branch')}>Rerun with other settings…</MenuItem>
-          <MenuItem onSelect={open('find-seed')}>Find a seed in which …</MenuItem>
-          <MenuItem onSelect={open('what-if')}>What if …</MenuItem>
-          <MenuItem onSelect={open('placement')}>Compare placement strategies</MenuItem>
+          <MenuItem onSelect={dialogOpener('branch')}>Rerun with other settings…</MenuItem>
+          <MenuItem onSelect={dialogOpener('find-seed')}>Find a seed in which …</MenuItem>
+          <MenuItem onSelect={dialogOpener('what-if')}>What if …</MenuItem>
+          <MenuItem onSelect={dialogOpener('placement')}>Compare placement strategies</MenuItem>
         </Group>
         <Group label="Save and open">
-          <MenuItem onSelect={open('share')}>Share…</MenuItem>
-          <MenuItem onSelect={open('save-image')}>Save a diagram…</MenuItem>
-          <MenuItem onSelect={open('runs')}>Open a run…</MenuItem>
-          <MenuItem onSelect={open('make-lesson')}>Create a lesson from this run…</MenuItem>
+          <MenuItem onSelect={dialogOpener('share')}>Share…</MenuItem>
+          <MenuItem onSelect={dialogOpener('save-image')}>Save a diagram…</MenuItem>
+          <MenuItem onSelect={dialogOpener('runs')}>Open a run…</MenuItem>
+          <MenuItem onSelect={dialogOpener('make-lesson')}>Create a lesson from this run…</MenuItem>
         </Group>
       </div>
       <hr className="my-1 border-line" />
       {compact && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
-      <MenuItem onSelect={open('palette')} hint="Ctrl K">
+      <MenuItem onSelect={dialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>
       {compact && (
         <>
           <hr className="my-1 border-line" />
           <AppearanceItems />
-          <MenuItem onSelect={open('help')}>Help</MenuItem>
+          <MenuItem onSelect={dialogOpener('help')}>Help</MenuItem>
         </>
       )}
     </Menu>

@@ -19,7 +19,7 @@ export function StatusBanner() {
   const problem = useViewSelector((_, status) => status.problem);
   const unsaved = useViewSelector((_, status) => status.unsaved);
   const noDisks = useViewSelector(({ view }, { executor }) =>
-    executor === 'workers' ? reasonAllCrashed(view) : undefined,
+    executor === 'workers' ? allCrashedReason(view) : undefined,
   );
   const { watching, replacing, takeOver } = usePage();
   if (phase === 'closed' && replacing) return null;
@@ -35,7 +35,7 @@ export function StatusBanner() {
       </ErrorBanner>
     );
   }
-  if (noDisks !== undefined) return <NoDisks reason={noDisks} />;
+  if (noDisks !== undefined) return <NoDisksBanner reason={noDisks} />;
   if (unsaved === undefined && !watching) return null;
   const Icon = unsaved === undefined ? Eye : TriangleAlert;
   return (
@@ -53,7 +53,7 @@ export function StatusBanner() {
 
 const BANNER_CLASS = 'flex flex-wrap items-center gap-x-3 gap-y-1 border-b px-4 py-2';
 
-/** `children` are its buttons. */
+/** A banner with an error message. `children` are its buttons. */
 const ErrorBanner = ({
   title,
   problem,
@@ -71,14 +71,14 @@ const ErrorBanner = ({
 );
 
 /** Returns a crash reason if every node has crashed, otherwise undefined. */
-function reasonAllCrashed(view: ClusterView): string | undefined {
+function allCrashedReason(view: ClusterView): string | undefined {
   const nodes = [...view.nodes.values()];
   if (nodes.length === 0 || nodes.some(({ state }) => state !== 'crashed')) return undefined;
   return nodes.find(({ reason }) => reason !== undefined)?.reason ?? 'reason unknown';
 }
 
 /** Offers the in-process simulation when all nodes have crashed, typically because browser storage is unavailable. */
-function NoDisks({ reason }: { readonly reason: string }) {
+function NoDisksBanner({ reason }: { readonly reason: string }) {
   const lab = useLab();
   const { create } = usePage();
   const runInMemory = () =>

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { findTerms } from './find-terms';
 import { TERMS } from './terms';
 
-const found = (text: string) => findTerms(text).flatMap(({ term }) => (term === undefined ? [] : [term.name]));
+const foundTerms = (text: string) => findTerms(text).flatMap(({ term }) => (term === undefined ? [] : [term.name]));
 
 describe('finding glossary terms in text', () => {
   it('matches each term once, including plurals and variants, and preserves the text', () => {
     const text = 'Siblings: the coordinator merged 2 siblings; their tombstone is purged.';
-    expect(found(text)).toEqual(['sibling', 'coordinator', 'tombstone', 'purge']);
+    expect(foundTerms(text)).toEqual(['sibling', 'coordinator', 'tombstone', 'purge']);
     expect(
       findTerms(text)
         .map((part) => part.text)
@@ -16,13 +16,13 @@ describe('finding glossary terms in text', () => {
   });
 
   it('prefers the longest match and matches single letters only as standalone capitals', () => {
-    expect(found('a sloppy quorum, W=2 of N')).toEqual(['sloppy quorum', 'W', 'N']);
-    expect(found('n1 w r, an ap, hinting, n1:W, token-ring')).toEqual([]);
+    expect(foundTerms('a sloppy quorum, W=2 of N')).toEqual(['sloppy quorum', 'W', 'N']);
+    expect(foundTerms('n1 w r, an ap, hinting, n1:W, token-ring')).toEqual([]);
   });
 
   it('does not link words that have several meanings', () => {
     expect(
-      found('the clock of the primary, 3 levels, a table, a log, a filter, a partition, concurrent clients'),
+      foundTerms('the clock of the primary, 3 levels, a table, a log, a filter, a partition, concurrent clients'),
     ).toEqual([]);
   });
 

@@ -25,7 +25,7 @@ import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { collectWork, enrol, restoreSubmission } from './student-work';
 import { openTextFile, saveTextFile } from './text-files';
 
-function assignmentAt(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
+function parseAssignmentAddress(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
   const link = hash.startsWith(prefix) ? findEnrolment(hash.slice(prefix.length))?.link : hash;
   if (link === undefined)
@@ -40,19 +40,19 @@ function assignmentAt(hash: string): { readonly assignment?: Assignment; readonl
 }
 
 export function AssignmentPage({ hash }: { readonly hash: string }) {
-  const [{ assignment, error }, setOpened] = useState(() => assignmentAt(hash));
+  const [{ assignment, error }, setOpened] = useState(() => parseAssignmentAddress(hash));
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
   useEffect(checkForms, []);
-  const restore = (files: Iterable<File>) =>
+  const restoreFromFile = (files: Iterable<File>) =>
     void openTextFile(files, async (text) => {
       const id = await restoreSubmission(text, assignment);
       window.location.replace(assignmentRoute(id));
-      setOpened(assignmentAt(assignmentRoute(id)));
+      setOpened(parseAssignmentAddress(assignmentRoute(id)));
       setStudent(findEnrolment(id)?.student);
       setEditing(false);
     });
-  const start = (event: FormEvent<HTMLFormElement>): void => {
+  const startAssignment = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     setStudent({ name: String(form.get('name')).trim(), id: String(form.get('student')).trim() });
@@ -60,14 +60,14 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
   };
   const input = { required: true, pattern: '.*\\S.*', maxLength: 200 };
   return (
-    <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restore(files)}>
+    <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restoreFromFile(files)}>
       {error !== undefined && (
         <p role="alert" className="text-warn">
           {error}
         </p>
       )}
       {assignment !== undefined && isEditing && (
-        <form onSubmit={start} className={PANEL_CLASS}>
+        <form onSubmit={startAssignment} className={PANEL_CLASS}>
           <div className="flex flex-wrap gap-3">
             <Field label="Your name">
               {(props) => <Input {...props} {...input} name="name" autoComplete="name" defaultValue={student?.name} />}
@@ -98,7 +98,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
         </>
       )}
       <p className="flex flex-wrap items-center gap-x-3 gap-y-1 text-ink-2">
-        <FileButton label="Restore from a submission" onFiles={restore} />
+        <FileButton label="Restore from a submission" onFiles={restoreFromFile} />
         Continue work that you saved in another browser.
       </p>
     </PageFrame>

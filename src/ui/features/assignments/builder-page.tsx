@@ -17,7 +17,7 @@ import {
 } from '../../../course/assignments/assignment';
 import { getExercise } from '../../../course/content/exercises';
 import { settingsOf } from '../../../course/grading/task';
-import { reveal } from '../../browser/reveal';
+import { revealElement } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { Checkbox, FileButton, Input, Select } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
@@ -32,17 +32,18 @@ import { useVerification } from './use-verification';
 
 const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
 
-const open = (files: Iterable<File>): void => void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
+const openAssignmentFile = (files: Iterable<File>): void =>
+  void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
 
 export function BuilderPage() {
   const draft = useDraft();
   const { title, hints, items } = draft;
   const [isWriting, setWriting] = useState(false);
   return (
-    <PageFrame title="Build an assignment" onDrop={({ files }) => open(files)}>
+    <PageFrame title="Build an assignment" onDrop={({ files }) => openAssignmentFile(files)}>
       <div className="flex flex-wrap gap-2">
         <Button onClick={() => replaceDraft(emptyAssignment(randomId()))}>Start a new assignment</Button>
-        <FileButton label="Open an assignment file" onFiles={open} />
+        <FileButton label="Open an assignment file" onFiles={openAssignmentFile} />
       </div>
       <section className={PANEL_CLASS}>
         <div className="flex flex-wrap gap-3">
@@ -182,12 +183,12 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         </Button>
         {isIncomplete && <p className="text-ink-2">Enter a title and choose at least one lesson or exercise.</p>}
         <p role="alert" className="text-warn">
-          {error !== '' && <span ref={reveal}>{error}</span>}
+          {error !== '' && <span ref={revealElement}>{error}</span>}
         </p>
       </section>
     );
   return (
-    <section ref={reveal} className={PANEL_CLASS}>
+    <section ref={revealElement} className={PANEL_CLASS}>
       <p role="status">
         Give students the link. Keep the file private: it has your recorded solutions, and you need it to{' '}
         <a href={GRADING_ROUTE} className={LINK_CLASS}>

@@ -26,7 +26,7 @@ const MAX_COMMANDS = 500;
 export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void }) {
   const [run, setRun] = useState<Run>();
   const lab = useRuns(({ shown }) => labOf(shown));
-  const choose = (chosen: Run): void => {
+  const chooseRun = (chosen: Run): void => {
     const { commands, sessions = [] } = chosen;
     if (sessions.some((session) => session.commands.length > 0) || beginsWithData(chosen))
       throw new LabError(
@@ -52,13 +52,13 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
             <Button
               look="primary"
               disabled={lab === undefined}
-              onClick={() => lab && void captureRun(lab).then(choose).catch(showError)}
+              onClick={() => lab && void captureRun(lab).then(chooseRun).catch(showError)}
             >
               Use the current run
             </Button>
             <FileButton
               label="Open a run file"
-              onFiles={(files) => void openTextFile(files, (text) => choose(parseRun(text)))}
+              onFiles={(files) => void openTextFile(files, (text) => chooseRun(parseRun(text)))}
             />
             <Button onClick={() => window.location.assign(CLUSTER_ROUTE)}>Go to the cluster</Button>
           </div>
@@ -70,7 +70,7 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
   );
 }
 
-function itemOf(run: Run, form: FormData, actions: readonly Action[]): Item {
+function itemFromForm(run: Run, form: FormData, actions: readonly Action[]): Item {
   const fieldText = (name: string): string => String(form.get(name) ?? '').trim();
   const builtIn = REUSABLE_GOALS.find((name) => name === fieldText('check'));
   const exercise = exerciseFromRun(run, labTime(Number(fieldText('start'))), {
@@ -114,7 +114,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
   const { isBusy, error, verify } = useVerification();
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const item = itemOf(run, new FormData(event.currentTarget), actions);
+    const item = itemFromForm(run, new FormData(event.currentTarget), actions);
     void verify({ ...useDraft.getState(), title: 'Draft', items: [item] }, () => {
       addItem(item);
       onAdded();

@@ -13,7 +13,7 @@ function storedAssignment(id: string): { readonly assignment: Assignment; readon
   return enrolment && { assignment: parseAssignmentLink(enrolment.link), studentId: enrolment.student.id };
 }
 
-function withoutPolicy(link: string): string {
+function withoutHintPolicy(link: string): string {
   const fields = new URLSearchParams(link);
   fields.delete('hide');
   return fields.toString();
@@ -26,12 +26,12 @@ export function assignedTask(task: Task): Task {
   const link = stored?.assignment.items
     .filter((item) => item.kind === 'exercise' || item.kind === 'custom')
     .map((item) => studentTaskLink(stored.assignment, item, stored.studentId))
-    .find((each) => withoutPolicy(each) === withoutPolicy(task.link));
+    .find((each) => withoutHintPolicy(each) === withoutHintPolicy(task.link));
   return link === undefined ? { ...task, exercise: { ...task.exercise, hints: [] } } : requireTask(link);
 }
 
 /** Returns the `hide` parameter for the assignment at this URL fragment. */
-export function hiddenBy(fragment: string): string | null {
+export function hintPolicyFor(fragment: string): string | null {
   const stored = storedAssignment(`#${fragment}`.replace(assignmentRoute(''), ''));
   return stored === undefined ? 'hints' : new URLSearchParams(hintParameter(stored.assignment)).get('hide');
 }

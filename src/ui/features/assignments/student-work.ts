@@ -10,16 +10,16 @@ import {
 } from '../../../course/assignments/assignment';
 import {
   type Answer,
-  answerOf,
   parseSubmission,
+  pickAnswerFields,
   resultOfAnswer,
   type Student,
   type Work,
   workOnItem,
 } from '../../../course/assignments/submission';
 import { countCommands } from '../../../course/grading/attempt';
-import { resultIn } from '../../../course/grading/result-file';
-import { markLesson, useProgress } from '../../state/course-progress';
+import { parseResultFile } from '../../../course/grading/result-file';
+import { markLessonDone, useProgress } from '../../state/course-progress';
 import { findEnrolment, saveEnrolment } from '../../state/enrolments';
 import { readAttempt, readCode, readSolutions, updateCode, writeAttempt, writeSolution } from '../../state/work-store';
 
@@ -45,8 +45,8 @@ async function readItem(assignment: Assignment, item: Item, studentId: string): 
   const link = studentTaskLink(assignment, item, studentId);
   const [attempt, [solution]] = await Promise.all([readAttempt(link), readSolutions(link)]);
   return {
-    solution: solution && answerOf(JSON.parse(solution.result)),
-    attempt: attempt && { ...answerOf(JSON.parse(attempt.exercise)), savedAtMs: attempt.savedAtMs },
+    solution: solution && pickAnswerFields(JSON.parse(solution.result)),
+    attempt: attempt && { ...pickAnswerFields(JSON.parse(attempt.exercise)), savedAtMs: attempt.savedAtMs },
     hints: attempt?.hints,
   };
 }
@@ -79,7 +79,7 @@ export async function restoreSubmission(text: string, open?: Assignment): Promis
   return current.id;
 }
 
-const rulesOf = (item: Item): string => JSON.stringify({ ...item, name: catalogueName(item), points: 0 });
+const rulesFingerprint = (item: Item): string => JSON.stringify({ ...item, name: catalogueName(item), points: 0 });
 
 /** Never replaces a newer attempt or a shorter solution. */
 async function storeWork(
@@ -89,17 +89,17 @@ async function storeWork(
   work: Work,
   savedAtMs: number,
 ): Promise<void> {
-  const unchanged = new Set(from.items.map(rulesOf));
-  for (const item of to.items.filter((each) => unchanged.has(rulesOf(each)))) {
+  const unchanged = new Set(from.items.map(rulesFingerprint));
+  for (const item of to.items.filter((each) => unchanged.has(rulesFingerprint(each)))) {
     const { solution, attempt, hints = 0 } = workOnItem(work, item);
-    if (item.kind === 'lesson' && solution !== undefined) markLesson(catalogueName(item));
+    if (item.kind === 'lesson' && solution !== undefined) markLessonDone(catalogueName(item));
     if (item.kind === 'code') await storeCode(item.name, { solution, attempt, hints });
     if (item.kind === 'lesson' || item.kind === 'code') continue;
     const link = studentTaskLink(to, item, studentId);
     const resultOf = (answer: Answer): string => resultOfAnswer(to, item, studentId, answer);
     if (solution !== undefined) {
       const result = resultOf(solution);
-      await writeSolution(link, { name: item.name, commands: countCommands(resultIn(result).work), result });
+      await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
     }
     const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
     if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)

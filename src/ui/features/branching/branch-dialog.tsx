@@ -8,7 +8,7 @@ import { useActions, useLab, useView } from '../../context/lab-context';
 import type { ConfigInput } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { describeSettingsDiff } from '../../format/settings-summary';
-import { mergeFunctionIn, numberFrom, valuesOf } from '../settings/cluster-form';
+import { mergeFunctionIn, parseNumberField, toFormValues } from '../settings/cluster-form';
 import { MergeFunctionField } from '../settings/merge-function-field';
 import { SettingField } from '../settings/setting-field';
 import { SETTING_GROUPS } from '../settings/settings-catalogue';
@@ -24,14 +24,14 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
   const { config } = useLab();
   const { at } = useView();
   const { branchWith } = useActions();
-  const [values, setValues] = useState(() => valuesOf(config));
+  const [values, setValues] = useState(() => toFormValues(config));
   const [name, setName] = useState('');
   const editable = SETTINGS.filter((setting) => setting.name in values); // datacenters determine N
 
   const changes = Object.fromEntries([
     ...editable.map((setting) => {
       const value = values[setting.name];
-      return [setting.name, setting.kind === 'number' ? numberFrom(value) : value];
+      return [setting.name, setting.kind === 'number' ? parseNumberField(value) : value];
     }),
     ['mergeFunction', mergeFunctionIn(values)],
   ]) as ConfigInput;

@@ -7,8 +7,8 @@ import { LabProvider, useLab, useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { summarizeSettings } from '../../format/settings-summary';
 import { useShownLesson } from '../../state/lesson-player';
-import { differenceOf, firstDifferingResponseAt } from '../../state/run-differences';
-import { comparedRunIds, labOf, nameOf, showRun, useRuns } from '../../state/runs';
+import { compareRuns, firstDifferingResponseAt } from '../../state/run-differences';
+import { comparedRunIds, labOf, runName, showRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
@@ -55,7 +55,7 @@ interface RunColumnProps {
 /** One column of the side-by-side comparison: a run's name, settings, ring and recent operations. */
 function RunColumn({ id, first }: RunColumnProps) {
   const { config } = useLab();
-  const name = useRuns((runs) => nameOf(runs, id));
+  const name = useRuns((runs) => runName(runs, id));
   const isShown = useRuns(({ shown }) => shown === id);
   const { quorum, mode } = summarizeSettings(config);
   return (
@@ -85,9 +85,9 @@ function RunColumn({ id, first }: RunColumnProps) {
 function Divergence({ id, first }: RunColumnProps) {
   useView(); // re-render as the traces grow
   const goTo = useUiStore((ui) => ui.goTo);
-  const name = useRuns((runs) => nameOf(runs, first));
+  const name = useRuns((runs) => runName(runs, first));
   if (id === first) return <p className="text-ink-2">Baseline: the other runs are compared with this one.</p>;
-  const difference = differenceOf(first, id);
+  const difference = compareRuns(first, id);
   if (difference === undefined) return <p className="text-ink-2">Identical to {name} so far.</p>;
   const { at, one, other } = difference;
   const answeredAt = firstDifferingResponseAt(first, id);

@@ -27,7 +27,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const canAct = useCanAct();
   const hasSiblings = !form.blind && known !== undefined && unmergedSiblingCount(known) > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
-  const resolve = () => openDialog('resolve', { selectedKey: form.key });
+  const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
   return (
     <p className={`text-xs break-words ${hasSiblings ? 'text-warn' : 'text-ink-2'}`} data-testid="known">
       <GlossaryText
@@ -40,7 +40,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
       {hasSiblings && (
         <>
           {' · '}
-          <Button look="link" disabled={!canAct} onClick={resolve} data-testid="resolve">
+          <Button look="link" disabled={!canAct} onClick={openResolveDialog} data-testid="resolve">
             Resolve…
           </Button>
         </>

@@ -28,7 +28,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
     isNamedByKey.current ||= byKey; // unmounting the input also fires a blur
     setNaming(undefined);
   };
-  const add = () => {
+  const addAndNameClient = () => {
     addClient();
     setNaming('new');
   };
@@ -53,7 +53,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
               ))}
             </Tabs.List>
             {clients.length < MAX_CLIENTS && !isFirstScreen && (
-              <IconButton icon={Plus} label="Add a client" small onClick={add} />
+              <IconButton icon={Plus} label="Add a client" small onClick={addAndNameClient} />
             )}
             <span className="flex-1" />
             {!isFirstScreen && (

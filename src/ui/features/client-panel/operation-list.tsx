@@ -9,7 +9,7 @@ import { useCanAct } from '../../context/page-context';
 const OperationRow = prefetchedComponent(async () => (await import('./operation-row')).OperationRow);
 
 const MAX_ROWS = 40;
-/** In px. */
+/** The minimum height of a row, in px. */
 const MIN_ROW_HEIGHT = 50;
 /** The row count is rounded up to a multiple of this, so small resizes do not change it. */
 const ROW_BATCH = 8;

@@ -27,9 +27,9 @@ function OperationLine({ request }: { readonly request: RequestView }) {
   const verdict =
     anomaly === undefined ? verdictOf(request) : { text: anomaly.label, tone: ANOMALY_TONES[anomaly.kind] };
   const at = request.answeredAt ?? request.startedAt;
-  const choose = () => select({ selectedRequest: request.request, selectedKey: request.key });
+  const selectRequest = () => select({ selectedRequest: request.request, selectedKey: request.key });
   const { client } = request;
-  const toggle = () => (selected ? select({ selectedRequest: undefined }) : choose());
+  const toggle = () => (selected ? select({ selectedRequest: undefined }) : selectRequest());
   return (
     <li className={`relative -mx-3.5 border-b border-line px-3.5 py-2 last:border-b-0 ${selected ? 'bg-raised' : ''}`}>
       <button
@@ -70,7 +70,7 @@ function OperationLine({ request }: { readonly request: RequestView }) {
           className="relative z-10 font-mono text-xs"
           title="Go to this moment"
           onClick={() => {
-            choose();
+            selectRequest();
             goTo({ at });
             show({ phoneTab: 'ring' }); // this tab shows the history view
           }}
@@ -105,7 +105,7 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
 function OutcomeLine({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
   // Resolve as the client that read the siblings, whose context covers them.
-  const resolve = () => {
+  const openResolveDialog = () => {
     const { clients, client, select, choose } = useUiStore.getState();
     select({ selectedKey: request.key, selectedRequest: request.request });
     choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
@@ -113,7 +113,7 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
   if (request.op !== 'get') {
     if (request.outcome === 'ok' && request.op === 'put' && request.merged === undefined && valuesFound(request) > 1) {
       return (
-        <Button look="link" className="relative z-10 mt-0.5" disabled={!canAct} onClick={resolve}>
+        <Button look="link" className="relative z-10 mt-0.5" disabled={!canAct} onClick={openResolveDialog}>
           Resolve…
         </Button>
       );
@@ -134,7 +134,7 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
         {text}
       </span>
       {(found > 1 || hasDeletion(request)) && request.merged === undefined && (
-        <Button look="link" className="relative z-10" disabled={!canAct} onClick={resolve}>
+        <Button look="link" className="relative z-10" disabled={!canAct} onClick={openResolveDialog}>
           Resolve…
         </Button>
       )}

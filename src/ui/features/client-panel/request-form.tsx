@@ -11,7 +11,7 @@ import { MenuItem } from '../../components/menu-item';
 import { NodeName } from '../../components/node-name';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
-import { nodesIn } from '../../context/nodes';
+import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import type { ParsedValue } from '../../format/values';
@@ -133,7 +133,7 @@ function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (
 function NodeItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
   const lab = useLab();
   const { view } = useView();
-  return nodesIn(view, lab).map((node) => {
+  return nodesInView(view, lab).map((node) => {
     const state = view.nodes.get(node)?.state ?? 'live';
     return (
       <MenuItem

@@ -5,7 +5,7 @@ import { quorumField } from '../../../lab/settings/quorum-queries';
 import { lastResponseOf } from '../../../trace/projections/client-contexts';
 import type { Actions } from '../../actions/actions';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
-import { nodesNow } from '../../context/nodes';
+import { currentNodes } from '../../context/nodes';
 import { parseValueInput } from '../../format/values';
 import { applyEdit, type ClientForm } from '../../state/client-form';
 import { changeForm, useForm } from '../../state/clients';
@@ -19,7 +19,7 @@ export function useClient() {
   const known = useViewSelector(({ view }) => lastResponseOf(view.requests, name, form.key));
   return {
     name,
-    form: hasVia(lab, form) ? form : { ...form, via: 'auto' },
+    form: isViaNodeKnown(lab, form) ? form : { ...form, via: 'auto' },
     known,
     edit: (change: Partial<ClientForm>) => changeForm(name, (before) => applyEdit(before, change)),
     ...clientRequests(lab, actions, name, form),
@@ -27,13 +27,14 @@ export function useClient() {
 }
 
 /** Whether the form's `via` node exists. It may have been chosen in another cluster. */
-const hasVia = (lab: ObservableLab, { via }: ClientForm): boolean => nodesNow(lab).some((node) => node === via);
+const isViaNodeKnown = (lab: ObservableLab, { via }: ClientForm): boolean =>
+  currentNodes(lab).some((node) => node === via);
 
 /** Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. */
 export function clientRequests(lab: ObservableLab, actions: Actions, name: string, form: ClientForm) {
   const { key, blind, quorum } = form;
   const read = parseValueInput(form.text, form.type);
-  const via = hasVia(lab, form) ? { via: form.via } : {};
+  const via = isViaNodeKnown(lab, form) ? { via: form.via } : {};
   const options = { ...via, ...(blind && { blind }), ...quorumField('put', quorum)?.quorum };
   const selectKey = () => useUiStore.getState().select({ selectedKey: key, selectedRequest: undefined });
   return {

@@ -9,7 +9,7 @@ import { Button } from '../../components/button';
 import { Heading } from '../../components/heading';
 import { SegmentedControl } from '../../components/segmented-control';
 import { LabProvider } from '../../context/lab-context';
-import { markExercise } from '../../state/course-progress';
+import { markExerciseSolved } from '../../state/course-progress';
 import { shownRun, useRuns } from '../../state/runs';
 import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../state/ui-store';
 import { isCodeUnsaved, readCode, type StoredCode, updateCode } from '../../state/work-store';
@@ -38,7 +38,7 @@ interface CodingWorkspaceProps {
   readonly dialogs: ReactNode;
 }
 
-function markerOf(result: CheckedCode | undefined) {
+function errorMarker(result: CheckedCode | undefined) {
   const error = result?.examples.find((example) => example.error !== undefined)?.error ?? result?.failure?.call.error;
   return error && { line: error.line, message: error.message };
 }
@@ -46,17 +46,17 @@ function markerOf(result: CheckedCode | undefined) {
 export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: CodingWorkspaceProps) {
   const { code, update, isSaved } = useSavedCode(exercise);
   const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, (passing) => {
-    markExercise(exercise.name, { commands: 0 });
+    markExerciseSolved(exercise.name, { commands: 0 });
     return update({ solution: passing });
   });
   const current = result?.source === code?.source ? result : undefined;
-  const mark = useMemo(() => markerOf(current), [current]);
+  const mark = useMemo(() => errorMarker(current), [current]);
   const shown = useRuns(shownRun);
   const lab = shown?.id === run ? shown?.lab : undefined;
   if (code === undefined) return null;
   const { source, solution } = code;
   const edit = (text: string): void => void update({ source: text });
-  const replace = (text: string): void => {
+  const replaceCode = (text: string): void => {
     edit(text);
     toast('Your code was replaced.', { action: { label: 'Undo', onClick: () => edit(source) } });
   };
@@ -94,11 +94,11 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
                 Hint {code.hints + 1} of {hints.length}
               </Button>
             )}
-            <Button look="link" className="ml-auto" onClick={() => replace(starterCode(exercise))}>
+            <Button look="link" className="ml-auto" onClick={() => replaceCode(starterCode(exercise))}>
               Reset code
             </Button>
             {solution !== undefined && solution !== source && (
-              <Button look="link" onClick={() => replace(solution)}>
+              <Button look="link" onClick={() => replaceCode(solution)}>
                 Restore passing code
               </Button>
             )}

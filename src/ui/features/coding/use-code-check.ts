@@ -15,7 +15,7 @@ export interface CheckedCode extends CodeCheck {
   readonly source: string;
 }
 
-/** By exercise name, so that the result is still there when the student returns to the exercise. */
+/** Results are kept by exercise name, so that they are still there when the student returns to an exercise. */
 const lastResults = new Map<string, CheckedCode>();
 
 export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string) => Promise<void>) {
@@ -42,7 +42,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
   };
   /** The failing run at its wrong call, or the first fault run if there is none. */
   const runOf = ({ source, failure }: CheckedCode) => failure?.run ?? codingRunOf(exercise, source);
-  const open = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
+  const openCheckedRun = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
     setStage('opening');
     await openSharedRun(
       (shared, options) => openRun(shared, { ...options, activity: 'coding', signal, onShow: setRun }),
@@ -65,7 +65,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
       found.examples.every(({ isCorrect }) => isCorrect) &&
       found.failure?.call.error === undefined
     )
-      await open(checked, signal);
+      await openCheckedRun(checked, signal);
   };
   return {
     result,
@@ -73,7 +73,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     stage,
     error,
     check: (source: string) => start((signal) => check(source, signal)),
-    openRun: (checked: CheckedCode) => start((signal) => open(checked, signal)),
+    openRun: (checked: CheckedCode) => start((signal) => openCheckedRun(checked, signal)),
     openInLab: (checked: CheckedCode) => {
       window.location.assign(CLUSTER_ROUTE);
       openSharedRun(openRun, runOf(checked)).catch(showError);

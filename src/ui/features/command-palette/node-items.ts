@@ -1,7 +1,7 @@
 // Command palette items for each node and datacenter.
 
 import type { NodeId } from '../../../base/ids';
-import { nodesNow } from '../../context/nodes';
+import { currentNodes } from '../../context/nodes';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import { hintsHeldBy } from '../../selectors/held-hints';
@@ -11,7 +11,7 @@ import type { PaletteContext, PaletteItem } from './palette-item';
 const MAX_NODES = 64;
 
 export const nodeItems = (context: PaletteContext): readonly PaletteItem[] => [
-  ...nodesNow(context.lab)
+  ...currentNodes(context.lab)
     .slice(0, MAX_NODES)
     .flatMap((node) => [...lifecycleItems(context, node), ...diskItems(context, node), ...ringItems(context, node)]),
   ...datacenterNames(context.lab.config).flatMap((dc) => datacenterItems(context, dc)),
@@ -58,20 +58,20 @@ function lifecycleItems({ view, actions, canAct }: PaletteContext, node: NodeId)
 function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
   const disabled = !canAct;
   const hints = hintsHeldBy(view.hints, node);
-  const show = (choice: Partial<UiState>) =>
+  const showForNode = (choice: Partial<UiState>) =>
     useUiStore.setState({ selectedNode: node, drawer: 'inspector', phoneTab: 'inspect', ...choice });
   return [
     { label: `Wipe the disk of ${node}`, disabled, run: () => void actions.wipeNode(node) },
     { label: `Flip a bit in the log of ${node}`, disabled, run: () => void actions.flipBit(node, 'log') },
     { label: `Export the disk of ${node}`, disabled, run: () => void actions.exportDisk(node) },
-    { label: `Import a disk for ${node}…`, disabled, run: () => show({ inspectorTab: 'storage' }) },
+    { label: `Import a disk for ${node}…`, disabled, run: () => showForNode({ inspectorTab: 'storage' }) },
     ...(hints.length === 0
       ? []
       : [
           {
             label: `Show the ${countText(hints.length, 'hint')} stored on ${node}`,
             words: ['hinted handoff', ...hints.map(({ owner }) => owner)],
-            run: () => show({}),
+            run: () => showForNode({}),
           },
         ]),
   ];

@@ -175,7 +175,7 @@ const isolateRtl = (text: string): string =>
   /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
 const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
 
-const resolve = (selectedKey: string) => openDialog('resolve', { selectedKey });
+const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
 /** Command palette items for the active client and for each key. */
 function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
@@ -200,7 +200,7 @@ function clientItems({ lab, actions, canAct }: PaletteContext): readonly Palette
     },
     { label: `Get ${key} as ${name}`, words: ['read'], disabled, run: () => void get() },
     { label: `Delete ${key} as ${name}`, words: ['remove'], disabled, run: () => void remove() },
-    { label: `Resolve ${key}…`, words: CONFLICT_KEYWORDS, disabled, run: () => resolve(form.key) },
+    { label: `Resolve ${key}…`, words: CONFLICT_KEYWORDS, disabled, run: () => openResolveDialog(form.key) },
     ...clients
       .filter((name) => name !== client)
       .map((name) => ({ label: `Client ${name}`, run: () => activateClient(name) })),
@@ -225,7 +225,7 @@ const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly P
               label: `Resolve the ${count} siblings of ${key}…`,
               words: CONFLICT_KEYWORDS,
               disabled,
-              run: () => resolve(key),
+              run: () => openResolveDialog(key),
             },
           ]),
     ];

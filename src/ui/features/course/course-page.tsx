@@ -13,7 +13,7 @@ import { FileButton } from '../../components/fields';
 import { Logo } from '../../components/logo';
 import {
   importProgress,
-  markExercise,
+  markExerciseSolved,
   serializeProgress,
   syncProgressAcrossTabs,
   useProgress,
@@ -42,10 +42,10 @@ export function CoursePage() {
   // A killed browser can lose the progress in localStorage, but not the solutions.
   useEffect(() => {
     void readSolutions().then((solutions) => {
-      for (const solution of solutions) markExercise(solution.name, solution);
+      for (const solution of solutions) markExerciseSolved(solution.name, solution);
     });
     for (const { name } of CODING_EXERCISES)
-      void readCode(name).then((code) => code?.solution !== undefined && markExercise(name, { commands: 0 }));
+      void readCode(name).then((code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }));
   }, []);
   const done = useProgress((progress) => progress.lessons);
   const exercises = useProgress((progress) => progress.exercises);
@@ -125,7 +125,7 @@ const minutesText = ({ minutes }: Lesson): string => `${minutes} min`;
 
 const AssignDialog = lazyComponent(async () => (await import('../exercises/assign-dialog')).AssignDialog);
 
-const link = (href: string, text: string) => (
+const navLink = (href: string, text: string) => (
   <a key={href} href={href} className="rounded-sm py-1 underline underline-offset-2 hover:text-ink">
     {text}
   </a>
@@ -136,14 +136,14 @@ function AssignmentLinks() {
   const [isAssigning, setAssigning] = useState(false);
   return (
     <nav aria-label="Assignments" className="mt-3 flex flex-wrap items-baseline gap-x-3 text-ink-2">
-      {readEnrolments().map(({ id, title }) => link(assignmentRoute(id), `Assignment: ${title}`))}
+      {readEnrolments().map(({ id, title }) => navLink(assignmentRoute(id), `Assignment: ${title}`))}
       <span className="sm:ml-auto">For teachers:</span>
       <Button look="link" className="py-1 decoration-current" onClick={() => setAssigning(true)}>
         Assign an exercise…
       </Button>
       {isAssigning && <AssignDialog onClose={() => setAssigning(false)} />}
-      {link(BUILDER_ROUTE, 'Build an assignment')}
-      {link(GRADING_ROUTE, 'Grade submissions')}
+      {navLink(BUILDER_ROUTE, 'Build an assignment')}
+      {navLink(GRADING_ROUTE, 'Grade submissions')}
     </nav>
   );
 }
@@ -151,7 +151,7 @@ function AssignmentLinks() {
 /** Shows course progress, with buttons to export and import it as a file. */
 function ProgressFile({ done, of }: { readonly done: number; readonly of: number }) {
   const save = () => saveJson(serializeProgress(useProgress.getState()), 'ringside-progress.json');
-  const open = ([file]: readonly [File, ...File[]]) =>
+  const importFile = ([file]: readonly [File, ...File[]]) =>
     void withErrorToast(async () => importProgress(decodeText(new Uint8Array(await file.arrayBuffer()))));
   return (
     <p className="ml-auto flex gap-3 text-ink-2">
@@ -161,7 +161,7 @@ function ProgressFile({ done, of }: { readonly done: number; readonly of: number
       <Button look="link" onClick={save}>
         Export progress
       </Button>
-      <FileButton look="link" label="Progress file" accept=".json,application/json,text/plain" onFiles={open}>
+      <FileButton look="link" label="Progress file" accept=".json,application/json,text/plain" onFiles={importFile}>
         Import
       </FileButton>
     </p>

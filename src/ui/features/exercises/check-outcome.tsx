@@ -98,12 +98,12 @@ function FindingMessage({
 function SeekLink({ finding: { at, request, node } }: { readonly finding: GoalResult }) {
   const { goTo, select } = useUiStore.getState();
   if (at === undefined) return null;
-  const show = () => {
+  const seekToFinding = () => {
     goTo({ at });
     select({ selectedRequest: request, selectedNode: node });
   };
   return (
-    <Button look="link" onClick={show}>
+    <Button look="link" onClick={seekToFinding}>
       show {clockText(at)}
     </Button>
   );
@@ -116,7 +116,7 @@ interface FailingSeedProps {
 
 function FailingSeed({ miss: { seed, finding }, work }: FailingSeedProps) {
   const { openRun } = usePage();
-  const play = async (): Promise<void> => {
+  const openFailingRun = async (): Promise<void> => {
     const run = runOfWork(work, seed);
     const options = { name: `${run.name}, seed ${seed}`, ...(finding.at === undefined ? {} : { at: finding.at }) };
     if (await openRun(run, options))
@@ -125,7 +125,7 @@ function FailingSeed({ miss: { seed, finding }, work }: FailingSeedProps) {
   return (
     <p>
       With seed {seed}: {finding.says}{' '}
-      <Button look="link" onClick={() => void play().catch(showError)}>
+      <Button look="link" onClick={() => void openFailingRun().catch(showError)}>
         open that run
       </Button>
     </p>

@@ -6,7 +6,7 @@ import { gradeInWorker } from '../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
-import { markExercise } from '../../state/course-progress';
+import { markExerciseSolved } from '../../state/course-progress';
 import { type Check, changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
 import { labOf, whenOpened } from '../../state/runs';
 import { saveSolution } from './saved-work';
@@ -71,9 +71,9 @@ async function checkWork(lab: ObservableLab, open: OpenExercise): Promise<void> 
       signal,
     });
     if (grade === undefined) return;
-    if (isPassed(grade)) await saveSolution({ work, grade }); // on disk before the card says "Solved"
+    if (isPassed(grade)) await saveSolution({ work, grade }); // save before the card says "Solved"
     changeExercise(run, { check: { is: 'graded', finding, grade, work } });
-    if (isPassed(grade)) markExercise(task.exercise.name, { commands: countCommands(work) });
+    if (isPassed(grade)) markExerciseSolved(task.exercise.name, { commands: countCommands(work) });
   } catch (thrown) {
     changeExercise(run, { check: undefined });
     throw thrown;

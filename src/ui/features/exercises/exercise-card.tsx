@@ -20,7 +20,7 @@ import { SubmissionForm } from './submission-form';
 
 export function ExerciseCard() {
   const open = useShownExercise();
-  return open === undefined ? null : <Card open={open} />;
+  return open === undefined ? null : <OpenExerciseCard open={open} />;
 }
 
 interface PartProps {
@@ -28,7 +28,7 @@ interface PartProps {
 }
 
 /** While the user views history, only the header, the goal and the check result are shown. */
-function Card({ open }: PartProps) {
+function OpenExerciseCard({ open }: PartProps) {
   const live = useViewSelector((shown) => shown.live);
   const card = useRef<HTMLElement>(null);
   const { run, isNew } = open;
@@ -46,7 +46,7 @@ function Card({ open }: PartProps) {
       tabIndex={-1}
       className="outline-none min-h-0 space-y-2 overflow-y-auto px-4 py-2.5 max-sm:px-3"
     >
-      <Head open={open} />
+      <CardHeader open={open} />
       <p>
         <span className="font-medium in-[.course-column]:mb-1 in-[.course-column]:block in-[.course-column]:text-[0.9375rem]">
           {open.task.exercise.goal}
@@ -56,13 +56,13 @@ function Card({ open }: PartProps) {
       {live && <Choices open={open} />}
       {live && !isSolved && <Hints open={open} />}
       {open.check !== undefined && <CheckOutcome open={open} check={open.check} isBrief={!live} />}
-      {live && !isSolved && <Buttons open={open} />}
+      {live && !isSolved && <ExerciseButtons open={open} />}
       {live && !isSolved && open.solution !== undefined && <SavedSolution {...open.solution} />}
     </aside>
   );
 }
 
-function Head({ open }: PartProps) {
+function CardHeader({ open }: PartProps) {
   const { task, run, variant, choice, pendingChoice = choice } = open;
   const { title, par } = task.exercise;
   const lab = useLab();
@@ -128,7 +128,7 @@ function Hints({ open: { task, hints } }: PartProps) {
   );
 }
 
-function Buttons({ open }: PartProps) {
+function ExerciseButtons({ open }: PartProps) {
   const { task, run, hints, check } = open;
   const lab = useLab();
   const hasMoreHints = hints < task.exercise.hints.length && !task.hides.includes('hints');

@@ -18,7 +18,7 @@ export async function openExercise(linked: Task): Promise<boolean> {
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
   showRun(open.run);
-  saveWork(lab, open); // into the new history entry
+  saveWork(lab, open); // save into the new history entry
   return true;
 }
 

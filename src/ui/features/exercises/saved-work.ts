@@ -3,7 +3,7 @@
 import { addTime } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';
 import { countCommands, type StudentWork } from '../../../course/grading/attempt';
-import { type Result, resultIn, resultText } from '../../../course/grading/result-file';
+import { parseResultFile, type Result, resultText } from '../../../course/grading/result-file';
 import type { Task } from '../../../course/grading/task';
 import { toast } from '../../browser/toast';
 import type { Solution } from '../../state/exercise-state';
@@ -31,7 +31,7 @@ export function saveAttempt(work: StudentWork, hints: number): void {
   if (window.location.hash === `#${work.task.link}`) window.history.replaceState(attempt, '');
 }
 
-/** The newer of the stored attempt and the one in the history entry. */
+/** Returns the newer of the stored attempt and the one in the browser's history entry. */
 export async function loadAttempt(
   task: Task,
 ): Promise<{ readonly work: StudentWork; readonly hints: number } | undefined> {
@@ -60,7 +60,7 @@ export async function loadSolution(task: Task): Promise<Solution | undefined> {
 
 function parseResult(text: string): Result | undefined {
   try {
-    return resultIn(text);
+    return parseResultFile(text);
   } catch (thrown) {
     toast.error(`Your saved work on this exercise could not be read. ${thrownMessage(thrown)}`);
     return undefined;

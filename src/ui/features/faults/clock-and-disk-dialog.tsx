@@ -55,7 +55,7 @@ function DiskPart({ node }: { readonly node: NodeId }) {
       title="Disk"
       labels={['Latency from (ms)', 'to (ms)']}
       now={[disk.minMs, disk.maxMs]}
-      verb="Set the disk"
+      verb="Set the disk latency"
       onSet={(minMs, maxMs) => void setDisk(node, { minMs, maxMs })}
       choices={[{ name: 'Use cluster default', numbers: [config.disk.minMs, config.disk.maxMs] }]}
     />
@@ -78,7 +78,7 @@ function NumberPairForm({ title, labels, now, verb, onSet, choices }: NumberPair
   const canAct = useCanAct();
   const [one, setOne] = useState(String(now[0]));
   const [other, setOther] = useState(String(now[1]));
-  const set = (...numbers: Pair) => {
+  const applyNumbers = (...numbers: Pair) => {
     setOne(String(numbers[0]));
     setOther(String(numbers[1]));
     onSet(...numbers);
@@ -96,14 +96,14 @@ function NumberPairForm({ title, labels, now, verb, onSet, choices }: NumberPair
         <Button
           look="primary"
           disabled={!canAct || !isNumber(one) || !isNumber(other)}
-          onClick={() => set(Number(one), Number(other))}
+          onClick={() => applyNumbers(Number(one), Number(other))}
         >
           {verb}
         </Button>
       </div>
       <div className="flex flex-wrap gap-1.5">
         {choices.map(({ name, numbers }) => (
-          <Button key={name} size="small" disabled={!canAct} onClick={() => set(...numbers)}>
+          <Button key={name} size="small" disabled={!canAct} onClick={() => applyNumbers(...numbers)}>
             {name}
           </Button>
         ))}

@@ -24,10 +24,10 @@ function useDroppedFile(): boolean {
       event.preventDefault(); // otherwise the browser navigates to the file
       setOver(true);
     };
-    const leave = (event: DragEvent): void => {
+    const onDragLeave = (event: DragEvent): void => {
       if (event.relatedTarget === null) setOver(false);
     };
-    const drop = (event: DragEvent): void => {
+    const onDrop = (event: DragEvent): void => {
       setOver(false);
       const dropped = event.dataTransfer === null ? [] : getDroppedItems(event.dataTransfer);
       if (dropped.length === 0) return;
@@ -37,8 +37,8 @@ function useDroppedFile(): boolean {
     const listening = new AbortController();
     const { signal } = listening;
     window.addEventListener('dragover', onDragOver, { signal });
-    window.addEventListener('dragleave', leave, { signal });
-    window.addEventListener('drop', drop, { signal });
+    window.addEventListener('dragleave', onDragLeave, { signal });
+    window.addEventListener('drop', onDrop, { signal });
     return () => listening.abort();
   }, [openRun]);
   return isOver;

@@ -74,7 +74,7 @@ function OpenedFile({ file, onClose }: { readonly file: SelectedFile; readonly o
     return <DataPreview name={name} format={opened.format} onClose={onClose} />;
   if ('is' in opened)
     return <HistoryDialog name={name} file={opened.history} isCheckable={opened.isCheckable} onClose={onClose} />;
-  const choose = (chosen: string): void => {
+  const chooseEncoding = (chosen: string): void => {
     setEncoding(chosen);
     void reopenFile(file, { encoding: chosen }, openRun);
   };
@@ -88,7 +88,12 @@ function OpenedFile({ file, onClose }: { readonly file: SelectedFile; readonly o
       )}
       {opened.asksEncoding && (
         <Labelled label="Encoding" className="mt-3 block">
-          <Select value={encoding} options={Object.entries(ENCODINGS)} onChange={choose} className="h-8 max-w-80">
+          <Select
+            value={encoding}
+            options={Object.entries(ENCODINGS)}
+            onChange={chooseEncoding}
+            className="h-8 max-w-80"
+          >
             <option value="" disabled>
               Choose an encoding…
             </option>

@@ -20,7 +20,7 @@ import { type SelectedFile, useSelectedFile } from './selected-file';
 
 export async function openFiles(dropped: DroppedItems, openRun: Page['openRun']): Promise<void> {
   const [{ name } = { name: '' }] = dropped;
-  await withErrorToast(name, async () => open(name, await contentOf(dropped), openRun));
+  await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped), openRun));
 }
 
 /** Opens a file again with the encoding or format that the user selected. */
@@ -29,7 +29,7 @@ export async function reopenFile(
   change: OpenOptions,
   openRun: Page['openRun'],
 ): Promise<void> {
-  await withErrorToast(name, () => open(name, content, openRun, { ...options, ...change }));
+  await withErrorToast(name, () => openContent(name, content, openRun, { ...options, ...change }));
 }
 
 async function withErrorToast(name: string, work: () => Promise<void>): Promise<void> {
@@ -46,7 +46,7 @@ function showInDialog(file: SelectedFile): void {
   openDialog('data');
 }
 
-async function contentOf(dropped: DroppedItems): Promise<FileContent> {
+async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
   const [only, second] = dropped;
   if (only instanceof File && second === undefined) {
     checkSize(only.size);
@@ -59,7 +59,7 @@ async function contentOf(dropped: DroppedItems): Promise<FileContent> {
 }
 
 /** `options` is undefined the first time a file is opened. */
-async function open(
+async function openContent(
   name: string,
   content: FileContent,
   openRun: Page['openRun'],
@@ -70,12 +70,12 @@ async function open(
     return { problem: thrown.message.replace(/\.$/, ''), asksEncoding: thrown.code === 'bad-encoding' };
   });
   if ('problem' in opened || opened.is === 'data' || opened.is === 'history') {
-    const show = (): void => showInDialog({ name, content, options: options ?? {}, opened });
+    const showFile = (): void => showInDialog({ name, content, options: options ?? {}, opened });
     if ('problem' in opened && !opened.asksEncoding && options === undefined)
       toast.error(`“${name}” cannot be opened: ${opened.problem}.`, {
-        action: content instanceof Uint8Array && { label: 'Choose format', onClick: show },
+        action: content instanceof Uint8Array && { label: 'Choose format', onClick: showFile },
       });
-    else show();
+    else showFile();
     return;
   }
   closeFiles();

@@ -14,7 +14,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   const { assignment, students, files } = gradebook;
   const skipped = files.filter(({ status }) => status !== 'graded');
   // Without a BOM, spreadsheets guess the wrong encoding.
-  const save = (table: string, name: string): void =>
+  const saveCsv = (table: string, name: string): void =>
     saveTextFile(`\ufeff${table}`, `${assignment.title} ${name}`, 'csv');
   return (
     <>
@@ -33,7 +33,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
       <section aria-label="Students" className={PANEL_CLASS}>
         <div className="flex flex-wrap items-center justify-between gap-2">
           <h2 className={HEADING_CLASS}>Students: {students.length}</h2>
-          <Button onClick={() => save(gradesCsv(gradebook), 'grades')}>Save points and feedback</Button>
+          <Button onClick={() => saveCsv(gradesCsv(gradebook), 'grades')}>Save points and feedback</Button>
         </div>
         <div className="divide-y divide-line border-t border-line">
           {students.map((student) => (
@@ -46,7 +46,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
           <h2 className={HEADING_CLASS}>
             Graded {files.length - skipped.length} of {files.length} files
           </h2>
-          <Button onClick={() => save(filesCsv(gradebook), 'files')}>Save file list</Button>
+          <Button onClick={() => saveCsv(filesCsv(gradebook), 'files')}>Save file list</Button>
         </div>
         <p className="whitespace-pre-line text-ink-2 empty:hidden">
           {skipped.map(({ path, status, note }) => `${path} (${status}): ${note}`).join('\n')}

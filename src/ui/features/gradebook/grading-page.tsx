@@ -74,7 +74,7 @@ interface SheetPanelProps {
   readonly gradebook: Gradebook;
 }
 
-function tryFill(
+function tryFillSheet(
   sheet: Sheet,
   gradebook: Gradebook,
   chosen: string | undefined,
@@ -90,7 +90,7 @@ function tryFill(
 /** Fills in the teacher's grade sheet and explains the rows that were left out. */
 function SheetPanel({ name, content, gradebook }: SheetPanelProps) {
   const [chosen, setChosen] = useState<string>();
-  const { text, filled, notes, heading } = tryFill(content, gradebook, chosen);
+  const { text, filled, notes, heading } = tryFillSheet(content, gradebook, chosen);
   return (
     <section aria-label="Grade sheet" className={PANEL_CLASS}>
       <h2 className={HEADING_CLASS}>

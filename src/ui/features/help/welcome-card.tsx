@@ -47,7 +47,7 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
               {use.label}
             </Button>
           ) : (
-            <UseButton key={use.label} {...use} />
+            <UseCaseButton key={use.label} {...use} />
           ),
         )}
       </div>
@@ -73,7 +73,7 @@ interface Use {
   readonly open: () => void;
 }
 
-function UseButton({ icon: Icon, label, detail, open }: Use) {
+function UseCaseButton({ icon: Icon, label, detail, open }: Use) {
   return (
     <button
       type="button"

@@ -2,9 +2,9 @@
 import { getOrInsert } from '../../../base/collections';
 
 export interface HexColour {
-  /** `#rrggbb` */
+  /** The colour as `#rrggbb`. */
   readonly hex: string;
-  /** 0 to 1. */
+  /** The opacity, from 0 to 1. */
   readonly alpha: number;
 }
 

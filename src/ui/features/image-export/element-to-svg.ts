@@ -95,7 +95,7 @@ class DomConverter {
     this.drawBox(box, style, into);
     for (const child of element.childNodes) {
       if (child instanceof Element) this.convertElement(child, into);
-      else if (child instanceof Text) this.write(child, element, style, into);
+      else if (child instanceof Text) this.drawText(child, element, style, into);
     }
   }
 
@@ -127,7 +127,7 @@ class DomConverter {
     );
   }
 
-  private write(node: Text, parent: Element, style: CSSStyleDeclaration, into: SVGElement): void {
+  private drawText(node: Text, parent: Element, style: CSSStyleDeclaration, into: SVGElement): void {
     const { hex, alpha } = toHexColour(style.color);
     for (const line of linesOf(node, parent, style)) {
       const written = svgElement('text', {
@@ -203,7 +203,7 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
     setPaint(clone, 'stroke', style.stroke, style.strokeOpacity);
     for (const property of COPIED) {
       const value = style.getPropertyValue(property);
-      if (isTextual(property) && !element.matches('text,tspan')) continue;
+      if (isTextProperty(property) && !element.matches('text,tspan')) continue;
       const name = property === 'text-decoration-line' ? 'text-decoration' : property;
       if (
         value === '' ||
@@ -220,7 +220,7 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
   return copy;
 }
 
-const isTextual = (property: string): boolean => /^(font|text|letter)-/.test(property);
+const isTextProperty = (property: string): boolean => /^(font|text|letter)-/.test(property);
 
 function setPaint(element: Element, what: 'fill' | 'stroke', value: string, opacity: string): void {
   if (value === 'none' || value.startsWith('url(')) {

@@ -110,13 +110,13 @@ export class SvgContext implements Style {
   }
 
   fill(): void {
-    this.add('path', { d: this.path, ...this.paintAttributes('fill', this.fillStyle) });
+    this.addElement('path', { d: this.path, ...this.paintAttributes('fill', this.fillStyle) });
   }
   stroke(): void {
-    this.add('path', { d: this.path, fill: 'none', ...this.strokeAttributes() });
+    this.addElement('path', { d: this.path, fill: 'none', ...this.strokeAttributes() });
   }
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.add('rect', {
+    this.addElement('rect', {
       x: round(x),
       y: round(y),
       width: round(width),
@@ -125,10 +125,10 @@ export class SvgContext implements Style {
     });
   }
   fillText(text: string, x: number, y: number): void {
-    this.write(text, x, y, this.paintAttributes('fill', this.fillStyle));
+    this.addText(text, x, y, this.paintAttributes('fill', this.fillStyle));
   }
   strokeText(text: string, x: number, y: number): void {
-    this.write(text, x, y, { fill: 'none', ...this.strokeAttributes() });
+    this.addText(text, x, y, { fill: 'none', ...this.strokeAttributes() });
   }
   measureText(text: string): { readonly width: number } {
     if (this.measuring === null) return { width: 0 };
@@ -136,13 +136,13 @@ export class SvgContext implements Style {
     return this.measuring.measureText(text);
   }
 
-  private write(text: string, x: number, y: number, ink: Readonly<Record<string, string | number>>): void {
+  private addText(text: string, x: number, y: number, ink: Readonly<Record<string, string | number>>): void {
     const {
       weight = '400',
       size = '10px',
       family = 'sans-serif',
     } = /^(?:(?<weight>\w+) )?(?<size>[\d.]+px) (?<family>.+)$/.exec(this.font)?.groups ?? {};
-    const written = this.add('text', {
+    const written = this.addElement('text', {
       x: round(x),
       y: round(y),
       dy: BASELINES[this.textBaseline] ?? '0',
@@ -171,7 +171,7 @@ export class SvgContext implements Style {
     return { [what]: hex, ...(opacity < 1 ? { [`${what}-opacity`]: round(opacity) } : {}) };
   }
 
-  private add(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  private addElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
     const element = svgElement(name, attributes);
     this.group.append(element);
     return element;

@@ -17,12 +17,12 @@ const VIEW_TABS = ['versions', 'gossip', 'merkle', 'storage'] as const;
 export function InspectorPanel() {
   const tab = useUiStore((ui) => ui.inspectorTab);
   const choose = useUiStore((ui) => ui.choose);
-  const open = (value: string) => {
+  const selectTab = (value: string) => {
     const inspectorTab = parseInspectorTab(value);
     if (inspectorTab !== undefined) choose({ inspectorTab });
   };
   return (
-    <Tabs.Root value={tab} onValueChange={open} className="flex h-full flex-col bg-panel">
+    <Tabs.Root value={tab} onValueChange={selectTab} className="flex h-full flex-col bg-panel">
       <Tabs.List aria-label="Inspector" className="flex shrink-0 flex-wrap gap-0.5 px-2.5 pt-2.5">
         {INSPECTOR_TABS.map((value) => (
           <Tabs.Trigger

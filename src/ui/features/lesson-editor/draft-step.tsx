@@ -67,7 +67,7 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
         <DraftQuestion ask={ask} onChange={(next) => change({ ask: next })} onRemove={removeQuestion} />
       )}
       <TextArea
-        aria-label={`What step ${place + 1} says`}
+        aria-label={`Text of step ${place + 1}`}
         value={say}
         rows={2}
         onChange={(typed) => change({ say: typed })}

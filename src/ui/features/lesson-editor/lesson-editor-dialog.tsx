@@ -45,7 +45,7 @@ function DraftLoader({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-const textOf = (draft: LessonFile): string => `${JSON.stringify(draft, undefined, 2)}\n`;
+const draftFileText = (draft: LessonFile): string => `${JSON.stringify(draft, undefined, 2)}\n`;
 
 function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClose: () => void }) {
   const field = (label: string, name: 'title' | 'about' | 'try') => (
@@ -59,9 +59,9 @@ function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClo
   );
   const preview = () => {
     onClose();
-    startLesson(textOf(draft)).catch(showError);
+    startLesson(draftFileText(draft)).catch(showError);
   };
-  const save = () => saveJson(textOf(draft), `${toFileName(draft.title, 'lesson')}.json`);
+  const save = () => saveJson(draftFileText(draft), `${toFileName(draft.title, 'lesson')}.json`);
   return (
     <DialogFrame
       title="Create a lesson from this run"

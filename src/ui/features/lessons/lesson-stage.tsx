@@ -5,7 +5,7 @@ import { LabProvider, useLab, useViewSelector } from '../../context/lab-context'
 import { summarizeSettings } from '../../format/settings-summary';
 import { type ActiveLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
-import { labOf, nameOf, useRuns } from '../../state/runs';
+import { labOf, runName, useRuns } from '../../state/runs';
 import { LabelScale } from '../../views/common/use-theme';
 import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
@@ -93,7 +93,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
 }
 
 function ClusterTitle({ id }: { readonly id: string }) {
-  const name = useRuns((runs) => nameOf(runs, id));
+  const name = useRuns((runs) => runName(runs, id));
   const { quorum } = summarizeSettings(useLab().config);
   return (
     <h2 className="shrink-0 truncate px-3.5 pt-2 text-base font-semibold">

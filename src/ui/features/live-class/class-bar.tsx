@@ -7,7 +7,7 @@ import { answerLetter } from '../../../course/lessons/lesson-text';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
-import { nodesNow } from '../../context/nodes';
+import { currentNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { countText } from '../../format/numbers';
 import { summarizeKey } from '../../selectors/key-summary';
@@ -27,7 +27,7 @@ export function ClassBar() {
   if (live === undefined) return null;
   const { teacher } = live;
   const { room, state, status, problem, students } = teacher;
-  if (typeof status === 'object') return <Closed reason={status.closed} />;
+  if (typeof status === 'object') return <ClosedClassBar reason={status.closed} />;
   if (room === undefined || state === undefined) {
     return (
       <Bar>
@@ -94,7 +94,7 @@ function ClassDialog({ live, dialog }: { readonly live: LiveClass; readonly dial
   return dialog === 'end' ? <EndClassDialog live={live} onClose={close} /> : null;
 }
 
-function Closed({ reason }: { readonly reason: Rejection }) {
+function ClosedClassBar({ reason }: { readonly reason: Rejection }) {
   return (
     <Bar>
       <p role="alert" className="flex-1">
@@ -156,7 +156,7 @@ function OpenCart({ live }: { readonly live: LiveClass }) {
   const siblings = useViewSelector(({ view }) => summarizeKey(view, CART_KEY).siblings.length);
   const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
   const sides = state?.activity.kind === 'cart' ? state.activity.sides : [];
-  const nodes = nodesNow(lab);
+  const nodes = currentNodes(lab);
   const heal = async () => {
     setHealing(true);
     await freezeAndDrain(live)

@@ -44,7 +44,7 @@ export function openClass(key?: string): void {
     { secret: classSecret(), key },
     { onChange: scheduleRefresh, onParticipant: (student) => requests.offer(student) },
   );
-  const followTimer = setInterval(() => follow(teacher), FOLLOW_MS);
+  const followTimer = setInterval(() => syncLessonActivity(teacher), FOLLOW_MS);
   stop = () => {
     isStopped = true;
     teacher.close();
@@ -57,7 +57,7 @@ export function openClass(key?: string): void {
 }
 
 /** Publishes the current lesson step, or the cluster's current sides. */
-function follow(teacher: TeacherClient): void {
+function syncLessonActivity(teacher: TeacherClient): void {
   const { state, status } = teacher;
   const lesson = shownLesson();
   if (state === undefined || status !== 'connected') return;

@@ -15,7 +15,7 @@ export function lessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Ac
     steps: story.steps.length,
     text: narration,
     name: hash === lessonRoute(story.name) ? story.name : undefined,
-    poll: pollOf(lesson, teacher),
+    poll: buildPoll(lesson, teacher),
   };
 }
 
@@ -27,7 +27,7 @@ export function publishedPoll({ story, step }: ActiveLesson, { state }: TeacherC
 }
 
 /** A poll opens only before its step plays, and closes when it does. */
-function pollOf(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefined {
+function buildPoll(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefined {
   const { ask } = lesson.story.steps[lesson.step] ?? {};
   const poll = publishedPoll(lesson, teacher);
   if (ask === undefined) return undefined;

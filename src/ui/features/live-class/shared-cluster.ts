@@ -1,4 +1,4 @@
-// Lends the page's main cluster to the class: students' requests, and the split and heal of the room.
+// Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 import type { RequestResult } from '../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../classroom/client/shared-cart';
 import { CART_KEY, seatOf } from '../../../classroom/wire/cart';
@@ -6,7 +6,7 @@ import type { Participant } from '../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../classroom/wire/schemas';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { nodesNow } from '../../context/nodes';
+import { currentNodes } from '../../context/nodes';
 import { isResponsive } from '../../selectors/node-conditions';
 import { leaveLesson } from '../../state/lesson-player';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '../../state/runs';
@@ -25,7 +25,7 @@ const MAX_NODES_PER_SIDE = 16;
  */
 function sidesOf(lab: ObservableLab): Side[] {
   const view = lab.trace.latest();
-  const all = nodesNow(lab);
+  const all = currentNodes(lab);
   const sides = partitionSides(all, view);
   const groups = sides.length === 0 ? [{ name: 'Cluster', nodes: all }] : sides;
   const homes = preferenceListOf(lab.config, CART_KEY, view.ring.changes);

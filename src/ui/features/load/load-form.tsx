@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { LoadOptions } from '../../../lab/api/load-options';
 import type { QuorumOptions } from '../../../trace/events/event';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { Checkbox, Input, Labelled, Select } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
@@ -11,7 +11,7 @@ import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 
-const change = (part: Partial<LoadFormState>): void => useLoadForm.setState(part);
+const updateForm = (part: Partial<LoadFormState>): void => useLoadForm.setState(part);
 
 interface LoadFormProps {
   /** Collapses the form to its buttons, to make room for the last report. */
@@ -36,9 +36,9 @@ export function LoadForm({ isShort, onMore, onStart }: LoadFormProps) {
         onStart();
       }}
     >
-      {!isShort && <Fields choice={choice} nodes={nodes} via={via} />}
+      {!isShort && <LoadFields choice={choice} nodes={nodes} via={via} />}
       <div className="flex items-center gap-3">
-        <Button type="submit" look="primary" disabled={!canAct} onClick={singleClick()}>
+        <Button type="submit" look="primary" disabled={!canAct} onClick={ignoreDoubleClick()}>
           Start
         </Button>
         {isShort && (
@@ -57,7 +57,7 @@ interface FieldsProps {
   readonly via: string;
 }
 
-const Fields = ({ choice, nodes, via }: FieldsProps) => (
+const LoadFields = ({ choice, nodes, via }: FieldsProps) => (
   <>
     <p className="text-xs text-ink-2">
       Simulated clients send reads and writes. The load is part of the run, so a shared link or file replays it.
@@ -79,7 +79,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
             title: 'Open loop: a fixed request rate, regardless of response time',
           },
         ]}
-        onChange={(pace) => change({ pace })}
+        onChange={(pace) => updateForm({ pace })}
       />
       <NumberField label="Lab seconds" name="seconds" />
     </div>
@@ -98,7 +98,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
               'Zipf distribution: the second key is requested half as often as the first, the third a third as often, and so on',
           },
         ]}
-        onChange={(skew) => change({ skew })}
+        onChange={(skew) => updateForm({ skew })}
       />
     </div>
     <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
@@ -107,7 +107,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
         <Select
           value={via}
           options={[['', 'all nodes'], ...nodes]}
-          onChange={(node) => change({ via: node })}
+          onChange={(node) => updateForm({ via: node })}
           className="h-7.5 max-w-32"
         />
       </Labelled>
@@ -115,7 +115,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
         className="h-7.5 gap-2 *:size-4"
         title="Write without reading first, so that puts carry no causal context"
         checked={choice.blind}
-        onChange={(blind) => change({ blind })}
+        onChange={(blind) => updateForm({ blind })}
       >
         blind writes
       </Checkbox>
@@ -130,7 +130,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
           { value: 'some', label: '1 in 100' },
           { value: 'counts', label: 'metrics only' },
         ]}
-        onChange={(trace) => change({ trace })}
+        onChange={(trace) => updateForm({ trace })}
       />
       {choice.trace !== 'all' && (
         <p className="mt-1 text-xs text-ink-2">
@@ -138,7 +138,7 @@ const Fields = ({ choice, nodes, via }: FieldsProps) => (
         </p>
       )}
     </div>
-    <QuorumDisclosure quorum={choice.quorum} onChange={(quorum) => change({ quorum })} />
+    <QuorumDisclosure quorum={choice.quorum} onChange={(quorum) => updateForm({ quorum })} />
   </>
 );
 
@@ -153,7 +153,7 @@ function NumberField({ label, name }: { readonly label: string; readonly name: N
         step="any"
         min={0}
         value={value}
-        onChange={(typed) => change({ [name]: typed })}
+        onChange={(typed) => updateForm({ [name]: typed })}
         className="h-7.5 max-w-20"
       />
     </Labelled>

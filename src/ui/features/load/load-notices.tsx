@@ -1,7 +1,7 @@
 // Notices about a running load that appear with the stage.
 import { useEffect, useState } from 'react';
 import { isLoadRunning } from '../../../trace/projections/loads';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -17,10 +17,10 @@ export function SlowLoadNotice() {
     ({ view }, { executor, transport }) =>
       executor === 'workers' && transport === 'playing' && [...view.loads.all.values()].some(isLoadRunning),
   );
-  return useCanAct() && isLoading ? <Notice /> : null;
+  return useCanAct() && isLoading ? <SlowLoadNoticeBody /> : null;
 }
 
-function Notice() {
+function SlowLoadNoticeBody() {
   const lab = useLab();
   const { continueAsSimulation } = useActions();
   const [share, setShare] = useState(1);
@@ -45,7 +45,7 @@ function Notice() {
         The load is falling behind, because the workers wait for IndexedDB. A Simulation produces the same trace in
         memory.
       </p>
-      <Button onClick={singleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
+      <Button onClick={ignoreDoubleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
     </aside>
   );
 }

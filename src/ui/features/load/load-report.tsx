@@ -77,9 +77,9 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
             </tr>
           </thead>
           <tbody className="font-mono leading-5">
-            <Row name="total" figures={result} />
+            <FiguresRow name="total" figures={result} />
             {Object.entries(result.nodes).map(([node, figures]) => (
-              <Row key={node} name={<NodeName node={node} />} figures={figures} />
+              <FiguresRow key={node} name={<NodeName node={node} />} figures={figures} />
             ))}
           </tbody>
         </table>
@@ -107,7 +107,7 @@ const Figure = ({ name, value }: { readonly name: string; readonly value: string
   </div>
 );
 
-function Row({ name, figures }: { readonly name: React.ReactNode; readonly figures: LoadFigures }) {
+function FiguresRow({ name, figures }: { readonly name: React.ReactNode; readonly figures: LoadFigures }) {
   const { perSecond, p50Ms, p99Ms, refused, staleReads, siblings } = figures;
   return (
     <tr className="*:pl-1.5">
@@ -131,7 +131,7 @@ function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: L
   const until = countedUntil(load, at);
   const spans = load.recent
     .filter(({ to }) => to > until - MAX_BARS * SPAN_US)
-    .map((span) => ({ span, ...sumOf(span) }));
+    .map((span) => ({ span, ...responseTotals(span) }));
   const peak = Math.max(1, ...spans.map(({ ok, not }) => ok + not));
   const barHeight = (count: number) => (HEIGHT * count) / peak;
   return (
@@ -155,7 +155,7 @@ function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: L
   );
 }
 
-const sumOf = ({ nodes }: LoadSpan) =>
+const responseTotals = ({ nodes }: LoadSpan) =>
   nodes.reduce(
     (sum, { ok, refused, unknown, lost }) => ({ ok: sum.ok + ok, not: sum.not + refused + unknown + lost }),
     { ok: 0, not: 0 },

@@ -1,7 +1,7 @@
 // Inspector tab for generating load and viewing its metrics, all of which are derived from the trace.
 import { useState } from 'react';
 import { isLoadRunning } from '../../../trace/projections/loads';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { useActions, useStatus, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -22,7 +22,7 @@ export function LoadTab() {
     <div className="space-y-4 px-3.5 pt-3 pb-4">
       {isRunning ? (
         <div className="flex items-center gap-3">
-          <Button look="primary" disabled={!canAct} onClick={singleClick(() => void stopLoad())}>
+          <Button look="primary" disabled={!canAct} onClick={ignoreDoubleClick(() => void stopLoad())}>
             Stop
           </Button>
           {transport === 'paused' && <p className="text-ink-2">The lab is paused. Press Play to continue the load.</p>}

@@ -81,7 +81,7 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
             </select>
           </label>
         )}
-        <MovesLine fields={fields} replaces={replaces} />
+        <KeyMovementLine fields={fields} replaces={replaces} />
       </form>
     </DialogFrame>
   );
@@ -158,7 +158,7 @@ function NodeFieldGrid({ fields, onChange }: NodeFieldGridProps) {
 }
 
 /** Shows the share of keys that would move. Renders nothing if the node name is already in use. */
-function MovesLine({ fields, replaces }: { readonly fields: Fields; readonly replaces: NodeId | undefined }) {
+function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readonly replaces: NodeId | undefined }) {
   const { config } = useLab();
   const { view } = useView();
   const { changes, members } = view.ring;

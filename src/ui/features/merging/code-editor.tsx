@@ -7,7 +7,7 @@ import { basicSetup, EditorView } from 'codemirror';
 import { useEffect, useRef } from 'react';
 
 export interface ErrorMarker {
-  /** 1-based. Errors without a line are shown outside the editor. */
+  /** The line to mark, from 1. Errors without a line are shown outside the editor. */
   readonly line: number | undefined;
   readonly message: string;
 }

@@ -11,7 +11,7 @@ export interface ConflictForm {
   readonly base: string;
   readonly siblings: readonly string[];
   readonly model: string;
-  /** Undefined while the function follows the model's template. */
+  /** The merge function's source. Undefined while it is generated from the model's template. */
   readonly code: string | undefined;
   /** How the last import was interpreted. */
   readonly note: string;
@@ -26,7 +26,7 @@ export const useConflictForm = create<ConflictForm>()(() => ({
   note: '',
 }));
 
-/** Typed in place of a sibling's JSON. */
+/** The word that the user types in place of a deleted sibling's JSON. */
 const DELETED = 'deleted';
 
 const valueFields = (base: unknown, siblings: readonly unknown[]) => ({
@@ -34,7 +34,7 @@ const valueFields = (base: unknown, siblings: readonly unknown[]) => ({
   siblings: siblings.map((sibling) => JSON.stringify(sibling) ?? DELETED),
 });
 
-export const formOf = ({ base, siblings, model, mergeFunction }: ConflictExample): ConflictForm => ({
+export const formFromExample = ({ base, siblings, model, mergeFunction }: ConflictExample): ConflictForm => ({
   ...valueFields(base, siblings),
   model: Object.keys(model).length === 0 ? '' : JSON.stringify(model, undefined, 2),
   code: mergeFunction || undefined,
@@ -77,7 +77,7 @@ export function importConflict(text: string): Partial<ConflictForm> | undefined 
       'siblings' in file &&
       ('base' in file || 'mergeFunction' in file || Object.keys(file).length === 1)
     )
-      return formOf(parseMergeCheck({ mergeFunction: '', ...file }));
+      return formFromExample(parseMergeCheck({ mergeFunction: '', ...file }));
   }
   const file = detectDatabaseExport(text);
   if (file === undefined) return undefined;

@@ -36,7 +36,7 @@ export function ConflictGraph({
 }: ConflictGraphProps) {
   const shown = droppedFirst(places, MAX_PLACES);
   const edits = places.flatMap((place) => place.edits);
-  const count = (outcome: EditOutcome) => edits.filter((edit) => edit.outcome === outcome).length;
+  const countOutcome = (outcome: EditOutcome) => edits.filter((edit) => edit.outcome === outcome).length;
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
   const names = siblings.map((_, i) => siblingName(i, signature));
   const renderEdges = (isFork: boolean) => (
@@ -61,8 +61,8 @@ export function ConflictGraph({
         {countOf(edits.length, 'edit')}
         {noResult === undefined && edits.length > 0 && (
           <>
-            : {count('kept')} kept, {count('combined')} combined,{' '}
-            <span className={count('dropped') > 0 ? 'text-bad' : ''}>{count('dropped')} dropped</span>
+            : {countOutcome('kept')} kept, {countOutcome('combined')} combined,{' '}
+            <span className={countOutcome('dropped') > 0 ? 'text-bad' : ''}>{countOutcome('dropped')} dropped</span>
           </>
         )}
       </figcaption>

@@ -5,7 +5,7 @@ import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
 import { FileButton, TextArea } from '../../components/fields';
-import { formOf, importConflict, useConflictForm } from './conflict-form';
+import { formFromExample, importConflict, useConflictForm } from './conflict-form';
 
 const MAX_FILE_MIB = 2;
 
@@ -93,7 +93,7 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
             aria-label={`Load example: ${name}`}
             onClick={() => {
               setImportError(undefined);
-              useConflictForm.setState(formOf(example));
+              useConflictForm.setState(formFromExample(example));
             }}
           >
             {name}

@@ -34,17 +34,17 @@ export function MergeChecker({
   const isAccepted = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a verdict applies only to the inputs that were checked
   useEffect(() => {
-    if (isAccepted.current) start();
+    if (isAccepted.current) startCheck();
     isAccepted.current = false;
     return cancel;
   }, [text, conflict, model]);
 
-  const accept = ({ model: suggested, signature }: Suggestion) => {
+  const acceptSuggestion = ({ model: suggested, signature }: Suggestion) => {
     isAccepted.current = true;
     setText(Object.keys(suggested).length === 0 ? '' : JSON.stringify(suggested, undefined, 2));
     if (signature !== undefined) onChange(withSignature(text, signature));
   };
-  const start = () => {
+  const startCheck = () => {
     running.current = new AbortController();
     const { signal } = running.current;
     const update = (next: Status) => !signal.aborted && setStatus(next);
@@ -60,21 +60,23 @@ export function MergeChecker({
   return (
     <div className="space-y-2">
       <div className="flex items-center gap-2">
-        <Button disabled={error !== undefined} onClick={isRunning ? cancel : start}>
+        <Button disabled={error !== undefined} onClick={isRunning ? cancel : startCheck}>
           {isRunning ? 'Cancel' : 'Check the function'}
         </Button>
         {isRunning && <progress aria-label="Conflicts checked" value={status.progress} className="h-1.5 flex-1" />}
       </div>
       <div role="status" aria-label="Verdict">
         {status && 'error' in status && <p className="break-words text-bad">{status.error}</p>}
-        {status && 'report' in status && <MergeVerdict report={reconcile(status.report, preview)} onAccept={accept} />}
+        {status && 'report' in status && (
+          <MergeVerdict report={reconcileWithPreview(status.report, preview)} onAccept={acceptSuggestion} />
+        )}
       </div>
     </div>
   );
 }
 
 /** The preview gives each pair of siblings its own ancestor, so it can find a violation that the checker cannot. */
-function reconcile(report: MergeReport, preview: Preview | undefined): MergeReport {
+function reconcileWithPreview(report: MergeReport, preview: Preview | undefined): MergeReport {
   if (
     report.verdict !== 'passed' ||
     preview === undefined ||

@@ -21,7 +21,7 @@ interface MergeEditorProps {
 export function MergeEditor({ text, template, preview, onChange, onRetry }: MergeEditorProps) {
   const error = preview?.result.ok === false ? preview.result.error : undefined;
   const mark = useMemo(() => error && { line: error.line, message: error.message }, [error]);
-  const write = (next: string) => onChange(next === template ? undefined : next);
+  const changeText = (next: string) => onChange(next === template ? undefined : next);
   const warning = signatureWarning(text);
   const signature = declaredSignature(text) ?? SIGNATURES[0];
   return (
@@ -33,7 +33,7 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
           <Select
             value={signature}
             options={[...new Set([...SIGNATURES, signature])]}
-            onChange={(chosen) => write(withSignature(text, chosen))}
+            onChange={(chosen) => changeText(withSignature(text, chosen))}
             className="h-7"
           />
         </label>
@@ -41,12 +41,12 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
       <div className="flex flex-wrap items-center gap-1.5 text-xs">
         <span className="text-ink-2">Templates</span>
         {Object.entries({ 'From the model': template, ...CRDT_TEMPLATES }).map(([name, source]) => (
-          <Button key={name} size="tiny" aria-label={`Use template: ${name}`} onClick={() => write(source)}>
+          <Button key={name} size="tiny" aria-label={`Use template: ${name}`} onClick={() => changeText(source)}>
             {name}
           </Button>
         ))}
       </div>
-      <CodeEditor label="Merge function" text={text} mark={mark} onChange={write} />
+      <CodeEditor label="Merge function" text={text} mark={mark} onChange={changeText} />
       {error && isChunkError(error.message) && <Button onClick={onRetry}>Retry preview</Button>}
       {warning !== undefined && (
         <p role="status" className="text-xs text-warn">

@@ -2,17 +2,17 @@
 import { Fragment } from 'react';
 import {
   callLine,
-  furtherViolations,
   headline,
   inputRows,
   isOwnConflict,
   type MergeReport,
   modelRows,
+  otherViolationLines,
   type Suggestion,
   scopeLines,
 } from '../../../analysis/merging/checker/report';
 import { parseRun } from '../../../lab/runs/run-file';
-import { reveal } from '../../browser/reveal';
+import { revealElement } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { usePage } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
@@ -28,14 +28,14 @@ interface MergeVerdictProps {
 export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
   const { openRun } = usePage();
   const { verdict, questions, counterexample, suggestion, call } = report;
-  const open = async (file: string) => {
+  const openCounterexample = async (file: string) => {
     const run = parseRun(file);
     const { choose, select } = useUiStore.getState();
     choose({ dialog: undefined });
     if (await openRun(run)) select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
   };
   return (
-    <div ref={reveal} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
+    <div ref={revealElement} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
       <p className={`text-sm font-medium ${COLOURS[verdict]}`}>{headline(report)}</p>
       {questions.map((question) => (
         <p key={question}>{question}</p>
@@ -54,7 +54,7 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
             signature={call.signature}
             noResult={counterexample.error && `No result: ${counterexample.error}.`}
           />
-          {furtherViolations(report).map((line) => (
+          {otherViolationLines(report).map((line) => (
             <p key={line}>{line}</p>
           ))}
           <details>
@@ -67,7 +67,7 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
             />
           </details>
           {counterexample.logs.length > 0 && <Rows rows={[['console', counterexample.logs.join('\n')]]} />}
-          <Button look="link" onClick={() => void open(counterexample.runFile)}>
+          <Button look="link" onClick={() => void openCounterexample(counterexample.runFile)}>
             Open the run
           </Button>
         </>

@@ -19,7 +19,7 @@ import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';
 
 interface MergeWorkbenchProps {
-  /** Must not contain binary values. */
+  /** The siblings to merge. They must not contain binary values. */
   readonly siblings: readonly PlainValue[];
   readonly ancestry: SiblingAncestry | undefined;
   /** Called when the user picks a merge result. Omit to hide the buttons. */
@@ -95,7 +95,7 @@ function ReplayWithMerge({ text, works }: ReplayWithMergeProps) {
   const { branchWith } = useActions();
   const choose = useUiStore((ui) => ui.choose);
   const write = useMergeFunctionDraft((draft) => draft.write);
-  const play = () => {
+  const replayWithMerge = () => {
     write(text);
     choose({ dialog: undefined });
     void branchWith({ conflicts: 'merge', versioning: 'dotted', mergeFunction: text }, 'with your merge function');
@@ -104,7 +104,7 @@ function ReplayWithMerge({ text, works }: ReplayWithMergeProps) {
     <div className="flex flex-wrap items-center gap-2">
       <Button
         disabled={!works}
-        onClick={play}
+        onClick={replayWithMerge}
         title="Replays your commands in a branch whose nodes use this merge function"
       >
         Replay with this function

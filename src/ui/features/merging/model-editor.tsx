@@ -147,7 +147,7 @@ export interface ModelState {
   readonly text: string;
   readonly setText: (text: string) => void;
   readonly model: ModelSpec;
-  /** Fully inferred while there is an error. */
+  /** The resolved model. While there is an error, all its types are inferred. */
   readonly root: Field;
   readonly error: string | undefined;
 }

@@ -27,7 +27,7 @@ it('gives the client, time and coordinator of each sibling, including tombstones
 describe('versions that would survive conflict resolution', () => {
   it('are those stored only on unreachable nodes', async () => {
     const lab = await create({}, { seed: 1 });
-    const ask = async (via: string) => {
+    const warningAfterRead = async (via: string) => {
       const { request } = await lab.get('cart', { via, all: true });
       const view = lab.trace.latest();
       const read = view.requests.recent.get(request);
@@ -35,15 +35,15 @@ describe('versions that would survive conflict resolution', () => {
     };
     const [first = '', second = ''] = preferenceListOf(lab.config, 'cart');
     await lab.put('cart', 'pen', { via: first });
-    expect(await ask(first)).toBeUndefined();
+    expect(await warningAfterRead(first)).toBeUndefined();
     await lab.partition([[second]]);
-    expect(await ask(first)).toBe(`${second} could not be reached but has no other versions.`);
+    expect(await warningAfterRead(first)).toBe(`${second} could not be reached but has no other versions.`);
     await lab.put('cart', 'ink', { via: second });
-    expect(await ask(first)).toMatch(
+    expect(await warningAfterRead(first)).toMatch(
       new RegExp(`^${second} could not be reached: D2 will remain concurrent with your value`),
     );
     await lab.heal();
-    expect(await ask(first)).toBeUndefined();
+    expect(await warningAfterRead(first)).toBeUndefined();
     await lab.close();
   });
 });

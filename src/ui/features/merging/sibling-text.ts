@@ -23,7 +23,7 @@ export interface SiblingOrigins {
 export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOrigins {
   const siblings = read.siblings ?? [];
   const key = view.versions.get(read.key);
-  const originOf = ({ dot }: (typeof siblings)[number], verb: string): string | undefined => {
+  const originText = ({ dot }: (typeof siblings)[number], verb: string): string | undefined => {
     const version = key?.versions.get(versionId(dot));
     if (version === undefined) return undefined;
     const { label, client, coordinator, mintedAt, request } = version;
@@ -31,8 +31,8 @@ export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOri
     return `${label}, ${verb}${client === undefined ? '' : ` by ${client}`} at ${clockText(mintedAt)} via ${coordinator}`;
   };
   return {
-    values: siblings.filter(({ value }) => value !== undefined).map((one) => originOf(one, 'written')),
-    deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originOf(one, 'deleted') ?? []),
+    values: siblings.filter(({ value }) => value !== undefined).map((one) => originText(one, 'written')),
+    deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originText(one, 'deleted') ?? []),
   };
 }
 
@@ -78,7 +78,7 @@ interface Changes {
 }
 
 function changesOf(before: PlainValue, after: PlainValue): Changes {
-  const [oldParts, newParts] = [partsOf(before, after), partsOf(after, before)];
+  const [oldParts, newParts] = [comparableParts(before, after), comparableParts(after, before)];
   if (oldParts === undefined || newParts === undefined)
     return {
       added: [],
@@ -98,7 +98,7 @@ function changesOf(before: PlainValue, after: PlainValue): Changes {
  * Indexes array items by id field or JSON text, and object fields by name. Undefined unless both values are arrays or
  * both are objects.
  */
-function partsOf(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
+function comparableParts(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
   if (Array.isArray(value) && Array.isArray(other)) {
     const field = findIdentityField([value, other]);
     return new Map(value.map((item) => [field === undefined ? textOf(item) : itemIdentity(item, field), textOf(item)]));

@@ -1,6 +1,6 @@
 // One datacenter in the node list: a heading with actions on all its nodes, followed by those nodes.
 import type { NodeId } from '../../../base/ids';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -19,7 +19,7 @@ export function DatacenterRows({ dc, nodes }: { readonly dc: string; readonly no
       size="tiny"
       disabled={!canAct}
       aria-label={`${verb} datacenter ${dc}`}
-      onClick={singleClick(() => void act(dc))}
+      onClick={ignoreDoubleClick(() => void act(dc))}
     >
       {verb.toLowerCase()}
     </Button>

@@ -10,7 +10,7 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
   const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const canAct = useCanAct();
   const select = useUiStore((ui) => ui.select);
-  const open = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
+  const openNodeDialog = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
   const isLive = view.nodes.get(node)?.state === 'live';
   const hasCuts = [...view.links.cut.values()].some(({ from, to }) => from === node || to === node);
   return (
@@ -24,17 +24,17 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
           {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
         </MenuItem>
       )}
-      <MenuItem disabled={!canAct} onSelect={() => open('conditions')}>
+      <MenuItem disabled={!canAct} onSelect={() => openNodeDialog('conditions')}>
         Clock and disk…
       </MenuItem>
       <hr className="my-1 border-line" />
       <MenuItem disabled={!canAct} onSelect={() => void isolateNode(node)}>
         Isolate: cut all its links
       </MenuItem>
-      <MenuItem disabled={!canAct} hint="c" onSelect={() => open('cut')}>
+      <MenuItem disabled={!canAct} hint="c" onSelect={() => openNodeDialog('cut')}>
         Cut one link…
       </MenuItem>
-      <MenuItem disabled={!canAct} hint="p" onSelect={() => open('partition')}>
+      <MenuItem disabled={!canAct} hint="p" onSelect={() => openNodeDialog('partition')}>
         Partition with other nodes…
       </MenuItem>
       {hasCuts && (
@@ -46,10 +46,10 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
         Wipe its disk
       </MenuItem>
       <hr className="my-1 border-line" />
-      <MenuItem disabled={!canAct} onSelect={() => open('remove-node')}>
+      <MenuItem disabled={!canAct} onSelect={() => openNodeDialog('remove-node')}>
         Remove from the ring…
       </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => open('replace-node')}>
+      <MenuItem disabled={!canAct} onSelect={() => openNodeDialog('replace-node')}>
         Replace with a new node…
       </MenuItem>
     </>

@@ -3,7 +3,7 @@
 import { Ellipsis } from 'lucide-react';
 import type { NodeId } from '../../../base/ids';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
@@ -55,7 +55,7 @@ export function NodeRow({ node, compact }: NodeRowProps) {
         size={compact ? 'tiny' : 'small'}
         disabled={!canAct}
         aria-label={`${isLive ? 'Kill' : 'Start'} ${node}`}
-        onClick={singleClick(() => void toggleNode(node))}
+        onClick={ignoreDoubleClick(() => void toggleNode(node))}
       >
         {isLive ? 'kill' : 'start'}
       </Button>

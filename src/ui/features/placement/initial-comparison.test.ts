@@ -5,22 +5,22 @@ import { initialComparison } from './initial-comparison';
 
 it('starts from the cluster’s last ring change', async () => {
   const lab = await create({ nodes: 4 });
-  const initial = () => initialComparison(lab.config, lab.view('ring'));
-  const lastWords = () => {
-    const { nodes, steps } = initial();
+  const currentComparison = () => initialComparison(lab.config, lab.view('ring'));
+  const lastStepText = () => {
+    const { nodes, steps } = currentComparison();
     const { cluster } = comparePlacements({ nodes }, steps);
     return { before: nodes.length, step: steps[0], after: cluster.members.map(({ id }) => id) };
   };
-  expect(lastWords()).toEqual({ before: 4, step: { do: 'add' }, after: ['n1', 'n2', 'n3', 'n4', 'n5'] });
+  expect(lastStepText()).toEqual({ before: 4, step: { do: 'add' }, after: ['n1', 'n2', 'n3', 'n4', 'n5'] });
 
   const joined = await lab.addNode({ id: 'big', capacity: 2 });
   await lab.whenIdle();
-  expect(lastWords()).toMatchObject({ before: 4, step: { do: 'add', id: joined, capacity: 2 } });
-  expect(lastWords().after).toEqual(['n1', 'n2', 'n3', 'n4', 'big']);
+  expect(lastStepText()).toMatchObject({ before: 4, step: { do: 'add', id: joined, capacity: 2 } });
+  expect(lastStepText().after).toEqual(['n1', 'n2', 'n3', 'n4', 'big']);
 
   await lab.removeNode('n2');
   await lab.whenIdle();
-  expect(lastWords()).toMatchObject({ before: 5, step: { do: 'remove', node: 'n2' } });
-  expect(lastWords().after).not.toContain('n2');
+  expect(lastStepText()).toMatchObject({ before: 5, step: { do: 'remove', node: 'n2' } });
+  expect(lastStepText().after).not.toContain('n2');
   await lab.close();
 });

@@ -34,7 +34,7 @@ export function describeStep(step: PlacementStep | undefined, { cluster }: Place
   }
 }
 
-/** `81 % of the keys · busiest node 1.12× the mean` */
+/** Returns text such as `81 % of the keys · busiest node 1.12× the mean`. */
 export function balanceText({ moved, peak, loads, keys }: PlacementStats): string {
   const share = keys.length === 0 ? 0 : Math.round((100 * moved) / keys.length);
   const isWeighted = loads.some(({ capacity }) => capacity > 1);

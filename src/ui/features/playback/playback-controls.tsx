@@ -1,7 +1,7 @@
 // Back, play/pause and step buttons, with a step mode menu. They move through history, or advance the cluster in the
 // live view.
 import { ChevronDown, Pause, Play, SkipBack, StepForward } from 'lucide-react';
-import { singleClick } from '../../browser/single-click';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
@@ -29,7 +29,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
       <Button
         look="primary"
         disabled={off}
-        onClick={singleClick(() => void togglePlay())}
+        onClick={ignoreDoubleClick(() => void togglePlay())}
         title={`${playing ? 'Pause' : inHistory ? 'Replay from here' : 'Play'} (Space)`}
         aria-label={playing ? 'Pause' : 'Play'}
         size={compact ? 'square' : 'normal'}

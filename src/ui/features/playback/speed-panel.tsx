@@ -14,7 +14,7 @@ const messageSecondsOf = (speed: Speed): number | undefined =>
 const PRESETS = [0.01, 0.05, 0.25, 1, 5, 25, 100] as const;
 
 /** Rounds to two significant figures. */
-const speedAt = (exponent: number): number => Number((10 ** exponent).toPrecision(2));
+const speedForExponent = (exponent: number): number => Number((10 ** exponent).toPrecision(2));
 
 export function SpeedPanel() {
   const speed = useViewSelector((_, status) => status.speed);
@@ -26,7 +26,7 @@ export function SpeedPanel() {
         {...RANGE}
         step={0.05}
         value={[Math.log10(chosen ?? 1)]}
-        onValueChange={([exponent]) => exponent !== undefined && void setSpeed(speedAt(exponent))}
+        onValueChange={([exponent]) => exponent !== undefined && void setSpeed(speedForExponent(exponent))}
         className="relative flex h-5 w-full touch-none items-center"
       >
         <Slider.Track className="relative h-1 w-full rounded-full bg-line">

@@ -4,7 +4,7 @@ import { Button } from '../../components/button';
 import { useUiStore } from '../../state/ui-store';
 
 export function WaterfallButton({ request }: { readonly request: RequestId }) {
-  const open = () => {
+  const openDetails = () => {
     const { select, choose } = useUiStore.getState();
     select({ selectedRequest: request });
     choose({ dialog: 'request' });
@@ -14,7 +14,7 @@ export function WaterfallButton({ request }: { readonly request: RequestId }) {
       look="link"
       className="relative z-10 text-xs"
       title="Show request and response timing for each replica"
-      onClick={open}
+      onClick={openDetails}
     >
       waterfall
     </Button>

@@ -23,7 +23,7 @@ export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
   return (
     <div className="mt-1.5 grid grid-cols-2 gap-1.5">
       {OPTIONS.map(([option, description]) => {
-        const levels = levelsOf(config, quorum[option]);
+        const levels = quorumLevelChoices(config, quorum[option]);
         return (
           <label key={option} title={description} className="flex items-center gap-1 text-ink-2">
             <span className="w-5 shrink-0">{option.toUpperCase()}</span>
@@ -54,7 +54,7 @@ export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
 }
 
 /** Always includes `selected`, which may have been chosen in another cluster. */
-const levelsOf = ({ n, replicasPerDc }: Settings, selected: QuorumLevel = 1): readonly QuorumLevel[] => [
+const quorumLevelChoices = ({ n, replicasPerDc }: Settings, selected: QuorumLevel = 1): readonly QuorumLevel[] => [
   ...new Set([
     ...QUORUM_NAMES.filter((name) => replicasPerDc !== undefined || !name.endsWith('_quorum')),
     ...Array.from({ length: n }, (_, i) => i + 1),

@@ -9,7 +9,7 @@ import { useSavedRuns } from './use-saved-runs';
 export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
   const { runs, problem, deleted, actions } = useSavedRuns();
   const { openFile, openSavedRun } = useOpenRun();
-  const choose = ([file]: readonly [File, ...File[]]) => {
+  const chooseFile = ([file]: readonly [File, ...File[]]) => {
     onClose();
     void openFile(file);
   };
@@ -21,7 +21,7 @@ export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
-          <FileButton label="Run file" onFiles={choose}>
+          <FileButton label="Run file" onFiles={chooseFile}>
             Open a file…
           </FileButton>
         </>

@@ -73,7 +73,7 @@ export function FindSeedDialog({ onClose }: { readonly onClose: () => void }) {
     search.current?.abort();
     setTried(undefined);
   };
-  const open = async (run: Run) => {
+  const openFoundRun = async (run: Run) => {
     const name = `${GOAL_TEXT[anomaly].name}, seed ${run.seed}`;
     if (await openRun({ ...run, name }))
       useUiStore.getState().select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
@@ -95,7 +95,7 @@ export function FindSeedDialog({ onClose }: { readonly onClose: () => void }) {
       );
       if (searching.signal.aborted) return;
       if (found === undefined) setMessage(`No match in ${MAX_SEEDS} seeds. ${GOAL_TEXT[anomaly].notFound}`);
-      else await open(found);
+      else await openFoundRun(found);
     } catch (thrown) {
       setMessage(thrownMessage(thrown));
     }

@@ -19,11 +19,11 @@ export interface NodeFormValues {
 const settingsFor = (datacenters: readonly string[]) =>
   settingGroupsFor(datacenters).flatMap((group) => group.settings);
 
-export const datacentersIn = (values: FormValues): readonly string[] =>
+export const datacentersInForm = (values: FormValues): readonly string[] =>
   Object.keys(values).flatMap((name) => (name.startsWith(REPLICAS_PREFIX) ? name.slice(REPLICAS_PREFIX.length) : []));
 
 /** The form filled with the settings of a cluster. */
-export function valuesOf(settings: Settings): FormValues {
+export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],
     ['mergeFunction', settings.mergeFunction ?? ''],
@@ -46,21 +46,21 @@ export function resizedNodes(
   const kept = nodes.slice(0, count);
   const names = new Set(kept.map(({ id }) => id));
   const fresh: NodeFormValues[] = [];
-  const sizeOf = (dc: string) => [...kept, ...fresh].filter((node) => node.dc === dc).length;
+  const datacenterSize = (dc: string) => [...kept, ...fresh].filter((node) => node.dc === dc).length;
   for (let number = 1; kept.length + fresh.length < count; number++) {
-    const [dc] = datacenters.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+    const [dc] = datacenters.toSorted((a, b) => datacenterSize(a) - datacenterSize(b));
     if (!names.has(`n${number}`)) fresh.push({ id: `n${number}`, capacity: '1', rack: '', dc });
   }
   return [...kept, ...fresh];
 }
 
 /** Builds a config from the form without validating it; the lab does that. */
-export function configOf(values: FormValues, nodes: readonly NodeFormValues[]): ConfigInput {
-  const count = numberFrom(values.nodes);
+export function configFromForm(values: FormValues, nodes: readonly NodeFormValues[]): ConfigInput {
+  const count = parseNumberField(values.nodes);
   const config: Record<string, unknown> = { nodes: count };
-  for (const { kind, name } of settingsFor(datacentersIn(values))) {
+  for (const { kind, name } of settingsFor(datacentersInForm(values))) {
     const value = values[name];
-    if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? numberFrom(value) : value);
+    if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? parseNumberField(value) : value);
   }
   config.mergeFunction = mergeFunctionIn(values);
   const hasDefaultNodes = nodes.every(
@@ -70,7 +70,7 @@ export function configOf(values: FormValues, nodes: readonly NodeFormValues[]): 
   if (!hasDefaultNodes && nodes.length === count) {
     config.nodes = nodes.map(({ id, capacity, rack, dc }) => ({
       id,
-      capacity: numberFrom(capacity),
+      capacity: parseNumberField(capacity),
       ...(rack.trim() === '' ? {} : { rack: rack.trim() }),
       ...(dc === undefined ? {} : { dc }),
     }));
@@ -83,7 +83,7 @@ export const mergeFunctionIn = ({ conflicts, mergeFunction }: FormValues): strin
   conflicts === 'merge' && typeof mergeFunction === 'string' && mergeFunction.trim() !== '' ? mergeFunction : undefined;
 
 /** Parses a numeric field. An empty field becomes NaN so that validation rejects it. */
-export const numberFrom = (typed: string | boolean | undefined): number =>
+export const parseNumberField = (typed: string | boolean | undefined): number =>
   typeof typed === 'string' && typed.trim() !== '' ? Number(typed) : Number.NaN;
 
 function setPath(into: Record<string, unknown>, [first = '', ...rest]: readonly string[], value: unknown): void {

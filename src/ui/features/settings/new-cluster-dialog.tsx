@@ -13,13 +13,13 @@ import { useLab } from '../../context/lab-context';
 import { type ConfigInput, usePage } from '../../context/page-context';
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import {
-  configOf,
-  datacentersIn,
+  configFromForm,
+  datacentersInForm,
   type NodeFormValues,
   nodeFormValuesOf,
-  numberFrom,
+  parseNumberField,
   resizedNodes,
-  valuesOf,
+  toFormValues,
 } from './cluster-form';
 import { MergeFunctionField } from './merge-function-field';
 import { isInRange, type NumberSetting } from './setting';
@@ -57,15 +57,15 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const lab = useLab();
   const { create } = usePage();
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
-  const [values, setValues] = useState(() => valuesOf(lab.config));
+  const [values, setValues] = useState(() => toFormValues(lab.config));
   const [nodes, setNodes] = useState(() => nodeFormValuesOf(lab.config));
   const [seed, setSeed] = useState(String(lab.seed));
   const [executor, setExecutor] = useState<ExecutorName>(lab.executor);
   const [problem, setProblem] = useState<string>();
   const [busy, setBusy] = useState(false);
-  const datacenters = datacentersIn(values);
+  const datacenters = datacentersInForm(values);
 
-  const set = (name: string, value: string | boolean) => {
+  const setFieldValue = (name: string, value: string | boolean) => {
     setProblem(undefined);
     setValues({ ...values, [name]: value });
     if (name === NODE_COUNT.name)
@@ -77,7 +77,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const applyPreset = (preset: ConfigInput) => {
     const settings = defaultSettings(preset);
     setProblem(undefined);
-    setValues(valuesOf(settings));
+    setValues(toFormValues(settings));
     setNodes(nodeFormValuesOf(settings));
   };
 
@@ -91,14 +91,14 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     setBusy(true);
     setProblem(undefined);
     try {
-      await create(configOf(values, nodes), { seed: numberFrom(seed), executor });
+      await create(configFromForm(values, nodes), { seed: parseNumberField(seed), executor });
     } catch (thrown) {
       setProblem(thrownMessage(thrown));
       setBusy(false);
     }
   };
 
-  const check = checkSettings(configOf(values, nodes), executor);
+  const check = checkSettings(configFromForm(values, nodes), executor);
   const validationError = check.accepted ? undefined : check.message;
 
   return (
@@ -134,7 +134,11 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
             <p className="mb-1">Executor</p>
             <SegmentedControl label="Executor" value={executor} options={EXECUTORS} onChange={setExecutor} />
           </div>
-          <SettingField setting={NODE_COUNT} value={values.nodes ?? ''} onChange={(value) => set('nodes', value)} />
+          <SettingField
+            setting={NODE_COUNT}
+            value={values.nodes ?? ''}
+            onChange={(value) => setFieldValue('nodes', value)}
+          />
           <SettingField
             setting={SEED}
             value={seed}
@@ -159,11 +163,11 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
                   setting={setting}
                   value={values[setting.name] ?? ''}
                   refused={concernsSetting(validationError, setting.name)}
-                  onChange={(value) => set(setting.name, value)}
+                  onChange={(value) => setFieldValue(setting.name, value)}
                 />
               ))}
               {group.settings.some(({ name }) => name === 'conflicts') && (
-                <MergeFunctionField values={values} onChange={(text) => set('mergeFunction', text)} />
+                <MergeFunctionField values={values} onChange={(text) => setFieldValue('mergeFunction', text)} />
               )}
             </div>
           </fieldset>
@@ -194,7 +198,7 @@ const CAPACITY: NumberSetting = {
 /** Inputs for each node's capacity, rack and datacenter. */
 function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
   if (nodes.length === 0 || nodes.length > MAX_NODES) return null;
-  const change = (index: number, part: Partial<NodeFormValues>) =>
+  const changeNode = (index: number, part: Partial<NodeFormValues>) =>
     onChange(nodes.map((node, i) => (i === index ? { ...node, ...part } : node)));
   return (
     <div className="mt-3">
@@ -215,7 +219,7 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
                 value={capacity}
                 aria-label={`Capacity of ${name}`}
                 aria-invalid={!isInRange(CAPACITY, capacity)}
-                onChange={(typed) => change(index, { capacity: typed })}
+                onChange={(typed) => changeNode(index, { capacity: typed })}
                 className="h-7 max-w-16"
               />
               {dc !== undefined && (
@@ -223,7 +227,7 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
                   value={dc}
                   aria-label={`Datacenter of ${name}`}
                   options={datacenters}
-                  onChange={(chosen) => change(index, { dc: chosen })}
+                  onChange={(chosen) => changeNode(index, { dc: chosen })}
                   className="h-7 max-w-24"
                 />
               )}
@@ -232,7 +236,7 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
                 maxLength={32}
                 placeholder="rack"
                 aria-label={`Rack of ${name}`}
-                onChange={(typed) => change(index, { rack: typed })}
+                onChange={(typed) => changeNode(index, { rack: typed })}
                 className="h-7 max-w-20"
               />
             </div>

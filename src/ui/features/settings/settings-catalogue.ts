@@ -32,7 +32,7 @@ const choiceSetting = (
   options: Object.entries(options).map(([value, meaning]) => ({ value, description: meaning })),
 });
 
-const onOff = (name: string, label: string, description: string): SwitchSetting => ({
+const switchSetting = (name: string, label: string, description: string): SwitchSetting => ({
   kind: 'switch',
   name,
   label,
@@ -141,8 +141,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Repair',
     settings: [
-      onOff('readRepair', 'Read repair', 'After a read, the coordinator sends the newest versions to stale replicas.'),
-      onOff(
+      switchSetting(
+        'readRepair',
+        'Read repair',
+        'After a read, the coordinator sends the newest versions to stale replicas.',
+      ),
+      switchSetting(
         'hintedHandoff',
         'Hinted handoff',
         'A fallback stores writes for an unreachable replica and delivers them when it returns.',
@@ -160,7 +164,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           max: 1_000_000,
         },
       ),
-      onOff(
+      switchSetting(
         'antiEntropy',
         'Anti-entropy',
         'Replicas compare Merkle trees in the background and exchange the keys that differ.',

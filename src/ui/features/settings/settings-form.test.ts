@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { THREE_REGIONS, TWO_REGIONS } from '../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../lab/settings/validate-settings';
-import { configOf, nodeFormValuesOf, resizedNodes, valuesOf } from './cluster-form';
+import { configFromForm, nodeFormValuesOf, resizedNodes, toFormValues } from './cluster-form';
 import { isInRange, rangeText, settingValue, valueText } from './setting';
 import { SETTING_GROUPS } from './settings-catalogue';
 import { concernsSetting, withFormLabels } from './validation-text';
@@ -25,22 +25,22 @@ describe('the settings form', () => {
   });
 
   it('states the bounds that the lab enforces', () => {
-    const refused = (name: string, value: number) => {
-      const values = { ...valuesOf(defaultSettings()), [name]: String(value) };
-      return !checkSettings(configOf(values, []), 'in-process').accepted;
+    const isRejected = (name: string, value: number) => {
+      const values = { ...toFormValues(defaultSettings()), [name]: String(value) };
+      return !checkSettings(configFromForm(values, []), 'in-process').accepted;
     };
     for (const setting of all) {
       if (setting.kind !== 'number') continue;
       expect(
-        refused(setting.name, setting.unit === 'count' || setting.unit === 'bytes' ? setting.min - 1 : -0.001),
+        isRejected(setting.name, setting.unit === 'count' || setting.unit === 'bytes' ? setting.min - 1 : -0.001),
         setting.name,
       ).toBe(true);
-      if (setting.max !== undefined) expect(refused(setting.name, setting.max + 1), setting.name).toBe(true);
+      if (setting.max !== undefined) expect(isRejected(setting.name, setting.max + 1), setting.name).toBe(true);
     }
   });
 
   it('flags a value as out of range exactly when the lab does', () => {
-    const defaults = valuesOf(defaultSettings());
+    const defaults = toFormValues(defaultSettings());
     for (const setting of all) {
       if (setting.kind !== 'number') continue;
       expect(isInRange(setting, String(defaults[setting.name])), setting.name).toBe(true);
@@ -52,7 +52,7 @@ describe('the settings form', () => {
 
   it('passes on an empty capacity so that it is rejected', () => {
     const nodes = resizedNodes([{ id: 'n1', capacity: '', rack: '' }], 5);
-    expect(checkSettings(configOf(valuesOf(defaultSettings()), nodes), 'in-process').accepted).toBe(false);
+    expect(checkSettings(configFromForm(toFormValues(defaultSettings()), nodes), 'in-process').accepted).toBe(false);
   });
 
   it('offers every option that the lab accepts', () => {
@@ -73,15 +73,15 @@ describe('the settings form', () => {
       link: { loss: 0.25 },
       placement: 'equal-partitions',
     });
-    expect(settingsFor(configOf(valuesOf(settings), nodeFormValuesOf(settings)))).toEqual(settings);
-    expect(settingsFor(configOf(valuesOf(defaultSettings()), nodeFormValuesOf(defaultSettings())))).toEqual(
+    expect(settingsFor(configFromForm(toFormValues(settings), nodeFormValuesOf(settings)))).toEqual(settings);
+    expect(settingsFor(configFromForm(toFormValues(defaultSettings()), nodeFormValuesOf(defaultSettings())))).toEqual(
       defaultSettings(),
     );
   });
 
   it('round-trips datacenters and spreads new nodes over them', () => {
     for (const settings of [TWO_REGIONS, THREE_REGIONS].map(settingsFor))
-      expect(settingsFor(configOf(valuesOf(settings), nodeFormValuesOf(settings)))).toEqual(settings);
+      expect(settingsFor(configFromForm(toFormValues(settings), nodeFormValuesOf(settings)))).toEqual(settings);
     const grown = resizedNodes(nodeFormValuesOf(settingsFor(TWO_REGIONS)), 10, ['east', 'west']);
     expect(grown.slice(8).map(({ dc }) => dc)).toEqual(['east', 'west']);
   });

@@ -6,12 +6,12 @@ const ALL = SETTING_GROUPS.flatMap((group) => group.settings)
   .toSorted((a, b) => b.name.length - a.name.length);
 
 /** Matches a setting name at the start of a clause, where validation errors put it. */
-const startOf = (name: string): RegExp => new RegExp(`(^|: |; )${escapeDots(name)}(?=[ :])`);
+const settingNamePattern = (name: string): RegExp => new RegExp(`(^|: |; )${escapeDots(name)}(?=[ :])`);
 
 const escapeDots = (name: string): string => name.replaceAll('.', '\\.');
 
 export const concernsSetting = (error: string | undefined, name: string): boolean =>
-  error !== undefined && startOf(name).test(error);
+  error !== undefined && settingNamePattern(name).test(error);
 
 /** Replaces setting names with their labels, except the standard names N, R and W. */
 export const withFormLabels = (error: string): string =>
@@ -21,6 +21,6 @@ export const withFormLabels = (error: string): string =>
     // clause.
     const isWord = /^[a-z]+$/.test(name);
     return isWord
-      ? message.replace(startOf(name), `$1“${label}”`)
+      ? message.replace(settingNamePattern(name), `$1“${label}”`)
       : message.replace(new RegExp(`(?<![\\w.])${escapeDots(name)}(?!\\w)`, 'g'), `“${label}”`);
   }, error);

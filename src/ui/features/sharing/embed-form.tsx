@@ -20,7 +20,7 @@ interface Content extends RunLink {
 }
 
 export function EmbedForm({ run }: { readonly run: Run }) {
-  const [contents, runContent] = [useCourseContents(), contentOf(run)];
+  const [contents, runContent] = [useCourseContents(), runContentOf(run)];
   const [chosen, choose] = useState((contents[0] ?? runContent).label);
   const [theme, setTheme] = useState<Theme>('system');
   const { address, title, note } = contents.find(({ label }) => label === chosen) ?? runContent;
@@ -40,7 +40,11 @@ export function EmbedForm({ run }: { readonly run: Run }) {
   );
 }
 
-const contentOf = (run: Run): Content => ({ ...runLink(run, window.location), label: 'Run', title: run.name ?? 'run' });
+const runContentOf = (run: Run): Content => ({
+  ...runLink(run, window.location),
+  label: 'Run',
+  title: run.name ?? 'run',
+});
 
 /** The displayed lesson or exercise, if a link can open it. An assignment's exercise needs storage, which embeds lack. */
 function useCourseContents(): readonly Content[] {

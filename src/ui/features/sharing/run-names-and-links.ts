@@ -4,7 +4,7 @@ import type { Run } from '../../../lab/runs/run-file';
 import { encodeLessonLink, encodeRunLink } from '../../../lab/runs/run-link';
 import { toFileName } from '../../format/file-name';
 
-/** `18 Dec 2026, 16:45` */
+/** Formats a date as `18 Dec 2026, 16:45`. */
 export const dateText = (epochMs: number): string =>
   new Date(epochMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 

@@ -271,8 +271,10 @@ interface FaultScenario {
 
 /** Builds a scenario from the cluster's actual faults. Each connected component is one side. */
 function scenarioFromView(nodes: readonly NodeId[], view: ClusterView): FaultScenario {
-  const isOpen = (a: NodeId, b: NodeId) => !view.links.cut.has(`${a}>${b}`) && !view.links.cut.has(`${b}>${a}`);
-  const sides = new Map(connectedGroups(nodes, isOpen).flatMap((side, i) => side.map((node) => [node, i] as const)));
+  const isLinkOpen = (a: NodeId, b: NodeId) => !view.links.cut.has(`${a}>${b}`) && !view.links.cut.has(`${b}>${a}`);
+  const sides = new Map(
+    connectedGroups(nodes, isLinkOpen).flatMap((side, i) => side.map((node) => [node, i] as const)),
+  );
   const internalCuts = [...view.links.cut.values()].filter(({ from, to }) => sides.get(from) === sides.get(to));
   return {
     down: new Set(nodes.filter((node) => !isResponsive(view, node))),

@@ -7,12 +7,12 @@ import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
-import { nodesIn } from '../../context/nodes';
+import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
-import { indexOf } from '../../state/view-at';
+import { traceIndexOf } from '../../state/view-at';
 import type { ShownView } from '../../state/view-source';
 import { useTheme } from '../common/use-theme';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
@@ -37,7 +37,7 @@ export function GossipView() {
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [chosen, setChosen] = useState<Focus>();
   const index = useMemo(
-    () => (shown.live ? shown.view.counts.events : indexOf(lab, useUiStore.getState().viewPosition)),
+    () => (shown.live ? shown.view.counts.events : traceIndexOf(lab, useUiStore.getState().viewPosition)),
     [lab, shown],
   );
   const observer = chosen?.subject === selectedNode ? chosen?.observer : undefined;
@@ -77,7 +77,7 @@ const GossipPicture = memo(function GossipPicture({ shown, index, subject, obser
   const lab = useLab();
   const { view, at } = shown;
   const removed = nodesRemovedBy(view.ring.changes); // membership tables omit removed nodes
-  const state = { view, at, nodes: nodesIn(view, lab).filter((node) => !removed.has(node)), settings: lab.config };
+  const state = { view, at, nodes: nodesInView(view, lab).filter((node) => !removed.has(node)), settings: lab.config };
   const focus = focusOf(state, subject, observer);
   if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
   const { headline, detail, unreached, isQuiet } = summarizeGossip(state, focus);

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../../components/icon-button';
-import { differenceOf } from '../../state/run-differences';
+import { compareRuns } from '../../state/run-differences';
 import { closeRun, comparedRunIds, labOf, MAIN_RUN, showRun, useRuns } from '../../state/runs';
 import { type Plot, type TimeWindow, xOf } from './timeline-scale';
 
@@ -55,7 +55,7 @@ export function RunTracks({ drawer }: RunTracksProps) {
       const end = Math.min(right, place(labOf(id)?.now() ?? 0));
       const line = lines.current?.children[row];
       line?.setAttribute('d', lineOf(row, fork, { left, end, place }));
-      const divergence = first === undefined ? undefined : differenceOf(first, id);
+      const divergence = first === undefined ? undefined : compareRuns(first, id);
       const x0 = divergence === undefined ? -1 : place(divergence.at);
       marks.current?.children[row]?.setAttribute('d', x0 < left || x0 > right ? '' : markAt(x0, row));
       const measured = labels[row];

@@ -4,7 +4,7 @@ import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { lostWritesIn } from '../../selectors/key-notes';
-import { graceLeft, graceText } from '../../selectors/tombstones';
+import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
@@ -131,7 +131,7 @@ function Tombstone({
 }: Pick<VersionBoxProps, 'version' | 'model'> & { readonly status: VersionStatus }) {
   const note = useViewSelector(({ at }) => {
     if (status !== 'current' && status !== 'sibling') return status === 'reaped' ? ' · purged' : '';
-    const left = graceLeft(version, at, model.settings);
+    const left = graceLeftUs(version, at, model.settings);
     return left > 0 ? ` · ${graceText(left)} left` : ' · grace expired';
   });
   return <span className="font-sans">✝ deleted{note}</span>;

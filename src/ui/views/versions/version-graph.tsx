@@ -5,7 +5,7 @@ import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
-import { mergeOf } from '../../selectors/key-notes';
+import { findMergeNote } from '../../selectors/key-notes';
 import { HiddenParts } from '../common/view-frame';
 import { MergeBox } from './merge-box';
 import type { FollowedKey } from './use-key-model';
@@ -83,7 +83,7 @@ function chooseVersions(
       Math.min(room.tracks, Math.ceil(Math.sqrt((stored.length * aspect) / TILE_ASPECT)) || 1),
     );
   }
-  const mergeBox = mergeOf(key, summary.siblings) === undefined ? 'next-put' : 'merge';
+  const mergeBox = findMergeNote(key, summary.siblings) === undefined ? 'next-put' : 'merge';
   return fitGraph(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
 }
 
@@ -133,7 +133,7 @@ export function VersionGraph(props: VersionGraphProps) {
       )
     );
   };
-  const merge = mergeOf(key, summary.siblings);
+  const merge = findMergeNote(key, summary.siblings);
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
   // Siblings from one coordinator look like successive versions.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);

@@ -1,6 +1,6 @@
 // Classifies each version of a key (current, sibling, superseded and so on), which determines its style in the graph.
 import type { KeyView, VersionNode } from '../../../trace/views/views';
-import { falseSiblingsIn, lostWritesIn, purgedIn } from '../../selectors/key-notes';
+import { falseSiblingsIn, lostWritesIn, purgedVersionIds } from '../../selectors/key-notes';
 import type { KeySummary } from '../../selectors/key-summary';
 
 export type VersionStatus = 'current' | 'sibling' | 'false-sibling' | 'superseded' | 'overruled' | 'reaped' | 'unheld';
@@ -21,7 +21,7 @@ export function createVersionClassifier(key: KeyView, { siblings, losing, hints 
   ]);
   const isParent = (id: string) => [...key.versions.values()].some(({ parents }) => parents.includes(id));
   const overruled = lostWritesIn(key);
-  const purged = purgedIn(key);
+  const purged = purgedVersionIds(key);
   const falseSiblings = falseSiblingsIn(key);
   return ({ id }) => {
     if (falseSiblings.has(id)) return 'false-sibling';

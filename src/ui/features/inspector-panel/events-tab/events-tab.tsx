@@ -17,7 +17,7 @@ import { NodeName } from '../../../components/node-name';
 import { useLab, useView } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { useUiStore } from '../../../state/ui-store';
-import { indexOf } from '../../../state/view-at';
+import { traceIndexOf } from '../../../state/view-at';
 
 export function EventsTab() {
   const lab = useLab();
@@ -28,15 +28,15 @@ export function EventsTab() {
   const { choose, select, goTo } = useUiStore.getState();
   const list = useRef<HTMLOListElement>(null);
   const isAtBottom = useRef(true);
-  const end = indexOf(lab, position);
-  const feed = feedOf(lab.trace, end, new Set(hidden));
+  const end = traceIndexOf(lab, position);
+  const feed = buildFeed(lab.trace, end, new Set(hidden));
 
   useLayoutEffect(() => {
     const element = list.current;
     if (tick >= 0 && element !== null && isAtBottom.current) element.scrollTop = element.scrollHeight;
   }, [tick]);
 
-  const show = (shown: string[]) => {
+  const setShownClasses = (shown: string[]) => {
     choose({
       hiddenEvents: EVENT_CLASS_NAMES.filter((value) => !shown.includes(value)),
     });
@@ -47,7 +47,7 @@ export function EventsTab() {
         type="multiple"
         aria-label="Event filter"
         value={EVENT_CLASS_NAMES.filter((value) => !hidden.includes(value))}
-        onValueChange={show}
+        onValueChange={setShownClasses}
         className="flex shrink-0 flex-wrap gap-1 px-3.5 pt-3 pb-2"
       >
         {EVENT_CLASS_NAMES.map((value) => (
@@ -106,7 +106,7 @@ const MAX_ITEMS = 300;
 const MAX_SCANNED_EVENTS = 20_000;
 
 /** At most 300 events before the index `end`, oldest first. */
-function feedOf(trace: ObservableLab['trace'], end: number, hidden: ReadonlySet<EventClass>): readonly FeedItem[] {
+function buildFeed(trace: ObservableLab['trace'], end: number, hidden: ReadonlySet<EventClass>): readonly FeedItem[] {
   const feed: FeedItem[] = [];
   const first = Math.max(trace.firstIndex, end - MAX_SCANNED_EVENTS);
   for (let index = end - 1; index >= first && feed.length < MAX_ITEMS; index--) {
