@@ -23,12 +23,12 @@ test('a database blocked by an older connection crashes its node with a reason; 
     Object.assign(window, { stubborn: request.result });
   });
   await inPage(page, (lab) => lab.start('n2'));
-  await expect(nodeRow(page, 'n2')).toContainText('crashed: An older connection to this database does not close.');
+  await expect(nodeRow(page, 'n2')).toContainText('crashed: An older connection to this database is still open.');
   await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'crashed');
   await page.keyboard.press('2');
   const card = page.getByRole('complementary', { name: 'node' });
   await expect(card).toContainText('because');
-  await expect(card).toContainText('does not close.');
+  await expect(card).toContainText('is still open.');
   await expect(card.getByRole('button', { name: 'Wipe its disk' })).toBeEnabled();
   expect(
     await inPage(page, (lab) => lab.events({ kind: 'NodeCrashed' }).map((event) => 'code' in event && event.code)),

@@ -302,7 +302,7 @@ test('a new cluster with r > n is rejected with a reason and the old one is kept
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await dialog.getByLabel('R: read quorum').fill('4');
   await dialog.getByRole('button', { name: 'Create cluster' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('r is 4 but n is 3: r ≤ n');
+  await expect(dialog.getByRole('alert')).toContainText('r is 4 but n is 3: r must not exceed n');
   expect(await inPage(page, async (lab) => (await lab.get('old')).siblings)).toEqual(['still here']);
 
   await dialog.getByLabel('R: read quorum').fill('1');

@@ -98,7 +98,7 @@ const TEXTS = {
   'too-few-partitions': (partitions: number, capacity: number) =>
     `partitions is ${partitions} but the capacities would add up to ${capacity}: each unit of capacity needs a partition`,
   'too-many-slots': (limit: number, capacity: number) =>
-    `'modulo' can change with at most ${limit} slots, and this would make ${capacity}`,
+    `a 'modulo' ring can change only up to a total capacity of ${limit}, and this change would make it ${capacity}`,
   'dc-of-replacement': (node: string, dc: string) =>
     `${node} is in datacenter ${dc}, so its replacement must be there too`,
   'dc-unexpected': (node: string, dc: string) =>
@@ -152,10 +152,10 @@ const TEXTS = {
   comparator: (stored: string, own: string) => `orders keys by ${stored}, but this engine uses ${own}`,
   'no-manifest': () => 'does not name a MANIFEST',
   'file-missing': () => 'is missing',
-  'manifest-incomplete': () => 'is missing or has a hole',
+  'manifest-incomplete': () => 'is missing or lacks a chunk',
   'manifest-altered': () => 'is corrupt: data is missing or misplaced',
   'manifest-truncated': () => 'ends in the middle of a record',
-  'log-hole': () => 'has a hole',
+  'log-hole': () => 'lacks a chunk',
   'sequence-order': (sequence: number, previous: number) => `has record ${sequence} after record ${previous}`,
   'bytes-missing': (first: number, last: number) => `lacks bytes ${first} to ${last}`,
   'compression-type': (type: number | undefined) => `has the unknown compression type ${type}`,
@@ -170,7 +170,7 @@ const TEXTS = {
   'block-size': () => 'is shorter than its trailer',
   'block-checksum': () => 'does not match its checksum',
   'footer-size': () => 'is too short for a footer',
-  'table-magic': () => 'has no table magic at its end',
+  'table-magic': () => 'does not end with the SSTable magic number',
   'section-bounds': () => 'lies outside the file',
   'block-bounds': () => 'has a block outside the file',
   'foreign-table': () => 'contains data from another table',

@@ -169,12 +169,12 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
   it('rule 18: does not start rebuilding until it has space', () => {
     const full = new FullNode('n3', { nodes: 3, consistency: 'cp', antiEntropy: false }, {}, 2);
     expect(eventsOf(full.started)).toContain('CopiesForgotten');
-    const hear = (heartbeat: number): readonly Output[] => {
+    const receiveGossip = (heartbeat: number): readonly Output[] => {
       const table = ['n1', 'n2'].map((node) => ({ node: nodeId(node), incarnation: 1, heartbeat, down: false }));
       return full.take({ kind: 'Gossip', table, ring: { term: 0, epoch: 0 } });
     };
     for (let i = 1; i <= 30; i++) {
-      hear(i);
+      receiveGossip(i);
       expect(kindsSent(full.tick())).not.toContain('StreamCopies');
     }
     full.hasRoom = true;

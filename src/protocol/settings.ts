@@ -32,7 +32,7 @@ export const latencySchema = exactObject('setting', {
 }).refine((range) => range.minMs <= range.maxMs, 'the minimum latency must not exceed the maximum');
 
 const probabilitySchema = (what: string) =>
-  z.number().min(0, `${what} is a probability, 0 to 1`).max(1, `${what} is a probability, 0 to 1`);
+  z.number().min(0, `${what} must be a probability from 0 to 1`).max(1, `${what} must be a probability from 0 to 1`);
 
 export const linkSchema = exactObject('setting', {
   latency: latencySchema.default({ minMs: 5, maxMs: 15 }),
@@ -66,7 +66,7 @@ export const nodeSchema = exactObject('setting', {
 
 const nodesSchema = z.union(
   [
-    z.number().int('the number of nodes must be whole').min(1).max(MAX_NODES),
+    z.number().int('the number of nodes must be a whole number').min(1).max(MAX_NODES),
     z.array(nodeSchema).min(1, 'must name at least one node').max(MAX_NODES, `must be at most ${MAX_NODES}`),
   ],
   'must be a number of nodes, or a list of them',
@@ -257,9 +257,9 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
   const roundTripMs = 2 * Math.max(s.link.latency.maxMs, s.interDcLink?.latency.maxMs ?? 0) + 3 * s.disk.maxMs;
   const names = s.nodes.map((node) => node.id);
   return [
-    ...(s.n > count ? [`n is ${s.n} but there are only ${count} nodes: n ≤ nodes`] : []),
-    ...(s.r > s.n ? [`r is ${s.r} but n is ${s.n}: r ≤ n`] : []),
-    ...(s.w > s.n ? [`w is ${s.w} but n is ${s.n}: w ≤ n`] : []),
+    ...(s.n > count ? [`n is ${s.n} but there are only ${count} nodes: lower n or add nodes`] : []),
+    ...(s.r > s.n ? [`r is ${s.r} but n is ${s.n}: r must not exceed n`] : []),
+    ...(s.w > s.n ? [`w is ${s.w} but n is ${s.n}: w must not exceed n`] : []),
     ...(new Set(names).size < count ? ['two nodes have the same name'] : []),
     ...(names.includes(nodeId('lab'))
       ? ["no node may be called 'lab': that is the conductor's name in the trace"]
@@ -312,7 +312,9 @@ function placementErrors({ placement, partitions, nodes }: Settings): string[] {
       ? ["'consistent-hash' gives each node one token, whatever its capacity: give every node capacity 1"]
       : []),
     ...(placement === 'equal-partitions' && partitions < capacity
-      ? [`partitions is ${partitions} but the capacities add up to ${capacity}: at least one partition for each`]
+      ? [
+          `partitions is ${partitions} but the capacities add up to ${capacity}: each unit of capacity needs a partition`,
+        ]
       : []),
   ];
 }

@@ -33,7 +33,7 @@ describe('rule 1: keys and values', () => {
   );
 
   it.each([
-    [{ seen: new Map() }, 'The value at seen is of type Map, which JSON cannot hold: store a text'],
+    [{ seen: new Map() }, 'The value at seen is of type Map, which JSON cannot hold: store a string'],
     [[{ note: undefined }], 'The value at [0].note is undefined, which JSON cannot hold: leave it out, or store null.'],
     [new Set(), 'The value is of type Set; store a string, a JSON value or a Uint8Array.'],
   ])('explains why it rejects %j', (given, message) => {

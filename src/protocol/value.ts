@@ -195,7 +195,7 @@ function checkJson(given: unknown, path: string, depth: number): void {
 const SUPPORTED_TYPES_HINT = '; store a string, a JSON value or a Uint8Array';
 
 const unsupportedTypeAdvice = (inside: unknown): string =>
-  `, which JSON cannot hold: ${inside === undefined ? 'leave it out, or store null' : 'store a text, a list or a plain object instead'}`;
+  `, which JSON cannot hold: ${inside === undefined ? 'leave it out, or store null' : 'store a string, an array or a plain object instead'}`;
 
 /** Describes a value's type for an error message: `of type Date`. */
 function describeType(given: unknown): string {

@@ -199,7 +199,7 @@ class PlanRun implements PlanOutcome {
         }
       }
     }
-    this.#waitUntilSettled('repairs end', true);
+    this.#waitUntilSettled('all repairs have ended', true);
     if (this.settings.antiEntropy) this.#waitForConvergence();
   }
 
@@ -207,7 +207,7 @@ class PlanRun implements PlanOutcome {
   #readAll(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
     const reads = keys.map((key, i) => this.#probeRead(key, turn + i));
     this.#apply(reads);
-    this.#waitUntilSettled('every read ends', false);
+    this.#waitUntilSettled('every read has ended', false);
     if (isLastTry) for (const read of reads) this.#requireOk(read);
     return isLastTry ? [] : keys.filter((_, i) => !this.#isOk(reads[i]));
   }
@@ -222,7 +222,7 @@ class PlanRun implements PlanOutcome {
     for (let turn = 0; turn < MAX_CONVERGENCE_WAITS && this.#convergence.differingKeys().length > 0; turn++) {
       this.#runTo(this.now + usFromMs(10 * antiEntropyIntervalMs));
     }
-    this.#waitUntilSettled('anti-entropy ends', true);
+    this.#waitUntilSettled('anti-entropy has ended', true);
   }
 
   #probeRead(key: string, turn: number): Command {

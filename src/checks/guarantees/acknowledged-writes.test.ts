@@ -85,19 +85,21 @@ describe('checkAcknowledgedWritesKept', () => {
     incarnation: 1,
     freshDisk: false,
   });
-  const only = (...names: string[]) => {
+  const withStartedNodes = (...names: string[]) => {
     const trace = written('n1');
     for (const name of names) trace.by('lab', started(name));
     return trace;
   };
 
   it('passes a write held by a single home replica or hint', () => {
-    expect(violationMessages(only('n1', 'n2'), checkAcknowledgedWritesKept)).toEqual([]);
-    expect(violationMessages(wiped(only('n1', 'n5').by('n5', kept)), checkAcknowledgedWritesKept)).toEqual([]);
+    expect(violationMessages(withStartedNodes('n1', 'n2'), checkAcknowledgedWritesKept)).toEqual([]);
+    expect(violationMessages(wiped(withStartedNodes('n1', 'n5').by('n5', kept)), checkAcknowledgedWritesKept)).toEqual(
+      [],
+    );
   });
 
   it('catches a write lost with the last disk that held it', () => {
-    expect(violationsIn(wiped(only('n1', 'n2')), checkAcknowledgedWritesKept)).toEqual([
+    expect(violationsIn(wiped(withStartedNodes('n1', 'n2')), checkAcknowledgedWritesKept)).toEqual([
       { at: 2000, key: 'k', sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more' },
     ]);
   });

@@ -25,10 +25,10 @@ describe('checkContextsShown', () => {
   });
 
   it('assumes nothing about the ancestors of an untraced version left by a torn commit (swarm seed 9397)', () => {
-    const getting = (shown: string) =>
+    const traceWithGet = (shown: string) =>
       blind().by('n1', answered(9, 'k', { op: 'get', context: clock(shown), siblings: [sibling(shown, 'c')] }));
-    expect(violationMessages(getting('n1:3'), checkContextsShown)).toEqual([]);
-    expect(violationMessages(getting('n1:2'), checkContextsShown)).toHaveLength(1);
+    expect(violationMessages(traceWithGet('n1:3'), checkContextsShown)).toEqual([]);
+    expect(violationMessages(traceWithGet('n1:2'), checkContextsShown)).toHaveLength(1);
   });
 
   it('catches a blind put whose returned context covers an unseen sibling', () => {

@@ -39,13 +39,17 @@ const declared = (...confirmers: string[]): EventBody => ({
 });
 const doubt: EventBody = { kind: 'SelfDoubted', lastHeardAt: 0 };
 
-const four = (): TraceBuilder => {
+const fourStartedNodes = (): TraceBuilder => {
   const trace = opened();
   for (const name of ['n1', 'n2', 'n3', 'n4']) trace.by('lab', started(name));
   return trace.by('n3', raised(1, 1)).by('n3', raised(1, 2)).by('n1', heard(1, 1)).by('n1', heard(1, 2));
 };
 const markedDown = (): TraceBuilder =>
-  four().by('n1', suspected).by('n1', confirmed('n2', 1)).by('n1', confirmed('n4', 2)).by('n1', declared('n2', 'n4'));
+  fourStartedNodes()
+    .by('n1', suspected)
+    .by('n1', confirmed('n2', 1))
+    .by('n1', confirmed('n4', 2))
+    .by('n1', declared('n2', 'n4'));
 
 describe('rules 22–24: gossipSanity', () => {
   it('resets the state of a member that reappears when a ring without it is superseded (swarm seed 565)', () => {
@@ -58,12 +62,14 @@ describe('rules 22–24: gossipSanity', () => {
       change: undefined,
       queue: [],
     });
-    const trace = four()
+    const trace = fourStartedNodes()
       .by('n1', adopted(1, [{ kind: 'remove', node: of }]))
       .by('n1', adopted(2, []))
       .by('n1', heard(1, 2));
     expect(violationsIn(trace, checkGossipSanity)).toEqual([]);
-    expect(violationsIn(four().by('n1', adopted(2, [])).by('n1', heard(1, 2)), checkGossipSanity)).toHaveLength(1);
+    expect(
+      violationsIn(fourStartedNodes().by('n1', adopted(2, [])).by('n1', heard(1, 2)), checkGossipSanity),
+    ).toHaveLength(1);
   });
 
   it('passes a node that is suspected, confirmed, marked down everywhere, and up again after refuting', () => {
@@ -82,30 +88,42 @@ describe('rules 22–24: gossipSanity', () => {
   it.each<[string, TraceBuilder, string]>([
     [
       'a heartbeat that falls',
-      four().by('n3', raised(1, 2)),
+      fourStartedNodes().by('n3', raised(1, 2)),
       'n3 regressed from incarnation 1, heartbeat 2 to incarnation 1',
     ],
-    ['a start with an old incarnation', four().by('lab', started('n3', 1)), 'n3 started with incarnation 1, but had 1'],
     [
-      'old news',
-      four().by('n1', heard(1, 1)),
+      'a start with an old incarnation',
+      fourStartedNodes().by('lab', started('n3', 1)),
+      'n3 started with incarnation 1, but had 1',
+    ],
+    [
+      'an outdated heartbeat',
+      fourStartedNodes().by('n1', heard(1, 1)),
       'n1 accepted incarnation 1, heartbeat 1 of n3 as newer, but already knew incarnation 1',
     ],
-    ['news of what never was', four().by('n1', heard(1, 9)), 'n1 heard incarnation 1, heartbeat 9 of n3, which was at'],
-    ['a verdict without suspicion', four().by('n1', declared('n2')), 'n1 declared n3 down without having suspected it'],
+    [
+      'a heartbeat that was never issued',
+      fourStartedNodes().by('n1', heard(1, 9)),
+      'n1 heard incarnation 1, heartbeat 9 of n3, but the latest that it had issued was',
+    ],
+    [
+      'a verdict without suspicion',
+      fourStartedNodes().by('n1', declared('n2')),
+      'n1 declared n3 down without having suspected it',
+    ],
     [
       'a verdict on one confirmation of two',
-      four().by('n1', suspected).by('n1', confirmed('n2', 1)).by('n1', declared('n2', 'n2')),
+      fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 1)).by('n1', declared('n2', 'n2')),
       'n1 declared n3 down with 1 of 2 confirmations',
     ],
     [
       'a confirmer that confirmed nothing',
-      four().by('n1', suspected).by('n1', confirmed('n2', 2)).by('n1', declared('n2', 'n4')),
+      fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 2)).by('n1', declared('n2', 'n4')),
       'n1 declared n3 down and names n4, which had not confirmed it',
     ],
     [
-      'a verdict in self-doubt',
-      four()
+      'a verdict by an isolated node',
+      fourStartedNodes()
         .by('n1', suspected)
         .by('n1', confirmed('n2', 1))
         .by('n1', confirmed('n4', 2))
@@ -116,7 +134,7 @@ describe('rules 22–24: gossipSanity', () => {
     [
       'a verdict learned from one that never held it',
       markedDown().by('n4', { kind: 'VerdictLearned', of, incarnation: 1, from: node('n2') }),
-      'n4 learned from n2 that n3 is down (incarnation 1), which n2 never believed',
+      'n4 learned from n2 that n3 is down (incarnation 1), which n2 had never marked down',
     ],
     [
       'a return with the incarnation that was marked down',
@@ -124,16 +142,16 @@ describe('rules 22–24: gossipSanity', () => {
       'n1 sees n3 up again with incarnation 1, which its verdict of 1 still covers',
     ],
     [
-      'a refutation that does not rise',
-      four().by('n3', { kind: 'SuspicionRefuted', incarnation: 1, heardFrom: node('n1') }),
-      'n3 refuted with incarnation 1, but has 1 already',
+      'a refutation without a higher incarnation',
+      fourStartedNodes().by('n3', { kind: 'SuspicionRefuted', incarnation: 1, heardFrom: node('n1') }),
+      'n3 refuted a suspicion with incarnation 1, but already had incarnation 1',
     ],
   ])('catches %s', (_what, trace, sentence) => {
     expect(violationMessages(trace, checkGossipSanity)[0]).toContain(sentence);
   });
 
   it('catches a confirmation sent by a node that considered itself isolated', () => {
-    const trace = four()
+    const trace = fourStartedNodes()
       .by('n1', suspected)
       .by('n2', doubt)
       .at(4)

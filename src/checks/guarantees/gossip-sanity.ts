@@ -88,7 +88,11 @@ function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId,
     ...(stale
       ? [`${node} accepted ${heartbeatText(heard)} of ${of} as newer, but already knew ${heartbeatText(before)}`]
       : []),
-    ...(invented ? [`${node} heard ${heartbeatText(heard)} of ${of}, which was at ${heartbeatText(raised)}`] : []),
+    ...(invented
+      ? [
+          `${node} heard ${heartbeatText(heard)} of ${of}, but the latest that it had issued was ${heartbeatText(raised)}`,
+        ]
+      : []),
   ];
 }
 
@@ -116,7 +120,9 @@ function checkGossipedDown(
   { node, of, incarnation, from }: EventOf<'VerdictLearned'>,
 ): readonly string[] {
   if (olderThanTrace || views.everMarkedDown(from, of, incarnation)) return [];
-  return [`${node} learned from ${from} that ${of} is down (incarnation ${incarnation}), which ${from} never believed`];
+  return [
+    `${node} learned from ${from} that ${of} is down (incarnation ${incarnation}), which ${from} had never marked down`,
+  ];
 }
 
 function checkMarkedUp(
@@ -135,7 +141,9 @@ function checkRefutation(
   { incarnation }: EventOf<'SuspicionRefuted'>,
 ): readonly string[] {
   const own = views.ownHeartbeat(node)?.incarnation ?? 0;
-  return incarnation > own ? [] : [`${node} refuted with incarnation ${incarnation}, but has ${own} already`];
+  return incarnation > own
+    ? []
+    : [`${node} refuted a suspicion with incarnation ${incarnation}, but already had incarnation ${own}`];
 }
 
 const heartbeatText = ({ incarnation, heartbeat }: Heartbeat): string =>

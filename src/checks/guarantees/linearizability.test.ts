@@ -127,14 +127,14 @@ describe('linearizability of a trace', () => {
   });
 
   it('rule 28: with grace-only, exempts a key only from the time of its traced resurrection', () => {
-    const back = (settings: Partial<Settings>, toldAt: number) => {
+    const withResurrection = (settings: Partial<Settings>, toldAt: number) => {
       const trace = addRequest(addRequest(opened(1, settings), 1, 'put', 'k', 'a'), 2, 'put', 'k', 'b');
       trace.at(toldAt).by('n2', { kind: 'KeyResurrected', key: 'k', dots: [], reapedAt: 0 });
       return checkLinearizability(runOf(addRequest(trace, 4, 'get', 'k', 'a').events)).length;
     };
-    expect(back({ tombstoneReap: 'grace-only' }, 3)).toBe(0);
-    expect(back({ tombstoneReap: 'grace-only' }, 5)).toBe(1);
-    expect(back({ tombstoneReap: 'confirmed' }, 3)).toBe(1);
+    expect(withResurrection({ tombstoneReap: 'grace-only' }, 3)).toBe(0);
+    expect(withResurrection({ tombstoneReap: 'grace-only' }, 5)).toBe(1);
+    expect(withResurrection({ tombstoneReap: 'confirmed' }, 3)).toBe(1);
   });
 
   it('is undecided if the history began before the trace', () => {

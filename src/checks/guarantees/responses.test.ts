@@ -242,10 +242,10 @@ describe('rule 17: sessions of one client', () => {
   });
 
   it('readYourWrites passes a read that includes the write, and catches one that misses it', () => {
-    const wrote = (): TraceBuilder => written('n2').by('n1', answered(1, 'k'));
-    expect(violationMessages(get(wrote(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
-    expect(violationMessages(get(wrote(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);
-    expect(violationMessages(get(wrote(), 2, 'n1', '', []), checkReadYourWrites)).toEqual([
+    const acknowledgedWrite = (): TraceBuilder => written('n2').by('n1', answered(1, 'k'));
+    expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
+    expect(violationMessages(get(acknowledgedWrite(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);
+    expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', '', []), checkReadYourWrites)).toEqual([
       'get r2 of k through n1 misses n1:1, which put r1 had read or written there before',
     ]);
   });

@@ -44,16 +44,16 @@ describe('rule 28: resurrection', () => {
 
   it('allows a traced resurrection only with grace-only', () => {
     const resurrected: EventBody = { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: 0 };
-    const back = (settings: object) =>
+    const withResurrection = (settings: object) =>
       deleted('ok', settings)
         .by('n3', resurrected)
         .by('n3', stored('k', 'n1:1', [A]));
-    expect(violationMessages(back({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toEqual([]);
-    expect(violationMessages(back({}), checkNoResurrection)).toHaveLength(1);
+    expect(violationMessages(withResurrection({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toEqual([]);
+    expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
   });
 
   it('allows a resurrected value as a sibling of the purging node’s next version, but not of a descendant', () => {
-    const back = (settings: object) => {
+    const withResurrection = (settings: object) => {
       const reaped = { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'grace-only' } as const;
       const trace = deleted('ok', settings).by('n2', reaped);
       trace
@@ -63,9 +63,9 @@ describe('rule 28: resurrection', () => {
       return trace.by('n2', stored('k', 'n1:1 n2:2', [A, sibling('n2:2', 'new')]));
     };
     const graceOnly = { tombstoneReap: 'grace-only' };
-    expect(violationMessages(back(graceOnly), checkCausalMaxima)).toEqual([]);
-    expect(violationMessages(back({}), checkCausalMaxima)).toHaveLength(1);
-    const resolved = back(graceOnly);
+    expect(violationMessages(withResurrection(graceOnly), checkCausalMaxima)).toEqual([]);
+    expect(violationMessages(withResurrection({}), checkCausalMaxima)).toHaveLength(1);
+    const resolved = withResurrection(graceOnly);
     const replacing = { request: 4, at: 'n2', key: 'k', text: 'newer', dot: 'n2:3', context: 'n1:1 n2:2' };
     put(resolved, { ...replacing, clock: 'n1:1 n2:3' });
     resolved.by('n3', stored('k', 'n1:1 n2:3', [A, sibling('n2:3', 'newer')]));
@@ -76,7 +76,7 @@ describe('rule 28: resurrection', () => {
 
   it('rule 26: makes no exception for a hint that a fallback dropped', () => {
     const hint = { key: 'k', owner: node('n1'), held: 1 };
-    const away = () => {
+    const deletedAtFallback = () => {
       const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       const tombstone = { request: req(2), key: 'k', dot: dot('n4+1:1'), context: clock('n1:1'), writtenMs: 0 };
       const minted = { clock: clock('n1:1 n4+1:1'), value: undefined, replaced: [] };
@@ -85,8 +85,8 @@ describe('rule 28: resurrection', () => {
       return trace.by('n4', answered(2, 'k', { op: 'delete' }));
     };
     const expired = { kind: 'HintExpired', ...hint, ageMs: 9, heldBy: [], held: 0 } as const;
-    expect(violationMessages(away(), checkNoResurrection)).toHaveLength(1);
-    expect(violationMessages(away().by('n4', expired), checkNoResurrection)).toHaveLength(1);
+    expect(violationMessages(deletedAtFallback(), checkNoResurrection)).toHaveLength(1);
+    expect(violationMessages(deletedAtFallback().by('n4', expired), checkNoResurrection)).toHaveLength(1);
   });
 
   it('ignores an unacknowledged delete', () => {

@@ -72,12 +72,12 @@ describe('rules 9–13: causalMaxima', () => {
 
   it('does not check the ancestry of versions written before a reload', () => {
     const trace = opened({}, 2);
-    const bring = (name: string, seen: string, ...siblings: readonly SiblingSummary[]) =>
+    const recoverReplica = (name: string, seen: string, ...siblings: readonly SiblingSummary[]) =>
       trace.by('lab', started(name)).by(name, stored('k', seen, siblings, 'recovered'));
-    bring('n1', 'n3:2 n4:9', sibling('n4:9', 'newest'));
-    bring('n2', 'n3:2 n4:5', sibling('n4:5', 'older'));
-    bring('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
-    bring('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
+    recoverReplica('n1', 'n3:2 n4:9', sibling('n4:9', 'newest'));
+    recoverReplica('n2', 'n3:2 n4:5', sibling('n4:5', 'older'));
+    recoverReplica('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
+    recoverReplica('n3', 'n3:2', sibling('n3:1', 'a'), sibling('n3:2', 'b'));
     expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
@@ -125,7 +125,7 @@ const mintedAs = (named: string, covers: string) =>
   }) as const;
 
 /** n1 holds `a` and `b`; r3 puts `c` there. */
-const third = (more: {
+const withThirdPut = (more: {
   readonly given?: string;
   readonly minted?: Clock;
   readonly left: readonly ReturnType<typeof sibling>[];
@@ -145,16 +145,16 @@ const third = (more: {
 
 describe('rules 9, 10: putReplacesCovered', () => {
   it('passes a blind put, one that has seen one sibling, and one that has seen both', () => {
-    expect(violationMessages(third({ left: [...both, C] }), checkPutReplacesCovered)).toEqual([]);
-    const one = third({ given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
+    expect(violationMessages(withThirdPut({ left: [...both, C] }), checkPutReplacesCovered)).toEqual([]);
+    const one = withThirdPut({ given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
     expect(violationMessages(one, checkPutReplacesCovered)).toEqual([]);
-    const all = third({ given: 'n1:1 n2:1', left: [C], replaced: ['n1:1', 'n2:1'] });
+    const all = withThirdPut({ given: 'n1:1 n2:1', left: [C], replaced: ['n1:1', 'n2:1'] });
     expect(violationMessages(all, checkPutReplacesCovered)).toEqual([]);
   });
 
   it('catches a put that drops a sibling that its context does not cover', () => {
     expect(
-      violationsIn(third({ given: 'n2:1', left: [C], replaced: ['n1:1', 'n2:1'] }), checkPutReplacesCovered),
+      violationsIn(withThirdPut({ given: 'n2:1', left: [C], replaced: ['n1:1', 'n2:1'] }), checkPutReplacesCovered),
     ).toEqual(
       [
         'n1:2 of k, created for r3, lost n1:1, which its context does not cover',
@@ -164,11 +164,14 @@ describe('rules 9, 10: putReplacesCovered', () => {
   });
 
   it('catches a put that keeps a covered sibling or uses a different context', () => {
-    expect(violationMessages(third({ given: 'n1:1', left: [...both, C] }), checkPutReplacesCovered)).toEqual([
+    expect(violationMessages(withThirdPut({ given: 'n1:1', left: [...both, C] }), checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, left n1:1 beside it, which its context covers',
     ]);
     expect(
-      violationMessages(third({ given: '', minted: clock('n1:1'), left: [...both, C] }), checkPutReplacesCovered),
+      violationMessages(
+        withThirdPut({ given: '', minted: clock('n1:1'), left: [...both, C] }),
+        checkPutReplacesCovered,
+      ),
     ).toEqual(['n1:2 of k, created for r3, was based on [n1:1], but its client sent []']);
   });
 
@@ -190,20 +193,22 @@ describe('rules 9, 10: putReplacesCovered', () => {
 
   it('with plain vector clocks, expects all siblings or none to be replaced', () => {
     const plain = { versioning: 'plain' } as const;
-    const some = third({ settings: plain, given: 'n2:1', left: [...both, C] });
+    const some = withThirdPut({ settings: plain, given: 'n2:1', left: [...both, C] });
     expect(violationMessages(some, checkPutReplacesCovered)).toEqual([]);
-    const dropping = third({ settings: plain, given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
+    const dropping = withThirdPut({ settings: plain, given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
     expect(violationMessages(dropping, checkPutReplacesCovered)).toHaveLength(2);
   });
 
   it('rule 18: catches a register write with a stale context that is not rejected', () => {
     const cp = { consistency: 'cp' } as const;
-    const trace = third({ settings: cp, given: 'n1:1', left: [C] });
+    const trace = withThirdPut({ settings: cp, given: 'n1:1', left: [C] });
     expect(violationMessages(trace, checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, was not rejected, though its context does not cover n2:1',
     ]);
     // A context with n3:2 supersedes all earlier versions, even when truncated to that one entry.
-    expect(violationMessages(third({ settings: cp, given: 'n3:2', left: [C] }), checkPutReplacesCovered)).toEqual([]);
+    expect(
+      violationMessages(withThirdPut({ settings: cp, given: 'n3:2', left: [C] }), checkPutReplacesCovered),
+    ).toEqual([]);
   });
 });
 

@@ -15,14 +15,14 @@ const asked = (request: number, op: 'put' | 'get' | 'delete', text?: string): Ev
 });
 
 /** One request through n1, called at 1 ms and answered at 2 ms. */
-const one = (call: EventBody, answer: EventBody | undefined, by = 'n1') => {
+const historyOfOneRequest = (call: EventBody, answer: EventBody | undefined, by = 'n1') => {
   const trace = new TraceBuilder().at(1).by('n1', call).at(2);
   return historyOf((answer === undefined ? trace : trace.by(by, answer)).events);
 };
 
 describe('historyOf', () => {
   it('records an acknowledged put with its times and value digest', () => {
-    expect(one(asked(1, 'put', 'a'), answered(1, 'k'))).toEqual([
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k'))).toEqual([
       {
         key: 'k',
         calledAt: 1000,
@@ -36,7 +36,7 @@ describe('historyOf', () => {
   });
 
   it('records a delete as a put of no value', () => {
-    const [operation] = one(asked(1, 'delete'), answered(1, 'k', { op: 'delete' }));
+    const [operation] = historyOfOneRequest(asked(1, 'delete'), answered(1, 'k', { op: 'delete' }));
     expect(operation).toMatchObject({ input: { kind: 'put', value: undefined }, label: 'delete r1 of k through n1' });
   });
 
@@ -47,24 +47,28 @@ describe('historyOf', () => {
     ['the value beside a tombstone', [sibling('n1:1', 'a'), sibling('n2:1')], ['digest of a']],
     ['siblings', [sibling('n1:1', 'a'), sibling('n2:1', 'b')], ['digest of a', 'digest of b']],
   ])('records a get that found %s', (_what, siblings, values) => {
-    const [operation] = one(asked(1, 'get'), answered(1, 'k', { op: 'get', siblings }));
+    const [operation] = historyOfOneRequest(asked(1, 'get'), answered(1, 'k', { op: 'get', siblings }));
     expect(operation?.output).toEqual({ kind: 'found', values });
   });
 
   it('omits failed writes, failed gets and gets without a response', () => {
-    expect(one(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'failed' }))).toEqual([]);
-    expect(one(asked(1, 'get'), answered(1, 'k', { op: 'get', outcome: 'failed' }))).toEqual([]);
-    expect(one(asked(1, 'get'), undefined)).toEqual([]);
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'failed' }))).toEqual([]);
+    expect(historyOfOneRequest(asked(1, 'get'), answered(1, 'k', { op: 'get', outcome: 'failed' }))).toEqual([]);
+    expect(historyOfOneRequest(asked(1, 'get'), undefined)).toEqual([]);
   });
 
   it('leaves a write open if it has no response, or if a node or the lab reports an unknown outcome', () => {
     const open = { returnedAt: undefined, output: undefined };
-    expect(one(asked(1, 'put', 'a'), undefined)).toMatchObject([open]);
-    expect(one(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'unknown' }))).toMatchObject([open]);
-    expect(one(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'unknown' }), 'lab')).toMatchObject([open]);
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), undefined)).toMatchObject([open]);
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'unknown' }))).toMatchObject([open]);
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'unknown' }), 'lab')).toMatchObject([
+      open,
+    ]);
   });
 
   it('uses only responses that reached the client', () => {
-    expect(one(asked(1, 'put', 'a'), answered(1, 'k'), 'n2')).toMatchObject([{ returnedAt: undefined }]);
+    expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k'), 'n2')).toMatchObject([
+      { returnedAt: undefined },
+    ]);
   });
 });

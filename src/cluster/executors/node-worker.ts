@@ -48,7 +48,7 @@ export class NodeWorker {
     });
     if (isOfKind(response, kind)) return response;
     if (response.kind === 'Refused') throw new LabError(response.code, response.message);
-    throw new LabError('worker-error', `A worker answered ${request.kind} by ${response.kind}.`);
+    throw new LabError('worker-error', `A worker sent an unexpected ${response.kind} response to ${request.kind}.`);
   }
 
   terminate(reason: LabError): void {

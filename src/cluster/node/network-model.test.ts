@@ -25,7 +25,7 @@ function networkOf(defaults: LinkSettings, more: Partial<NetworkOptions> = {}) {
   return { network, events, send };
 }
 
-const many = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
+const repeat = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
 
 describe('the sender-side network model', () => {
   it('draws every latency from the link’s range, in whole µs', () => {
@@ -34,7 +34,7 @@ describe('the sender-side network model', () => {
       fc.property(latency, fc.integer(), ([minUs, spreadUs], seed) => {
         const range = { minMs: minUs / 1000, maxMs: (minUs + spreadUs) / 1000 };
         const { send } = networkOf({ ...plain, latency: range }, { seed });
-        for (const { due } of many(20, () => send(n2, 7)).flat()) {
+        for (const { due } of repeat(20, () => send(n2, 7)).flat()) {
           expect(Number.isInteger(due)).toBe(true);
           expect(due).toBeGreaterThanOrEqual(7 + minUs);
           expect(due).toBeLessThanOrEqual(7 + minUs + spreadUs);
@@ -45,7 +45,7 @@ describe('the sender-side network model', () => {
 
   it('loses messages at about the configured rate and traces each loss', () => {
     const { events, send } = networkOf({ ...plain, loss: 0.3 });
-    const arrived = many(2000, send).flat().length;
+    const arrived = repeat(2000, send).flat().length;
     expect(arrived).toBeGreaterThan(1300);
     expect(arrived).toBeLessThan(1500);
     expect(events.filter(({ kind }) => kind === 'MessageSent')).toHaveLength(2000);
@@ -60,22 +60,22 @@ describe('the sender-side network model', () => {
     expect([original?.id, copy?.id]).toEqual(['n1>n2#1', "n1>n2#1'"]);
     expect(original?.order).toBeLessThan(copy?.order ?? 0);
     expect(events[1]).toMatchObject({ kind: 'MessageSent', copyOf: 'n1>n2#1', due: copy?.due });
-    expect(many(20, send).some(([one, other]) => one?.due !== other?.due)).toBe(true);
+    expect(repeat(20, send).some(([one, other]) => one?.due !== other?.due)).toBe(true);
   });
 
   it('makes each link independent of traffic on other links', () => {
     const alone = networkOf(plain);
     const busy = networkOf(plain);
-    many(50, () => busy.send(n3));
-    expect(many(20, () => busy.send(n2)[0]?.due)).toEqual(many(20, () => alone.send(n2)[0]?.due));
+    repeat(50, () => busy.send(n3));
+    expect(repeat(20, () => busy.send(n2)[0]?.due)).toEqual(repeat(20, () => alone.send(n2)[0]?.due));
   });
 
   it('draws different random outcomes with another seed, session or start', () => {
-    const dues = (more: Partial<NetworkOptions>): unknown[] => {
+    const dueTimes = (more: Partial<NetworkOptions>): unknown[] => {
       const { send } = networkOf(plain, more);
-      return many(10, () => send()[0]?.due);
+      return repeat(10, () => send()[0]?.due);
     };
-    const all = [{}, { seed: 2 }, { session: 2 }, { start: 2 }].map((more) => JSON.stringify(dues(more)));
+    const all = [{}, { seed: 2 }, { session: 2 }, { start: 2 }].map((more) => JSON.stringify(dueTimes(more)));
     expect(new Set(all).size).toBe(4);
   });
 

@@ -80,7 +80,7 @@ function hostOf(
 }
 
 /** The engine with some methods overridden by `changes`. */
-const altered = (engine: Engine, changes: Partial<Engine>): Engine => ({
+const withOverrides = (engine: Engine, changes: Partial<Engine>): Engine => ({
   ...engine,
   get: (key) => engine.get(key),
   append: (batch) => engine.append(batch),
@@ -191,7 +191,7 @@ describe('a node’s host', () => {
     const commits: (() => void)[] = [];
     let waits = false;
     const wrap = (engine: Engine): Engine =>
-      altered(engine, {
+      withOverrides(engine, {
         commit: (): MaybePromise<void> => (waits ? new Promise((resolve) => commits.push(resolve)) : engine.commit()),
       });
     const script = (input: Input): Output[] => (input.kind === 'Client' ? [write(1, 'a', [toN2]), write(2, 'b')] : []);
@@ -225,7 +225,7 @@ describe('a node’s host', () => {
   it('discards the output of a window whose commit failed', () => {
     let broken = false;
     const wrap = (engine: Engine): Engine =>
-      altered(engine, {
+      withOverrides(engine, {
         commit() {
           if (broken) throw new LabError('disk-quota', 'The disk is full: delete something.');
           return engine.commit();
@@ -243,7 +243,7 @@ describe('a node’s host', () => {
     for (const code of ['corrupt', 'disk-lost'] as const) {
       const results: string[] = [];
       const wrap = (engine: Engine): Engine =>
-        altered(engine, {
+        withOverrides(engine, {
           get() {
             throw new LabError(code, 'no');
           },

@@ -9,11 +9,11 @@ describe('the trace filter for a metrics-only load', () => {
   it('hides requests and read repairs, but not hint deliveries, which may concern other clients’ keys', () => {
     const filter = new TraceFilter();
     filter.inUntracedRequest = true;
-    const hidden = (message: Message): boolean => filter.hidesMessage(message);
-    expect(hidden({ kind: 'RefuseHint', request: requestId('~load1/n1/1'), key: 'load:1' })).toBe(true);
-    expect(hidden({ kind: 'RepairReplica', key: 'load:1', set })).toBe(true);
-    expect(hidden({ kind: 'RefuseHint', request: requestId('r1'), key: 'mine' })).toBe(false);
-    expect(hidden({ kind: 'DeliverHint', key: 'mine', set })).toBe(false);
-    expect(hidden({ kind: 'AcknowledgeHint', key: 'mine', clock: [] })).toBe(false);
+    const isHidden = (message: Message): boolean => filter.hidesMessage(message);
+    expect(isHidden({ kind: 'RefuseHint', request: requestId('~load1/n1/1'), key: 'load:1' })).toBe(true);
+    expect(isHidden({ kind: 'RepairReplica', key: 'load:1', set })).toBe(true);
+    expect(isHidden({ kind: 'RefuseHint', request: requestId('r1'), key: 'mine' })).toBe(false);
+    expect(isHidden({ kind: 'DeliverHint', key: 'mine', set })).toBe(false);
+    expect(isHidden({ kind: 'AcknowledgeHint', key: 'mine', clock: [] })).toBe(false);
   });
 });

@@ -31,13 +31,13 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
     let executor: Executor | undefined;
     const options = runOptions({ nodes: 4, durability: 'relaxed', memtableBytes: 1_000 });
 
-    const fresh = async (): Promise<Executor> => {
+    const createExecutor = async (): Promise<Executor> => {
       executor = await create();
       return executor;
     };
 
     const runOf = async (log: readonly LoggedCommand[]): Promise<ClusterRun> => {
-      const run = new ClusterRun(options, await fresh(), log);
+      const run = new ClusterRun(options, await createExecutor(), log);
       await run.open();
       return run;
     };
@@ -51,7 +51,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
     it('produces the reference trace, including faults', async () => {
       const untilUs = Math.round(6 * SECOND * share);
       const log = randomLog(3, options.settings, Math.round(40 * share), untilUs);
-      const run = await runLog(options, await fresh(), log, labTime(untilUs));
+      const run = await runLog(options, await createExecutor(), log, labTime(untilUs));
       expect(run.hash()).toBe(await hashOf(log, untilUs));
     });
 
@@ -124,7 +124,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
     });
 
     it('ignores a kill of a node that is not running', async () => {
-      const one = await fresh();
+      const one = await createExecutor();
       await one.kill(nodeId('n1'));
       await one.wipe(nodeId('n1'));
     });

@@ -15,7 +15,7 @@ describe('batch validation', () => {
     [null, 'the message is not a batch'],
     [{ ...batch, session: 'one' }, 'session is not valid in a batch'],
     [{ ...batch, source: undefined }, 'source is not valid in a batch'],
-    [{ ...batch, more: 1 }, 'a batch has no more'],
+    [{ ...batch, more: 1 }, 'a batch has the unknown field more'],
     [{ ...batch, envelopes: 'x' }, 'envelopes is not valid in a batch'],
     [{ ...batch, envelopes: [envelope, 7] }, 'envelopes.1: the message is not a batch'],
     [{ ...batch, envelopes: [{ ...envelope, untraced: 1 }] }, 'envelopes.0: untraced is not valid in a batch'],

@@ -47,6 +47,7 @@ export function parseBatch(data: unknown): Batch | string {
 function findInvalidField(data: unknown, checks: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(data)) return 'the message is not a batch';
   for (const name in checks) if (checks[name]?.(data[name]) !== true) return `${name} is not valid in a batch`;
-  for (const name in data) if (!Object.hasOwn(checks, name)) return `a batch has no ${name.slice(0, 40)}`;
+  for (const name in data)
+    if (!Object.hasOwn(checks, name)) return `a batch has the unknown field ${name.slice(0, 40)}`;
   return undefined;
 }

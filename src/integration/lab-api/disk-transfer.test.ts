@@ -118,7 +118,7 @@ describe('importing a disk', () => {
     const table = Object.keys(files).find((name) => name.endsWith('.ldb')) ?? '';
     const changed = (name: string, change: (bytes: Uint8Array) => Uint8Array): Uint8Array =>
       zipSync({ ...files, [name]: change((files[name] ?? new Uint8Array(0)).slice()) });
-    const without = (name: string): Uint8Array =>
+    const zipWithout = (name: string): Uint8Array =>
       zipSync(Object.fromEntries(Object.entries(files).filter(([each]) => each !== name)));
     const bad: [Uint8Array | string, RegExp][] = [
       ['a text', /bytes of a zip/],
@@ -130,11 +130,11 @@ describe('importing a disk', () => {
       [withPassword(zip), /protected by a password/],
       [zipSync({ 'n1-leveldb.zip': zip }), /holds another zip, n1-leveldb.zip/],
       [zipSync({ 'holiday.jpg': new Uint8Array(9) }), /CURRENT is missing/],
-      [without('CURRENT'), /CURRENT is missing/],
+      [zipWithout('CURRENT'), /CURRENT is missing/],
       [zipSync({ ...files, ...inFolder('n2', files) }), /2 LevelDB directories/],
-      [without(table), /lacks bytes/],
+      [zipWithout(table), /lacks bytes/],
       [changed(table, (bytes) => bytes.fill(0, 20, 30)), /does not match its checksum/],
-      [changed(table, (bytes) => bytes.slice(0, -1)), /lacks bytes|no table magic/],
+      [changed(table, (bytes) => bytes.slice(0, -1)), /lacks bytes|SSTable magic/],
       [zipSync(Object.fromEntries(await foreignFiles({ recipe: 'flour' }))), /another program's LevelDB .*"recipe"/],
       [
         zipSync(Object.fromEntries(await foreignFiles({ 'd/recipe': 'flour' }))),

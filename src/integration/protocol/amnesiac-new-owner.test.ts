@@ -8,7 +8,7 @@ const CONFIG = { consistency: 'cp', nodes: 3, readRepair: false, antiEntropy: fa
 const SLOW = { latency: { minMs: 3000, maxMs: 3000 } };
 
 /** Runs until the node emits another event of this kind. */
-async function until(lab: ObservableLab, kind: 'RangesReceived' | 'RingAdopted', node: string): Promise<void> {
+async function runUntilEvent(lab: ObservableLab, kind: 'RangesReceived' | 'RingAdopted', node: string): Promise<void> {
   const before = lab.events({ kind, node }).length;
   for (let i = 0; i < 10_000 && lab.events({ kind, node }).length === before; i++) await lab.runFor(1);
   expect(lab.events({ kind, node }).length).toBeGreaterThan(before);
@@ -18,11 +18,11 @@ it('a wiped new owner does not count as rebuilt just because it owns nothing in 
   const lab = await create(CONFIG, { seed: 3 });
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });
   await lab.setLink('n4', 'n1', SLOW, { oneWay: true });
-  await until(lab, 'RingAdopted', 'n4');
+  await runUntilEvent(lab, 'RingAdopted', 'n4');
   await lab.cut('n1', 'n2');
   expect(await lab.put('k', 'kept', { via: 'n2' })).toMatchObject({ outcome: 'ok' }); // n1 misses this write
   await lab.heal('n1', 'n2');
-  await until(lab, 'RangesReceived', 'n4'); // the report takes three seconds to reach the claimant, n1
+  await runUntilEvent(lab, 'RangesReceived', 'n4'); // the report takes three seconds to reach the claimant, n1
 
   for (const other of ['n2', 'n3']) await lab.cut('n4', other, { oneWay: true });
   await lab.wipe('n4'); // n1 learns of the wipe only afterwards
@@ -44,7 +44,7 @@ it('a wiped new owner fetches its ranges only after requests that could count it
   const lab = await create({ ...CONFIG, requestTimeoutMs: 3000 }, { seed: 4 });
   await lab.put('k', 'kept');
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });
-  await until(lab, 'RingAdopted', 'n4');
+  await runUntilEvent(lab, 'RingAdopted', 'n4');
   await lab.wipe('n4');
   const wipedAt = lab.now();
   await lab.whenIdle();

@@ -4,7 +4,7 @@ import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, runText } from '../../lab/runs/run-file';
 import type { SettingsInput } from '../../protocol/settings';
 
-const longest = (_base: unknown, siblings: readonly string[][]) => {
+const keepLongest = (_base: unknown, siblings: readonly string[][]) => {
   const byLength = (a: readonly string[], b: readonly string[]) => b.length - a.length;
   return [...siblings].sort(byLength)[0];
 };
@@ -22,7 +22,7 @@ async function conflict(mergeFunction: NonNullable<SettingsInput['mergeFunction'
 }
 
 it('replaces the built-in three-way merge and is saved with the run', async () => {
-  const { lab, read } = await conflict(longest);
+  const { lab, read } = await conflict(keepLongest);
   expect(read.siblings).toEqual([['pen', 'ink', 'cup']]);
   const run = await captureRun(lab);
   await lab.close();
@@ -47,5 +47,5 @@ it('is rejected if it does not parse or the settings would never call it', async
   await expect(create({ conflicts: 'merge', mergeFunction: '(base, siblings) =>' })).rejects.toThrow(
     'Invalid configuration: mergeFunction: line 1: syntax error',
   );
-  await expect(create({ mergeFunction: longest })).rejects.toThrow("mergeFunction requires conflicts: 'merge'");
+  await expect(create({ mergeFunction: keepLongest })).rejects.toThrow("mergeFunction requires conflicts: 'merge'");
 });

@@ -63,12 +63,12 @@ it('rule 24: membership converges in a large cluster after a partition heals', a
   await lab.partition([names.filter((_, i) => i < NODES / 2)]);
   await lab.runFor(40_000);
   const [first = '', last = ''] = [names[0], names.at(-1)];
-  const beliefs = () =>
+  const membershipRows = () =>
     lab
       .view('membership')
       .get(first as NodeId)
       ?.get(last as NodeId)?.status;
-  expect(beliefs()).toBe('down');
+  expect(membershipRows()).toBe('down');
   await lab.heal();
   await lab.runFor(20_000);
   const held = new Set<string>();

@@ -30,7 +30,7 @@ async function count(lab: ObservableLab, random: RandomStream, add: number): Pro
   return put.outcome === 'ok';
 }
 
-async function disturb(lab: ObservableLab, random: RandomStream, down: Set<string>): Promise<void> {
+async function injectRandomFault(lab: ObservableLab, random: RandomStream, down: Set<string>): Promise<void> {
   const [a = 'n1', b = 'n2'] = random.sample(['n1', 'n2', 'n3', 'n4', 'n5'], 2);
   switch (random.integer(1, 6)) {
     case 1:
@@ -71,7 +71,7 @@ describe('conflicts: merge', () => {
     await lab.put('cart', { n: 0, items: [] });
     const certain: number[] = [];
     for (let i = 1; i <= STEPS; i++) {
-      if (random.chance(0.4)) await disturb(lab, random, down);
+      if (random.chance(0.4)) await injectRandomFault(lab, random, down);
       else if (await count(lab, random, i)) certain.push(i);
     }
     await heal(lab, down);
@@ -95,7 +95,7 @@ describe('conflicts: merge', () => {
       await lab.put('cart', { n: 0, items: [] });
       const down = new Set<string>();
       for (let i = 1; i <= STEPS; i++) {
-        if (random.chance(0.4)) await disturb(lab, random, down);
+        if (random.chance(0.4)) await injectRandomFault(lab, random, down);
         else await count(lab, random, i);
       }
       for (const event of lab.events({ kind: 'SiblingsMerged' })) {

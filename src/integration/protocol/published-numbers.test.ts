@@ -114,16 +114,16 @@ describe('rule 17: how stale a read of a partial quorum is', () => {
   }
 
   // Two standard deviations of 400 reads.
-  const near = (published: number) => (share: number) => Math.abs(share - published) < 0.05;
+  const isNear = (published: number) => (share: number) => Math.abs(share - published) < 0.05;
 
   withVectors('pbs.json', 'is as likely as the formula of k-staleness says', async (vectors) => {
     const { k_staleness: published } = vectors as {
       k_staleness: { N3R1W1_p_fresh: { k2: number; k3: number }; N3R1W2_or_R2W1: { k1: number; k2: number } };
     };
-    expect(await freshShare(1, 2)).toSatisfy(near(published.N3R1W1_p_fresh.k2));
-    expect(await freshShare(1, 3)).toSatisfy(near(published.N3R1W1_p_fresh.k3));
-    expect(await freshShare(2, 1)).toSatisfy(near(published.N3R1W2_or_R2W1.k1));
-    expect(await freshShare(2, 2)).toSatisfy(near(published.N3R1W2_or_R2W1.k2));
+    expect(await freshShare(1, 2)).toSatisfy(isNear(published.N3R1W1_p_fresh.k2));
+    expect(await freshShare(1, 3)).toSatisfy(isNear(published.N3R1W1_p_fresh.k3));
+    expect(await freshShare(2, 1)).toSatisfy(isNear(published.N3R1W2_or_R2W1.k1));
+    expect(await freshShare(2, 2)).toSatisfy(isNear(published.N3R1W2_or_R2W1.k2));
   });
 });
 

@@ -77,7 +77,7 @@ describe('rule 17: two copies for the same home replica count once', () => {
 });
 
 describe('rule 21: just after a partition heals, before gossip has caught up', () => {
-  const left = async (all: boolean): Promise<readonly unknown[]> => {
+  const valuesAfterDelete = async (all: boolean): Promise<readonly unknown[]> => {
     const lab = await create({}, { seed: 1 });
     const [first, second, , other] = extendedPreferenceList(lab, 'cart');
     await lab.partition([[first, second]]);
@@ -93,8 +93,8 @@ describe('rule 21: just after a partition heals, before gossip has caught up', (
   };
 
   it('a write after reading R replicas supersedes one sibling, and after reading all supersedes both', async () => {
-    expect([...(await left(false))].sort()).toEqual(['ink', 'pen and ink']);
-    expect(await left(true)).toEqual(['pen and ink']);
+    expect([...(await valuesAfterDelete(false))].sort()).toEqual(['ink', 'pen and ink']);
+    expect(await valuesAfterDelete(true)).toEqual(['pen and ink']);
   });
 
   it('a get with `all` uses the reachable nodes and fails immediately with fewer than R', async () => {

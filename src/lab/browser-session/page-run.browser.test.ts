@@ -67,7 +67,7 @@ describe('disks of runs', () => {
       'ringside/.run-77/n1/aside',
       'ringside/kept/n1',
     ];
-    for (const name of databases) await made(name);
+    for (const name of databases) await createDatabase(name);
     await removeOrphanedRunDisks();
     const left = await listDatabases('ringside/');
     expect(databases.filter((name) => left.includes(name))).toEqual([databases[0], databases[3]]);
@@ -76,7 +76,7 @@ describe('disks of runs', () => {
   });
 });
 
-const made = (name: string): Promise<void> =>
+const createDatabase = (name: string): Promise<void> =>
   new Promise((resolve, reject) => {
     const request = indexedDB.open(name);
     request.onerror = () => reject(request.error);

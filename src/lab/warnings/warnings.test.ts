@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../api/lab-api';
 import { create } from '../node-lab';
 
-async function warned(work: (lab: ObservableLab) => Promise<unknown>): Promise<readonly string[]> {
+async function collectWarnings(work: (lab: ObservableLab) => Promise<unknown>): Promise<readonly string[]> {
   const lab = await create();
   const warnings: string[] = [];
   lab.on('warning', (message) => warnings.push(message));
@@ -16,20 +16,20 @@ describe('an unknown option', () => {
   const misspelt = (lab: ObservableLab, context: string): (() => unknown)[] => {
     const phone = lab.client('phone');
     // Bypasses type checking, as a JavaScript caller would.
-    const wrong = (options: object): never => options as never;
+    const asUntyped = (options: object): never => options as never;
     return [
-      () => lab.put('k', 'v', wrong({ ctx: context })),
-      () => lab.get('k', wrong({ Via: 'n1' })),
-      () => lab.delete('k', wrong({ contxt: context })),
-      () => phone.put('k', 'v', wrong({ blnd: true })),
-      () => lab.cut('n1', 'n2', wrong({ oneway: true })),
-      () => lab.setLink('n1', 'n2', {}, wrong({ 'one-way': true })),
-      () => lab.events(wrong({ knd: 'NodeStarted' })),
+      () => lab.put('k', 'v', asUntyped({ ctx: context })),
+      () => lab.get('k', asUntyped({ Via: 'n1' })),
+      () => lab.delete('k', asUntyped({ contxt: context })),
+      () => phone.put('k', 'v', asUntyped({ blnd: true })),
+      () => lab.cut('n1', 'n2', asUntyped({ oneway: true })),
+      () => lab.setLink('n1', 'n2', {}, asUntyped({ 'one-way': true })),
+      () => lab.events(asUntyped({ knd: 'NodeStarted' })),
     ];
   };
 
   it('is ignored, with one warning that suggests the correct name', async () => {
-    const warnings = await warned(async (lab) => {
+    const warnings = await collectWarnings(async (lab) => {
       const { context = '' } = await lab.put('k', 'first');
       for (const call of [...misspelt(lab, context), ...misspelt(lab, context)]) await call();
     });
@@ -47,7 +47,7 @@ describe('an unknown option', () => {
   });
 
   it('is not reported when a whole result is passed as the options', async () => {
-    const warnings = await warned(async (lab) => {
+    const warnings = await collectWarnings(async (lab) => {
       await lab.put('k', 'first');
       await lab.put('k', 'second', await lab.get('k'));
       expect((await lab.get('k')).siblings).toEqual(['second']);
@@ -57,7 +57,7 @@ describe('an unknown option', () => {
 });
 
 it('warns about non-object options and unknown event names', async () => {
-  const warnings = await warned(async (lab) => {
+  const warnings = await collectWarnings(async (lab) => {
     const { context = '' } = await lab.put('k', 'first');
     await lab.put('k', 'second', context as never);
     lab.on('event' as 'events', () => undefined);
@@ -72,7 +72,7 @@ it('warns about non-object options and unknown event names', async () => {
 
 describe('a node that was added', () => {
   it('causes no warning while it joins', async () => {
-    const warnings = await warned(async (lab) => {
+    const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n1');
       await lab.addNode();
       await lab.whenIdle();
@@ -82,7 +82,7 @@ describe('a node that was added', () => {
   });
 
   it('waits, with a warning, while a majority has lost its disks and another member is down', async () => {
-    const warnings = await warned(async (lab) => {
+    const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n5');
       for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
       await lab.addNode();

@@ -87,7 +87,7 @@ describe('rule 16: failed guarantees that nothing was stored', () => {
 
 describe('rules 7 and 20: a node at its limit of open requests', () => {
   it('rejects a forwarded write immediately', () => {
-    const handed = (i: number): Input => ({
+    const forwardedWrite = (i: number): Input => ({
       kind: 'Message',
       from: nodeId('n1'),
       message: {
@@ -99,7 +99,7 @@ describe('rules 7 and 20: a node at its limit of open requests', () => {
       },
     });
     const outputs = play(
-      Array.from({ length: 1001 }, (_, i) => handed(i)),
+      Array.from({ length: 1001 }, (_, i) => forwardedWrite(i)),
       0,
     );
     const reports = outputs.flatMap((output) =>

@@ -41,14 +41,14 @@ describe('rule 26: the hint index', () => {
   it('returns overdue hints oldest first, then round-robin, and ignores the age of replaced hints', () => {
     const index = indexOf(['a', 1], ['b', 2], ['c', 3]);
     index.put(n1, 'a', labTime(4));
-    const taken = (time: number, limit: number): readonly string[] =>
+    const takeHints = (time: number, limit: number): readonly string[] =>
       index.takeOlderThan(time, limit).map(({ key, storedAt }) => `${key} ${storedAt}`);
-    expect(taken(4, 9)).toEqual(['b 2', 'c 3']);
-    expect(taken(9, 1)).toEqual(['b 2']);
-    expect(taken(9, 2)).toEqual(['c 3', 'a 4']);
+    expect(takeHints(4, 9)).toEqual(['b 2', 'c 3']);
+    expect(takeHints(9, 1)).toEqual(['b 2']);
+    expect(takeHints(9, 2)).toEqual(['c 3', 'a 4']);
     for (let at = 5; at < 500; at++) index.put(n1, 'a', labTime(at));
     index.delete(n1, 'b');
-    expect(taken(1000, 9)).toEqual(['c 3', 'a 499']);
-    expect(taken(1000, 9)).toEqual(['c 3', 'a 499']);
+    expect(takeHints(1000, 9)).toEqual(['c 3', 'a 499']);
+    expect(takeHints(1000, 9)).toEqual(['c 3', 'a 499']);
   });
 });

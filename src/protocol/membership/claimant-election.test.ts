@@ -90,11 +90,11 @@ describe('rule 33: no term is won twice', () => {
       ring: initialConfiguration(settingsFrom({})),
     };
     node.step({ kind: 'Message', from: nodeId('n2'), message: refusal }, labTime(1000), 1);
-    const seeks = (ms: number): boolean => {
+    const startsElectionAt = (ms: number): boolean => {
       const ticked = node.step({ kind: 'Timer', timer: { kind: 'GossipTick' } }, labTime(1000 * ms), ms);
       return kinds(stored(ticked, labTime(1000 * ms))).includes('ClaimantSought');
     };
-    expect([1000, 2000, 3000, 4000, 5000].some(seeks)).toBe(true); // the node now claims term 2
+    expect([1000, 2000, 3000, 4000, 5000].some(startsElectionAt)).toBe(true); // the node now claims term 2
     const ring = { ...initialConfiguration(settingsFrom({})), term: 1, epoch: 1, claimant: nodeId('n2') };
     const followed = node.step(
       { kind: 'Message', from: nodeId('n2'), message: { kind: 'AdoptRing', ring } },
@@ -124,14 +124,14 @@ describe('rule 33: a promise from a node that then lost its disk', () => {
       const message = { kind: 'PromiseRing', term: 1, granted: true, incarnation, incarnations, ring } as const;
       return step({ kind: 'Message', from: nodeId(from), message });
     };
-    const takesOffice = (outputs: readonly Output[]): boolean =>
+    const becomesClaimant = (outputs: readonly Output[]): boolean =>
       outputs.some((output) => output.kind === 'Event' && output.event.kind === 'RingAdopted');
     step({ kind: 'StorageDone', op: 1, result: { kind: 'Written' } }); // the candidate's claim is durable
-    expect(takesOffice([...promise('n2', 1), ...promise('n3', 1), ...promise('n4', 1, { n2: 2 })])).toBe(false);
+    expect(becomesClaimant([...promise('n2', 1), ...promise('n3', 1), ...promise('n4', 1, { n2: 2 })])).toBe(false);
     const asked = step({ kind: 'Timer', timer: { kind: 'GossipTick' } }).flatMap((output) =>
       output.kind === 'Send' && output.message.kind === 'ClaimRing' ? [output.to] : [],
     );
     expect(asked).toEqual(['n2', 'n5']);
-    expect(takesOffice(promise('n2', 2))).toBe(true);
+    expect(becomesClaimant(promise('n2', 2))).toBe(true);
   });
 });

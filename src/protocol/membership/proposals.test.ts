@@ -18,7 +18,7 @@ const ring = (term: number, claimant: string, joint: RingChange | undefined): Ri
 });
 
 // A joining node whose writes complete immediately.
-function newcomer(): (input: Input) => Output[] {
+function joiningNode(): (input: Input) => Output[] {
   const node = freshNode('n6', { joining: { seed: nodeId('n1'), change } });
   node.start(labTime(0));
   let now = 0;
@@ -41,7 +41,7 @@ const proposedTo = (outputs: readonly Output[]): string[] =>
   );
 
 it('rule 32: proposes a change again if the ring that included it is superseded by one that does not', () => {
-  const step = newcomer();
+  const step = joiningNode();
   const adopt = (from: string, configuration: RingConfiguration): void => {
     step({ kind: 'Message', from: nodeId(from), message: { kind: 'AdoptRing', ring: configuration } });
   };

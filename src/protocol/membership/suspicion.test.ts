@@ -81,7 +81,7 @@ const confirm = (heartbeat: number, incarnation = 1): Message => ({
 const lifeOf5 = (heartbeat: number): Message => gossipOf([row('n5', heartbeat)]);
 
 /** n5's last heartbeat arrives at 1 s, and it is suspected at 7 s. */
-const suspecting = (): TestNode => {
+const nodeWithSuspicion = (): TestNode => {
   const seen = new TestNode().receive(1, 'n2', lifeOf5(10));
   for (const atS of [1, 2, 3, 4, 5, 6, 7]) seen.othersLive(atS);
   return seen.ticks(7);
@@ -89,7 +89,7 @@ const suspecting = (): TestNode => {
 
 describe('rule 23: suspicion and confirmation', () => {
   it('marks a silent node down after two confirmations and gossips it', () => {
-    const seen = suspecting();
+    const seen = nodeWithSuspicion();
     expect(seen.events('NodeSuspected').map(({ of }) => of)).toEqual(['n5']);
     seen.receive(7, 'n2', confirm(10));
     expect(seen.events('NodeDeclaredDown')).toEqual([]);
@@ -99,13 +99,16 @@ describe('rule 23: suspicion and confirmation', () => {
   });
 
   it('counts a duplicate confirmation once', () => {
-    const seen = suspecting().receive(7, 'n2', confirm(10)).receive(7, 'n2', confirm(10)).receive(7, 'n2', confirm(10));
+    const seen = nodeWithSuspicion()
+      .receive(7, 'n2', confirm(10))
+      .receive(7, 'n2', confirm(10))
+      .receive(7, 'n2', confirm(10));
     expect(seen.events('SuspicionConfirmed')).toHaveLength(1);
     expect(seen.events('NodeDeclaredDown')).toEqual([]);
   });
 
   it('marks a node down with fewer confirmations if the other witnesses have failed since', () => {
-    const seen = suspecting().receive(7, 'n2', confirm(10));
+    const seen = nodeWithSuspicion().receive(7, 'n2', confirm(10));
     for (let atS = 8; atS <= 25; atS++)
       seen
         .receive(atS, 'n2', gossipOf([row('n2', 100 + atS)]))
@@ -116,7 +119,7 @@ describe('rule 23: suspicion and confirmation', () => {
   });
 
   it('ignores confirmations that predate a newer heartbeat', () => {
-    const seen = suspecting().receive(8, 'n2', lifeOf5(11));
+    const seen = nodeWithSuspicion().receive(8, 'n2', lifeOf5(11));
     expect(seen.events('NodeSeenUp')).toHaveLength(1);
     for (const atS of [8, 9, 10, 11, 12, 13, 14]) seen.othersLive(atS);
     seen.ticks(14);

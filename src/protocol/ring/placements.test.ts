@@ -10,7 +10,7 @@ const ringOf = (settings: SettingsInput): Ring => createRing(settingsFrom(settin
 const keys = Array.from({ length: 3000 }, (_, i) => `key ${i}`);
 const ownerOf = (ring: Ring, key: string): NodeId | undefined => ring.walk(ring.tokenOf(key))[0];
 const fraction = (holds: (key: string) => boolean): number => keys.filter(holds).length / keys.length;
-const named = (name: string, count: number, capacityOf = (_: number): number => 1) =>
+const nodesWithPrefix = (name: string, count: number, capacityOf = (_: number): number => 1) =>
   Array.from({ length: count }, (_, i) => ({ id: `${name}${i + 1}`, capacity: capacityOf(i) }));
 
 describe.each(PLACEMENTS)('%s', (placement) => {
@@ -61,8 +61,8 @@ describe('rule 5: what moves when a node is added', () => {
 
   it.each(MOVING_RANGES)('%s: about 1/nodes of the keys', (placement) => {
     const moved = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((name) => {
-      const before = ringOf({ nodes: named(name, 10), placement });
-      const after = ringOf({ nodes: named(name, 11), placement });
+      const before = ringOf({ nodes: nodesWithPrefix(name, 10), placement });
+      const after = ringOf({ nodes: nodesWithPrefix(name, 11), placement });
       return fraction((key) => ownerOf(before, key) !== ownerOf(after, key));
     });
     const mean = moved.reduce((sum, each) => sum + each, 0) / moved.length;
@@ -78,7 +78,7 @@ describe('rule 5: what moves when a node is added', () => {
 });
 
 describe('rule 6: a node of capacity 2 owns about twice the range', () => {
-  const nodes = named('n', 5, (i) => (i === 2 ? 2 : 1));
+  const nodes = nodesWithPrefix('n', 5, (i) => (i === 2 ? 2 : 1));
 
   it.each([
     { placement: 'modulo', low: 1.999, high: 2.001 },
@@ -97,7 +97,7 @@ describe('rule 6: a node of capacity 2 owns about twice the range', () => {
   it('equal-partitions: numbers of partitions differ by one at most for each unit of capacity', () => {
     for (const count of [1, 2, 3, 5, 8, 13]) {
       for (const partitions of [64, 100, 257]) {
-        const uneven = named('u', count, (i) => 1 + (i % 4));
+        const uneven = nodesWithPrefix('u', count, (i) => 1 + (i % 4));
         const units = uneven.reduce((sum, { capacity }) => sum + capacity, 0);
         const { tokens } = ringOf({ nodes: uneven, n: 1, r: 1, w: 1, placement: 'equal-partitions', partitions });
         expect(tokens).toHaveLength(partitions);

@@ -8,12 +8,12 @@ const TOKENS = Array.from({ length: 500 }, (_, i) => BigInt.asIntN(64, BigInt(i)
 /** Nodes n1, n2, … in the given racks; '-' is none. */
 const inRacks = (racks: string) =>
   racks.split(' ').map((rack, i) => ({ id: `n${i + 1}`, ...(rack === '-' ? {} : { rack }) }));
-const walker = (settings: SettingsInput) => createRing(settingsFrom(settings));
+const ringFor = (settings: SettingsInput) => createRing(settingsFrom(settings));
 
 describe.each(PLACEMENTS)('rule 4, racks: %s', (placement) => {
   const racks = 'a a a b b b c c';
-  const ring = walker({ nodes: inRacks(racks), placement });
-  const plain = walker({ nodes: 8, placement });
+  const ring = ringFor({ nodes: inRacks(racks), placement });
+  const plain = ringFor({ nodes: 8, placement });
   const rackOf = new Map(inRacks(racks).map(({ id, rack }) => [id as string, rack]));
 
   it('lists one node per rack first, then every other node once', () => {
@@ -37,12 +37,12 @@ describe.each(PLACEMENTS)('rule 4, racks: %s', (placement) => {
   });
 
   it('reuses racks when there are fewer racks than replicas', () => {
-    const two = walker({ nodes: inRacks('a a a b'), placement });
+    const two = ringFor({ nodes: inRacks('a a a b'), placement });
     for (const token of TOKENS) expect(two.walk(token).slice(0, 2)).toContain('n4');
   });
 
   it('counts a node without a rack as a rack of its own', () => {
-    const some = walker({ nodes: inRacks('a a - -'), placement });
+    const some = ringFor({ nodes: inRacks('a a - -'), placement });
     for (const token of TOKENS) expect(['n1', 'n2']).toContain(some.walk(token)[3]);
   });
 });

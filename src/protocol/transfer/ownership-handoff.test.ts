@@ -62,8 +62,8 @@ it('rule 32: hands off more keys than its table holds, then leaves', () => {
     return { kind: 'Scanned', records, next, damage: [] };
   });
   let seen = 0;
-  const left = (): boolean => node.outputs.some(({ kind }) => kind === 'Leave');
-  for (let ms = 1000; ms < 1_000_000 && !left(); ms += 1000) {
+  const hasLeft = (): boolean => node.outputs.some(({ kind }) => kind === 'Leave');
+  for (let ms = 1000; ms < 1_000_000 && !hasLeft(); ms += 1000) {
     node.tick(ms);
     for (; seen < node.outputs.length; seen++) {
       const output = node.outputs[seen];
@@ -78,7 +78,7 @@ it('rule 32: hands off more keys than its table holds, then leaves', () => {
       );
     }
   }
-  expect(left()).toBe(true);
+  expect(hasLeft()).toBe(true);
   expect(disk.size).toBe(0);
   const handedOff = node.outputs.filter((output) => output.kind === 'Event' && output.event.kind === 'KeyHandedOff');
   expect(handedOff).toHaveLength(600);

@@ -131,8 +131,8 @@ describe('conflicts: merge', () => {
   });
 
   it('rejects a result that is too large to store', () => {
-    const half = (letter: string) => ({ [letter]: letter.repeat(600_000) });
-    expect(merge(put(EMPTY_SET, 'a', half('a')), put(EMPTY_SET, 'b', half('b')))).toMatchObject({
+    const halfLimitValue = (letter: string) => ({ [letter]: letter.repeat(600_000) });
+    expect(merge(put(EMPTY_SET, 'a', halfLimitValue('a')), put(EMPTY_SET, 'b', halfLimitValue('b')))).toMatchObject({
       outcome: 'conflict',
     });
   });

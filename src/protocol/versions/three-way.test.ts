@@ -62,9 +62,9 @@ describe('three-way merge', () => {
         { sku: 'a4', qty: 1 },
       ],
     });
-    const named = (field: string, colour: string): Json => [{ [field]: 7, colour }];
+    const listWithId = (field: string, colour: string): Json => [{ [field]: 7, colour }];
     for (const field of ['id', 'SKU', 'name', '_id']) {
-      expect(conflicts(named(field, 'red'), named(field, 'blue'), named(field, 'green'))).toEqual([
+      expect(conflicts(listWithId(field, 'red'), listWithId(field, 'blue'), listWithId(field, 'green'))).toEqual([
         `[${field}=7].colour`,
       ]);
     }
@@ -82,11 +82,11 @@ describe('three-way merge', () => {
     expect(conflicts([['pen', 1]], [['pen', 2]], [['pen', 3]])).toEqual(['']);
     expect(conflicts([line(1)], [line(2)], [])).toEqual(['']);
     // An ID field must be present in every item and be unique.
-    const same = (qty: number): Json => [
+    const listWithDuplicateIds = (qty: number): Json => [
       { sku: 'pen', qty: 0 },
       { sku: 'pen', qty },
     ];
-    expect(conflicts(same(1), same(2), same(3))).toEqual(['']);
+    expect(conflicts(listWithDuplicateIds(1), listWithDuplicateIds(2), listWithDuplicateIds(3))).toEqual(['']);
     // There is no ambiguity if only one side changed an existing item.
     const cup: Json = { product: 'cup', qty: 1 };
     expect(merged([line(1)], [line(2)], [line(1), cup])).toEqual([cup, line(2)]);

@@ -18,7 +18,7 @@ const clock = (text: string): Clock =>
 const put = (stored: VersionSet, actor: string, value: string, context: Clock = EMPTY_CLOCK): VersionSet =>
   createVersion(stored, { context, value: valueFrom(value), actor, timeMs: 0, writtenUs: 0 }).set;
 
-const show = (set: VersionSet): string =>
+const formatSet = (set: VersionSet): string =>
   `[${clockText(set.clock)}] ${set.siblings.map((s) => `${dotText(s.dot)}=${s.value?.type === 'string' ? s.value.text : '✝'}`).join(' ')}`;
 
 describe('rule 13: ancestors and siblings', () => {
@@ -49,27 +49,29 @@ describe('rules 9 and 10: creating a version', () => {
     const d4 = put(d2, 'Sz', 'D4', d2.clock);
     expect([d1, d2, d3, d4].map((set) => clockText(set.clock))).toEqual(['Sx:1', 'Sx:2', 'Sx:2 Sy:1', 'Sx:2 Sz:1']);
     const read = mergeSets(d3, d4);
-    expect(show(read)).toBe('[Sx:2 Sy:1 Sz:1] Sy:1=D3 Sz:1=D4');
+    expect(formatSet(read)).toBe('[Sx:2 Sy:1 Sz:1] Sy:1=D3 Sz:1=D4');
     const d5 = put(read, 'Sx', 'D5', read.clock);
-    expect(show(d5)).toBe('[Sx:3 Sy:1 Sz:1] Sx:3=D5');
+    expect(formatSet(d5)).toBe('[Sx:3 Sy:1 Sz:1] Sx:3=D5');
   });
 
   // Source: ricardobcl/Dotted-Version-Vectors @27fd1225, sync_update_test (Mary and Peter).
   it('drops exactly the versions that the context covers, and keeps a concurrent blind write', () => {
     const a0 = put(EMPTY_SET, 'a', 'v1');
     const a1 = put(a0, 'a', 'v2');
-    expect(show(a1)).toBe('[a:2] a:1=v1 a:2=v2');
+    expect(formatSet(a1)).toBe('[a:2] a:1=v1 a:2=v2');
     const a2 = put(a1, 'a', 'v3', a0.clock);
-    expect(show(a2)).toBe('[a:3] a:2=v2 a:3=v3');
+    expect(formatSet(a2)).toBe('[a:3] a:2=v2 a:3=v3');
   });
 });
 
 describe('rule 15: the counter floor', () => {
   it('puts new counters above the floor, even if the clock has a lower one', () => {
     const write = { context: EMPTY_CLOCK, value: valueFrom('v'), actor: 'a', above: 7, timeMs: 0, writtenUs: 0 };
-    expect(show(createVersion(EMPTY_SET, write).set)).toBe('[a:8] a:8=v');
-    expect(show(createRegisterVersion(put(EMPTY_SET, 'b', 'old'), write).set)).toBe('[a:8 b:1] a:8=v');
-    expect(show(createVersion(put(EMPTY_SET, 'a', 'old'), { ...write, above: 0 }).set)).toBe('[a:2] a:1=old a:2=v');
+    expect(formatSet(createVersion(EMPTY_SET, write).set)).toBe('[a:8] a:8=v');
+    expect(formatSet(createRegisterVersion(put(EMPTY_SET, 'b', 'old'), write).set)).toBe('[a:8 b:1] a:8=v');
+    expect(formatSet(createVersion(put(EMPTY_SET, 'a', 'old'), { ...write, above: 0 }).set)).toBe(
+      '[a:2] a:1=old a:2=v',
+    );
   });
 });
 
@@ -93,8 +95,8 @@ describe('rule 11: syntactic merge', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const [a = EMPTY_SET, b = EMPTY_SET, c = EMPTY_SET] = replicasOf(steps);
-        expect(show(mergeSets(a, b))).toBe(show(mergeSets(b, a)));
-        expect(show(mergeSets(mergeSets(a, b), c))).toBe(show(mergeSets(a, mergeSets(b, c))));
+        expect(formatSet(mergeSets(a, b))).toBe(formatSet(mergeSets(b, a)));
+        expect(formatSet(mergeSets(mergeSets(a, b), c))).toBe(formatSet(mergeSets(a, mergeSets(b, c))));
         expect(sameSets(mergeSets(a, a), a)).toBe(true);
         expect(sameSets(mergeSets(mergeSets(a, b), b), mergeSets(a, b))).toBe(true);
       }),
@@ -114,7 +116,7 @@ describe('rule 11: syntactic merge', () => {
   it('round-trips through the record format', () => {
     fc.assert(
       fc.property(histories, (steps) => {
-        for (const set of replicasOf(steps)) expect(show(decodeSet(encodeSet(set).slice()))).toBe(show(set));
+        for (const set of replicasOf(steps)) expect(formatSet(decodeSet(encodeSet(set).slice()))).toBe(formatSet(set));
       }),
     );
   });
@@ -137,9 +139,9 @@ describe('plain vector clocks, shared by all siblings', () => {
           replicas[at] = merge ? mergePlain(own, seen) : createPlainVersion(own, write).set;
         });
         const [a = EMPTY_SET, b = EMPTY_SET] = replicas;
-        expect(show(mergePlain(a, b))).toBe(show(mergePlain(b, a)));
-        expect(show(mergePlain(a, a))).toBe(show(a));
-        expect(show(mergePlain(mergePlain(a, b), b))).toBe(show(mergePlain(a, b)));
+        expect(formatSet(mergePlain(a, b))).toBe(formatSet(mergePlain(b, a)));
+        expect(formatSet(mergePlain(a, a))).toBe(formatSet(a));
+        expect(formatSet(mergePlain(mergePlain(a, b), b))).toBe(formatSet(mergePlain(a, b)));
       }),
     );
   });

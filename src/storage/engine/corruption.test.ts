@@ -133,8 +133,8 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
   });
 
   it.each([
-    ['wal', 3, 0, /^log 3 has a hole/],
-    ['manifest', 1, 0, /^MANIFEST 1 is missing or has a hole/],
+    ['wal', 3, 0, /^log 3 lacks a chunk/],
+    ['manifest', 1, 0, /^MANIFEST 1 is missing or lacks a chunk/],
     ['manifest', 1, 1, /^MANIFEST 1 is corrupt: data is missing or misplaced/],
     ['manifest', 1, -1, /^MANIFEST 1 is corrupt: data is missing or misplaced/],
   ] as const)('when %s file %i is missing chunk %i', (store, file, gone, message) => {
@@ -170,7 +170,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
     const store = 'manifest';
     const chunks = expectSync(expectSync(filled().open()).readChunks(store, file, 0, 99));
     expect(chunks.length).toBeGreaterThan(3);
-    const refuses = (chunk: number, value: Uint8Array): void => {
+    const expectRejected = (chunk: number, value: Uint8Array): void => {
       const disk = filled();
       const session = expectSync(disk.open());
       expectSync(session.commit([{ kind: 'PutChunk', store, file, chunk, value }]));
@@ -178,8 +178,8 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
       expect(() => openEngineSync(disk)).toThrow(CorruptionError);
     };
     for (const [chunk, bytes] of chunks.entries()) {
-      for (let length = 0; length < bytes.length; length++) refuses(chunk, bytes.slice(0, length));
-      for (const other of chunks) if (other !== bytes) refuses(chunk, other);
+      for (let length = 0; length < bytes.length; length++) expectRejected(chunk, bytes.slice(0, length));
+      for (const other of chunks) if (other !== bytes) expectRejected(chunk, other);
     }
   });
 

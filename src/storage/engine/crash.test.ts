@@ -22,7 +22,7 @@ interface Operation {
 }
 
 const LONG = 'v'.repeat(120);
-const without = (content: Content, ...keys: readonly string[]): Content =>
+const withoutKeys = (content: Content, ...keys: readonly string[]): Content =>
   Object.fromEntries(Object.entries(content).filter(([key]) => !keys.includes(key)));
 
 const OPERATIONS: readonly Operation[] = [
@@ -36,11 +36,15 @@ const OPERATIONS: readonly Operation[] = [
     run: (engine) => void engine.append([put('b', LONG)]),
     apply: (content) => ({ ...content, b: LONG }),
   },
-  { name: 'delete', run: (engine) => void engine.append([remove('k3')]), apply: (content) => without(content, 'k3') },
+  {
+    name: 'delete',
+    run: (engine) => void engine.append([remove('k3')]),
+    apply: (content) => withoutKeys(content, 'k3'),
+  },
   {
     name: 'batch',
     run: (engine) => void engine.append([put('k1', LONG), remove('a'), put('z', LONG)]),
-    apply: (content) => ({ ...without(content, 'a'), k1: LONG, z: LONG }),
+    apply: (content) => ({ ...withoutKeys(content, 'a'), k1: LONG, z: LONG }),
   },
   { name: 'clear', run: (engine) => void engine.deleteRange({}), apply: () => ({}) },
   { name: 'commit', isCommit: true, run: (engine) => expectSync(engine.commit()), apply: (content) => content },
@@ -187,7 +191,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
       const [key, value] = [`k${(n * 7) % 40}`, `${n}`.padEnd(n % 3 === 0 ? 30_000 : 9_000, 'v')];
       const isRemoved = n % 10 === 9;
       expectSync(engine.append([isRemoved ? remove(key) : put(key, value)]));
-      content = isRemoved ? without(content, key) : { ...content, [key]: value };
+      content = isRemoved ? withoutKeys(content, key) : { ...content, [key]: value };
       if (n % 2 === 0) expectSync(engine.commit());
       while (durable.length < transactions.length) durable.push(content);
     }

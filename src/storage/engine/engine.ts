@@ -252,7 +252,7 @@ class LsmEngine implements Engine {
     this.components.commits.throwIfFailed();
     const entries = yield* this.collect(options, MAX_RANGE_DELETE_KEYS + 1);
     if (entries.length > MAX_RANGE_DELETE_KEYS) {
-      const message = `The range holds more than ${MAX_RANGE_DELETE_KEYS} keys, too many for one batch. Delete it part by part.`;
+      const message = `The range holds more than ${MAX_RANGE_DELETE_KEYS} keys, too many for one batch. Delete it in smaller ranges.`;
       throw new LabError('range-too-large', message);
     }
     if (entries.length > 0)

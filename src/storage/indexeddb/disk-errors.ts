@@ -8,16 +8,15 @@ const MESSAGES = {
   'disk-locked':
     "Another worker or tab still has this node's disk. Close other tabs with this lab, then start the node again.",
   'disk-blocked':
-    'An older connection to this database does not close. Close other tabs with this lab, then start the node again.',
+    'An older connection to this database is still open. Close other tabs with this lab, then start the node again.',
   'disk-not-opened':
-    'The browser could not open the database. Chromium discards what it finds damaged, after a crash for example: start the node again, and expect that its disk is empty.',
+    'The browser could not open the database. Chromium discards a damaged database, for example after a crash. Start the node again; its disk may be empty.',
   'disk-open-timeout': 'The browser did not open the database in time. Reload the page, then start the node again.',
   'disk-superseded':
     "Another worker or tab has taken this node's disk over. Stop this node; what it had committed is safe.",
   'disk-lost': 'The browser closed the database, perhaps because site data was cleared. Start the node again.',
   [DISK_FULL]: 'The storage of this site is full. Delete old labs or free disk space.',
-  'disk-failed':
-    'The browser could not carry out a transaction. Start the node again; if it happens again, wipe its disk.',
+  'disk-failed': 'An IndexedDB transaction failed. Start the node again; if it happens again, wipe its disk.',
   'disk-closed': 'This disk session is closed. Open the disk again.',
 } as const;
 

@@ -6,7 +6,7 @@ import { type Engine, openEngine } from '../engine/engine';
 import { indexedDbDisk } from './indexeddb-disk';
 import { startTimer } from './testing/timers';
 
-const noise = (bytes: number): Uint8Array => {
+const randomBytes = (bytes: number): Uint8Array => {
   const value = new Uint8Array(bytes);
   for (let i = 0; i < bytes; i += 65_536) crypto.getRandomValues(value.subarray(i, i + 65_536));
   return value;
@@ -41,8 +41,8 @@ class OtherDatabase {
   async fill(leaving = 0): Promise<void> {
     for (let size = 1_000_000; size >= 1_000; size /= 10) {
       while (
-        (await free()) > leaving &&
-        (await codeOf(() => this.database.add('all', noise(size), keys++))) === 'done'
+        (await freeBytes()) > leaving &&
+        (await codeOf(() => this.database.add('all', randomBytes(size), keys++))) === 'done'
       );
       // After a quota error, Firefox allows only deletes in the next transaction.
       await this.database.transaction('all', 'readwrite').done.catch(() => undefined);
@@ -57,7 +57,7 @@ class OtherDatabase {
 
 let keys = 0;
 
-async function free(): Promise<number> {
+async function freeBytes(): Promise<number> {
   const { quota = 0, usage = 0 } = await navigator.storage.estimate();
   return quota - usage;
 }
@@ -69,7 +69,7 @@ it('rule 34: a full site rejects commits but serves reads, even after a restart,
   let writes = 0;
   // A retried commit may succeed in the space that its rejected attempt had allocated.
   for (let rejections = 0; rejections < 3; ) {
-    if (rejections === 0) await engine.append([{ key: Uint8Array.of(writes++), value: noise(500_000) }]);
+    if (rejections === 0) await engine.append([{ key: Uint8Array.of(writes++), value: randomBytes(500_000) }]);
     const answer = await codeOf(() => engine.commit());
     expect(['done', 'disk-quota']).toContain(answer);
     rejections = answer === 'done' ? 0 : rejections + 1;
@@ -80,7 +80,7 @@ it('rule 34: a full site rejects commits but serves reads, even after a restart,
   const next = await open();
   expect((await next.scan(new Uint8Array(0))).length).toBe(writes - 1);
   const write = async (): Promise<void> => {
-    await next.append([{ key: Uint8Array.of(255), value: noise(5_000_000) }]);
+    await next.append([{ key: Uint8Array.of(255), value: randomBytes(5_000_000) }]);
     await next.commit();
   };
   expect(await codeOf(write)).toBe('disk-quota');

@@ -31,7 +31,7 @@ const bytesOf = ({ gt, gte, lt, lte, ...rest }: TextRange): RangeOptions => ({
 });
 
 /** Drains an iterator in batches of three. */
-async function rest(iterator: EngineIterator): Promise<string[]> {
+async function drainIterator(iterator: EngineIterator): Promise<string[]> {
   const all: string[] = [];
   for (;;) {
     const entries = await iterator.next(3);
@@ -122,7 +122,7 @@ describe('iterators and snapshots behave like a point-in-time sorted map', () =>
               if (one.kind === 'write' && one.key % 7 === 0) await engine.commit();
             }
             for (const { iterator, expected } of open) {
-              expect(await rest(iterator)).toEqual(expected);
+              expect(await drainIterator(iterator)).toEqual(expected);
               iterator.close();
             }
             await compareAll(engine, held, {});
@@ -141,7 +141,7 @@ describe('iterators and snapshots behave like a point-in-time sorted map', () =>
   ): Promise<void> {
     for (const { snapshot, seen } of held) {
       const iterator = await engine.iterator({ ...bytesOf(range), snapshot });
-      expect(await rest(iterator)).toEqual(modelRange(seen, range));
+      expect(await drainIterator(iterator)).toEqual(modelRange(seen, range));
       iterator.close();
       for (const key of ['k1', 'k7', 'k21']) {
         const value = await engine.get(utf8(key), snapshot);

@@ -42,7 +42,7 @@ describe('the block cache', () => {
 });
 
 describe('rule 35: reads report cache hits and misses', () => {
-  const full = (disk = memoryDisk()): Disk => {
+  const populatedDisk = (disk = memoryDisk()): Disk => {
     const engine = openEngineSync(disk, { memtableBytes: 20_000 });
     for (let n = 0; n < 210; n++)
       expectSync(engine.append([put(`key-${String(n).padStart(3, '0')}`, 'v'.repeat(100))]));
@@ -52,7 +52,7 @@ describe('rule 35: reads report cache hits and misses', () => {
 
   it('a block is read from disk only once until it is evicted', () => {
     const events: StorageEvent[] = [];
-    const engine = openEngineSync(full(), { cacheBytes: 10_000, onEvent: (event) => events.push(event) });
+    const engine = openEngineSync(populatedDisk(), { cacheBytes: 10_000, onEvent: (event) => events.push(event) });
     const cacheOf = (key: string): unknown => {
       getText(engine, key);
       const event = events.at(-1);
@@ -65,7 +65,7 @@ describe('rule 35: reads report cache hits and misses', () => {
   });
 
   it('rule 37: a corrupt block is never cached', () => {
-    const files = filesOf(full()).map(([name, bytes]): [string, Uint8Array] => [
+    const files = filesOf(populatedDisk()).map(([name, bytes]): [string, Uint8Array] => [
       name,
       name.endsWith('.ldb') ? bytes.map((byte, i) => (i === 100 ? byte ^ 1 : byte)) : bytes,
     ]);

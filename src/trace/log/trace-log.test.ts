@@ -132,7 +132,7 @@ describe('TraceLog', () => {
   });
 
   it('thins checkpoints evenly when they exceed the count or size limit', () => {
-    const kept = (limits: Partial<CheckpointLimits>): readonly number[] => {
+    const retainedIndexes = (limits: Partial<CheckpointLimits>): readonly number[] => {
       const checkpoints = new Checkpoints({ ...CHECKPOINT_LIMITS, spacing: 10, ...limits });
       const state = initialState();
       heartbeats(1000).forEach((event, i) => {
@@ -141,9 +141,9 @@ describe('TraceLog', () => {
       });
       return [...new Set(Array.from({ length: 1001 }, (_, i) => checkpoints.nearest(i).index))];
     };
-    expect(kept({ count: 4 })).toEqual([0, 320, 640, 960]);
-    expect(kept({ weight: 3 * weightOf(stateOf(heartbeats(1000))) })).toEqual([0, 320, 640, 960]);
-    expect(kept({})).toHaveLength(101);
+    expect(retainedIndexes({ count: 4 })).toEqual([0, 320, 640, 960]);
+    expect(retainedIndexes({ weight: 3 * weightOf(stateOf(heartbeats(1000))) })).toEqual([0, 320, 640, 960]);
+    expect(retainedIndexes({})).toHaveLength(101);
   });
 
   it('finds events by time, node and kind', () => {
@@ -170,7 +170,7 @@ describe('TraceLog', () => {
 
   describe('with an earlier session', () => {
     const START_MS = 200;
-    const later = (events: readonly LabEvent[]): LabEvent[] =>
+    const shiftToSessionStart = (events: readonly LabEvent[]): LabEvent[] =>
       events.map((event) => ({ ...event, at: labTime(event.at + START_MS * 1000) }));
 
     it("keeps each session's views independent and its event indexes stable", () => {
@@ -184,7 +184,7 @@ describe('TraceLog', () => {
           fc.array(fc.integer({ min: -60, max: 60 }), { maxLength: 20 }),
           ([first, second], indexes) => {
             const [earlier, log] = [new TraceLog(ROOMY), new TraceLog(ROOMY)];
-            const events = later(second);
+            const events = shiftToSessionStart(second);
             earlier.append(first);
             log.append(events);
             expect(log.prepend(earlier)).toBe(true);
@@ -208,12 +208,12 @@ describe('TraceLog', () => {
     it('evicts the oldest sessions when there are too many events', () => {
       const [first, second, log] = [new TraceLog(TIGHT), new TraceLog(TIGHT), new TraceLog(TIGHT)];
       first.append(heartbeats(15));
-      second.append(later(heartbeats(15)));
-      log.append(later(later(heartbeats(10))));
+      second.append(shiftToSessionStart(heartbeats(15)));
+      log.append(shiftToSessionStart(shiftToSessionStart(heartbeats(10))));
       expect([second.prepend(first), log.prepend(second), log.firstIndex]).toEqual([true, true, -30]);
-      log.append(later(later(later(heartbeats(1)))));
+      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(heartbeats(1)))));
       expect([log.firstIndex, log.beginsAt]).toEqual([-15, second.beginsAt]);
-      log.append(later(later(later(later(heartbeats(29))))));
+      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(heartbeats(29))))));
       expect([log.firstIndex, log.length]).toEqual([0, 40]);
       expect(log.prepend(second)).toBe(false);
     });

@@ -5,7 +5,7 @@ import { node, sibling, TraceBuilder } from '../testing/trace-builder';
 import { hintKey, MAX_HINTS } from './hints';
 
 const owner = node('n1');
-const kept = (key: string, held: number, ...dots: string[]): EventBody => ({
+const hintStored = (key: string, held: number, ...dots: string[]): EventBody => ({
   kind: 'HintStored',
   key,
   owner,
@@ -19,9 +19,9 @@ describe('the hints view', () => {
   it('tracks a hint from storage to delivery', () => {
     const trace = new TraceBuilder()
       .at(1)
-      .by('n3', kept('k', 1, 'n3:1'))
+      .by('n3', hintStored('k', 1, 'n3:1'))
       .at(2)
-      .by('n3', kept('k', 1, 'n3:2'))
+      .by('n3', hintStored('k', 1, 'n3:2'))
       .at(3)
       .by('n3', { kind: 'HintSent', key: 'k', owner, attempt: 1 });
     expect(hints(trace).held.get(hintKey(node('n3'), owner, 'k'))).toEqual({
@@ -39,31 +39,31 @@ describe('the hints view', () => {
   });
 
   it('records why a hint is kept beyond the window, and dates it by its oldest version', () => {
-    const trace = new TraceBuilder().at(1).by('n3', kept('k', 1, 'n3:1'));
+    const trace = new TraceBuilder().at(1).by('n3', hintStored('k', 1, 'n3:1'));
     const primaries = [node('n2')];
     trace.at(9).by('n3', { kind: 'HintKept', key: 'k', owner, ageMs: 8, primaries, needed: 2, held: 1 });
-    const shown = () => hints(trace).held.get(hintKey(node('n3'), owner, 'k'));
-    expect(shown()).toMatchObject({ storedAt: 1000, kept: { primaries, needed: 2 } });
-    trace.at(10).by('n3', kept('k', 1, 'n3:1', 'n3:2'));
-    expect(shown()).toMatchObject({ storedAt: 1000, kept: { primaries, needed: 2 } });
-    trace.at(11).by('n3', kept('k', 1, 'n3:3'));
-    expect(shown()?.storedAt).toBe(11_000);
-    expect(shown()?.kept).toBeUndefined();
+    const hintView = () => hints(trace).held.get(hintKey(node('n3'), owner, 'k'));
+    expect(hintView()).toMatchObject({ storedAt: 1000, kept: { primaries, needed: 2 } });
+    trace.at(10).by('n3', hintStored('k', 1, 'n3:1', 'n3:2'));
+    expect(hintView()).toMatchObject({ storedAt: 1000, kept: { primaries, needed: 2 } });
+    trace.at(11).by('n3', hintStored('k', 1, 'n3:3'));
+    expect(hintView()?.storedAt).toBe(11_000);
+    expect(hintView()?.kept).toBeUndefined();
   });
 
   it('counts a hint dropped after the hint window as expired', () => {
     const trace = new TraceBuilder()
-      .by('n3', kept('k', 1, 'n3:1'))
+      .by('n3', hintStored('k', 1, 'n3:1'))
       .by('n3', { kind: 'HintExpired', key: 'k', owner, ageMs: 9, heldBy: [], held: 0 });
     expect(hints(trace)).toEqual({ held: new Map(), delivered: 0, expired: 1, refused: 0 });
   });
 
   it('lists exactly the recovered hints after a restart, and none after a wipe', () => {
     const trace = new TraceBuilder()
-      .by('n3', kept('durable', 1, 'n3:1'))
+      .by('n3', hintStored('durable', 1, 'n3:1'))
       .by('n3', { kind: 'HintSent', key: 'durable', owner, attempt: 3 })
-      .by('n3', kept('torn', 2, 'n3:1'))
-      .by('n4', kept('other', 1, 'n4:1'))
+      .by('n3', hintStored('torn', 2, 'n3:1'))
+      .by('n4', hintStored('other', 1, 'n4:1'))
       .at(5)
       .by('n3', {
         kind: 'HintsRecovered',
@@ -88,7 +88,7 @@ describe('the hints view', () => {
 
   it('lists at most 20,000, while the node’s own count stays exact', () => {
     const trace = new TraceBuilder();
-    for (let i = 0; i <= MAX_HINTS; i++) trace.by('n3', kept(`k${i}`, i + 1, 'n3:1'));
+    for (let i = 0; i <= MAX_HINTS; i++) trace.by('n3', hintStored(`k${i}`, i + 1, 'n3:1'));
     expect([hints(trace).held.size, hints(trace).held.has('n3 n1 k0'), held(trace)]).toEqual([20_000, false, 20_001]);
   });
 });

@@ -20,14 +20,14 @@ const PLAN: EventBody = {
   via: undefined,
   trace: 'counts',
 };
-const counted = (from: number): EventBody => {
+const loadCounted = (from: number): EventBody => {
   const answers = { asked: 5, ok: 5, refused: 0, unknown: 0, lost: 0, siblings: 0, latencies: [] };
   return { kind: 'LoadCounted', load, from: ms(from), nodes: [{ node: node('n1'), ...answers }] };
 };
 
 it('recent metrics drop to zero when no responses have arrived lately', () => {
   const trace = new TraceBuilder().by('lab', PLAN);
-  for (let at = 100; at <= 2000; at += 100) trace.at(at).by('lab', counted(at - 100));
+  for (let at = 100; at <= 2000; at += 100) trace.at(at).by('lab', loadCounted(at - 100));
   const perSecond = (nowMs: number) => {
     const view = foldOf(trace.events).loads.all.get(load);
     return view && recentMetrics(view, ms(nowMs))?.perSecond;

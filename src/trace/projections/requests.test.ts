@@ -255,7 +255,7 @@ describe('the requests view', () => {
   });
 
   it("rule 9: tracks each client's last response", () => {
-    const shown = (request: number, client: string, of: string) =>
+    const responseEvents = (request: number, client: string, of: string) =>
       [
         {
           kind: 'RequestReceived',
@@ -270,9 +270,17 @@ describe('the requests view', () => {
         answered(request, 'k', { op: 'get', siblings: [], context: clock(of) }),
       ] as const;
     const trace = new TraceBuilder().at(1);
-    for (const event of [...shown(1, 'phone', 'n1:1'), ...shown(2, 'laptop', 'n1:2'), ...shown(3, 'phone', 'n1:3')])
+    for (const event of [
+      ...responseEvents(1, 'phone', 'n1:1'),
+      ...responseEvents(2, 'laptop', 'n1:2'),
+      ...responseEvents(3, 'phone', 'n1:3'),
+    ])
       trace.by('n1', event);
-    const known = (client: string) => lastResponseOf(foldOf(trace.events).requests, client, 'k')?.context;
-    expect([known('phone'), known('laptop'), known('tablet')]).toEqual([clock('n1:3'), clock('n1:2'), undefined]);
+    const contextOf = (client: string) => lastResponseOf(foldOf(trace.events).requests, client, 'k')?.context;
+    expect([contextOf('phone'), contextOf('laptop'), contextOf('tablet')]).toEqual([
+      clock('n1:3'),
+      clock('n1:2'),
+      undefined,
+    ]);
   });
 });

@@ -6,7 +6,7 @@ import { node, TraceBuilder } from '../testing/trace-builder';
 const [n1, n3, n6] = [node('n1'), node('n3'), node('n6')];
 const change: RingChange = { kind: 'add', member: { id: n6, capacity: 1, rack: undefined } };
 const stream = (source: typeof n1) => ({ source, ranges: 4, share: 0.2, keys: 0 });
-const followed = (epoch: number, underWay: RingChange | undefined): EventBody => ({
+const ringAdopted = (epoch: number, underWay: RingChange | undefined): EventBody => ({
   kind: 'RingAdopted',
   term: 0,
   epoch,
@@ -19,7 +19,7 @@ const followed = (epoch: number, underWay: RingChange | undefined): EventBody =>
 it('rule 32: drops an unfinished transfer once the ring change completes', () => {
   const trace = new TraceBuilder()
     .by('n1', { kind: 'RingChangeBegun', change, ownedShare: 0.2, share: 0.5, gains: [] })
-    .by('n6', followed(1, change))
+    .by('n6', ringAdopted(1, change))
     .by('n6', { kind: 'RangeStreamStarted', ...stream(n1) })
     .by('n6', { kind: 'RangeStreamStarted', ...stream(n3) })
     .by('n6', { kind: 'RangeStreamEnded', source: n1, keys: 9, bytes: 900 });
@@ -28,8 +28,8 @@ it('rule 32: drops an unfinished transfer once the ring change completes', () =>
     ['n1', 'complete'],
     ['n3', 'running'],
   ]);
-  trace.by('n1', followed(2, undefined)); // the joining node has not adopted the ring yet
+  trace.by('n1', ringAdopted(2, undefined)); // the joining node has not adopted the ring yet
   expect(states()).toHaveLength(2);
-  trace.by('n6', followed(2, undefined));
+  trace.by('n6', ringAdopted(2, undefined));
   expect(states()).toEqual([['n1', 'complete']]);
 });

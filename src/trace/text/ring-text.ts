@@ -31,7 +31,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       const gains = event.gains
         .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${ranges}`)
         .join(', ');
-      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes its first node, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
+      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes its first replica, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
     }
     case 'RingChangeWaits':
       return `${event.change === undefined ? 'A ring change' : changeText(event.change)} waits at ${who}: ${event.reason}`;

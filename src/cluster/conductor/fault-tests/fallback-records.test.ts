@@ -22,7 +22,7 @@ it('rule 15: a fallback’s actor for a key is deleted with the key’s last hin
   const options = runOptions({ nodes: 4, r: 1, w: 1, antiEntropy: false });
   const run = new ClusterRun(options, new InProcessExecutor({ boot: prepareBoot, diskOf }));
   const events: LabEvent[] = [];
-  const further = (us: number): void => {
+  const runFor = (us: number): void => {
     runTo(run, run.now + us);
     events.push(...run.takeEvents());
   };
@@ -33,26 +33,26 @@ it('rule 15: a fallback’s actor for a key is deleted with the key’s last hin
     const found = ['a/', 'h/'].flatMap((prefix) => expectSync(engine.scan(utf8(prefix))).map(([key]) => textOf(key)));
     expectSync(engine.close());
     expectSync(run.apply([start(node)]));
-    further(5 * SECOND);
+    runFor(5 * SECOND);
     return found;
   };
   expectSync(run.open());
   expectSync(run.apply([put(0, 'cart', 'first')]));
-  further(SECOND);
+  runFor(SECOND);
   const preference = events.flatMap((event) => (event.kind === 'CoordinationStarted' ? event.preference : []));
   const standIn = ['n1', 'n2', 'n3', 'n4'].find((node) => !preference.some((one) => one === node)) ?? '';
   const putWhileAway = (request: number): string[] => {
     const from = events.length;
     expectSync(run.apply(preference.map((node) => kill(node))));
-    further(20 * SECOND);
+    runFor(20 * SECOND);
     expectSync(run.apply([put(request, 'cart', `value ${request}`, standIn)]));
-    further(SECOND);
+    runFor(SECOND);
     return events.slice(from).flatMap((event) => (event.kind === 'VersionMinted' ? [event.dot.actor] : []));
   };
   expect(putWhileAway(1)).toEqual([`${standIn}+1`]);
   expect(recordsOf(standIn)).toEqual(['a/cart', expect.stringMatching(/^h\/n\d\/cart$/)]);
   expectSync(run.apply(preference.map((node) => start(node))));
-  further(20 * SECOND);
+  runFor(20 * SECOND);
   expect(recordsOf(standIn)).toEqual([]);
   expect(putWhileAway(2)).toEqual([`${standIn}+2`]);
 });

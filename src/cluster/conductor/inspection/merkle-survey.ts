@@ -39,7 +39,7 @@ export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQ
     try {
       roots.set(node, new Map((yield* ask(node, { kind: 'Roots', changes })).map((root) => [root.range, root])));
     } catch (thrown) {
-      problems.push(`${node} is left out. ${thrownMessage(thrown)}`);
+      problems.push(`${node} could not be compared. ${thrownMessage(thrown)}`);
     }
   }
   const ring = sharedRing(settings, changes);

@@ -149,7 +149,7 @@ describe('a journal', () => {
 describe('a new cluster in a journal', () => {
   const NEXT = { ...FIRST, seed: 8, created: 5678 };
 
-  function used(): ReturnType<typeof faultyDisk> {
+  function usedDisk(): ReturnType<typeof faultyDisk> {
     const disk = faultyDisk(memoryDisk());
     const journal = journalOn(disk);
     journal.begin(SESSION_START);
@@ -160,14 +160,14 @@ describe('a new cluster in a journal', () => {
   }
 
   it('replaces all records of the old cluster', () => {
-    const disk = used();
+    const disk = usedDisk();
     expectSync(runSteps(resetJournal(open(disk), NEXT, () => undefined)));
     expect(pagesOf(disk)).toEqual({ first: NEXT, now: INITIAL_HEAD, standing: undefined });
     expect(logOf(disk)).toEqual([]);
   });
 
   it('frees space on a full disk by discarding the old cluster’s data, never mixing the two', () => {
-    const disk = used();
+    const disk = usedDisk();
     disk.inject({ kind: 'Full' });
     const seen: unknown[] = [];
     const makeRoom = (): void => {
@@ -176,8 +176,8 @@ describe('a new cluster in a journal', () => {
     };
     expect(() => expectSync(runSteps(resetJournal(open(disk), NEXT, makeRoom)))).toThrow('in the middle');
     expect(seen).toMatchObject([{ first: FIRST, standing: undefined }]);
-    const roomy = (): void => disk.inject({ kind: 'Mend' });
-    expectSync(runSteps(resetJournal(open(disk), NEXT, roomy)));
+    const freeSpace = (): void => disk.inject({ kind: 'Mend' });
+    expectSync(runSteps(resetJournal(open(disk), NEXT, freeSpace)));
     expect(pagesOf(disk)?.first).toEqual(NEXT);
   });
 

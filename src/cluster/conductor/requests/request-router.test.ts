@@ -9,7 +9,7 @@ import type { ClusterRun } from '../run/cluster-run';
 const SECOND = 1_000_000;
 
 describe('the lab responds to requests that no node can serve', () => {
-  const sole = (run: ClusterRun) => {
+  const onlyReply = (run: ClusterRun) => {
     const replies = run.takeReplies();
     expect(replies).toHaveLength(1);
     return replies[0]?.reply;
@@ -18,7 +18,7 @@ describe('the lab responds to requests that no node can serve', () => {
   it('through a dead node', () => {
     const run = openRun();
     expectSync(run.apply([kill('n3'), put(1, 'cart', 'milk', 'n3')]));
-    expect(sole(run)).toMatchObject({
+    expect(onlyReply(run)).toMatchObject({
       outcome: 'failed',
       closed: true,
       coordinator: 'lab',
@@ -35,7 +35,7 @@ describe('the lab responds to requests that no node can serve', () => {
   it('when every node is down', () => {
     const run = openRun();
     expectSync(run.apply([...['n1', 'n2', 'n3', 'n4', 'n5'].map(kill), get(1, 'cart')]));
-    expect(sole(run)).toMatchObject({
+    expect(onlyReply(run)).toMatchObject({
       outcome: 'failed',
       reason: reasonFor('all-nodes-down'),
     });

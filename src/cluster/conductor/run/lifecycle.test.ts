@@ -39,7 +39,7 @@ describe('a node that was down in the previous session', () => {
 });
 
 describe('a paused node', () => {
-  const mine = (events: readonly LabEvent[], from: number, to: number) =>
+  const eventsOfN2 = (events: readonly LabEvent[], from: number, to: number) =>
     events.filter(({ at, node }) => node === 'n2' && at >= from && at < to);
 
   it('handles nothing until it is resumed, then processes its backlog in order', () => {
@@ -53,8 +53,8 @@ describe('a paused node', () => {
     expectSync(run.apply([resume('n2')]));
     runTo(run, 12 * SECOND);
     const events = run.takeEvents();
-    expect(mine(events, SECOND, 9 * SECOND)).toEqual([]);
-    const backlog = mine(events, 9 * SECOND, 9 * SECOND + 1);
+    expect(eventsOfN2(events, SECOND, 9 * SECOND)).toEqual([]);
+    const backlog = eventsOfN2(events, 9 * SECOND, 9 * SECOND + 1);
     expect(kinds(backlog, 'RequestReceived').map(({ request }) => request)).toEqual(['r1', 'r2']);
     expect(kinds(backlog, 'HeartbeatRaised')).toHaveLength(1);
     const senders = kinds(backlog, 'MessageDelivered').filter(({ type }) => type === 'Gossip');

@@ -27,7 +27,7 @@ export const RING_EXAMPLES: readonly Example[] = [
       share: 0.75,
       gains: [{ node: node('n4'), share: 0.75, ranges: 12 }],
     },
-    'n1 begins the addition of n4: 25.1 % of the ring changes its first node, 75 % gets a new replica (n4 75 % in 12 ranges)',
+    'n1 begins the addition of n4: 25.1 % of the ring changes its first replica, 75 % gets a new replica (n4 75 % in 12 ranges)',
   ],
   [
     'n1',
