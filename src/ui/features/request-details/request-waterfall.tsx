@@ -46,7 +46,7 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
           />
         )}
       </div>
-      <p className="mt-2 text-xs text-ink-2">arrow: message · bar: disk read or write</p>
+      <p className="mt-2 text-xs text-ink-2">arrow: message · dashed: lost or in flight · bar: disk I/O</p>
     </>
   );
 }

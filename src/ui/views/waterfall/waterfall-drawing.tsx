@@ -24,12 +24,12 @@ const HEAD = 30;
 const FOOT = 16;
 const MAX_SCALE = 2.2;
 const CHARACTER = 6.2;
-/** In a drawing at least this wide, the outcomes have their own column. Otherwise they are below the lines. */
+/** In a drawing at least this wide, the outcomes have their own column. Otherwise they are below the names. */
 const WIDE = 480;
 const OUTCOME_WIDTH = 160;
 
 export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, ...props }: WaterfallDrawingProps) {
-  const { rows, from, to, quorumAt, answeredAt, isOk } = waterfall;
+  const { rows, from, to, now, quorumAt, answeredAt, isOk } = waterfall;
   const fitting = Math.min(MAX_SCALE, width / (WIDE + 20), room / (HEAD + rows.length * ROW.least + FOOT));
   const scale = Math.max(props.scale, fitting);
   const rowHeight = Math.max(
@@ -37,12 +37,13 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
     Math.min(ROW.most, (room / scale - HEAD - ROW.least - FOOT) / Math.max(1, rows.length - 1)),
   );
   const inner = width / scale;
-  const left = Math.min(88, inner * 0.24);
+  const left = inner >= WIDE ? 88 : Math.min(134, inner * 0.4);
   const right = inner - (inner >= WIDE ? OUTCOME_WIDTH : 8);
   const span = Math.max(1, to - from);
   const height = HEAD + (rows.length - 1) * rowHeight + ROW.least + FOOT;
   const axes: Axes = {
-    x: (at = to) => left + ((at - from) / span) * (right - left),
+    x: (at = now) => left + ((Math.min(at, to) - from) / span) * (right - left),
+    right,
     y: (node) => HEAD + 16 + rows.findIndex((row) => row.node === node) * rowHeight,
   };
   const marker = { height, width: inner };
@@ -105,9 +106,10 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
 }
 
 interface Axes {
-  /** Without a time, the right edge. */
+  /** Without a time, the position of the present. */
   readonly x: (at: number | undefined) => number;
   readonly y: (node: NodeId) => number;
+  readonly right: number;
 }
 
 /** Keeps text legible where an arrow crosses it. */
@@ -168,10 +170,17 @@ function NodeLine({ row: { node, role, dc }, above, axes, left, right, width, in
         {dc !== undefined && node.length + 4 <= characters && (
           <tspan fill="var(--ink)"> {truncateMiddle(dc, characters - node.length - 1)}</tspan>
         )}
+        {width < WIDE && (
+          <tspan fontSize="10.5" fontWeight="400" fill="var(--ink-2)">
+            {` ${truncateMiddle(role, Math.max(4, Math.floor(left / 5.4) - `${node} ${dc ?? ''}`.length - 2))}`}
+          </tspan>
+        )}
       </text>
-      <text y={y + 16} fontSize="10.5" fill="var(--ink-2)">
-        {truncateMiddle(role.length > left / 5.4 ? role.replace('fallback ', '') : role, Math.floor(left / 5.4))}
-      </text>
+      {width >= WIDE && (
+        <text y={y + 16} fontSize="10.5" fill="var(--ink-2)">
+          {truncateMiddle(role, Math.floor(left / 5.4))}
+        </text>
+      )}
     </g>
   );
 }
@@ -181,15 +190,15 @@ const MAX_OUTCOME_LINES = 3;
 function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly from: number; readonly y: number }) {
   const isColumn = width >= WIDE;
   const texts = outcomesOf(row, from);
-  const lines = isColumn ? texts.slice(-MAX_OUTCOME_LINES) : [texts.join(' · ')];
-  const x = isColumn ? right + 10 : left;
-  const first = isColumn ? y + 10 - 6 * lines.length : y + 17;
+  const lines = isColumn ? texts.slice(-MAX_OUTCOME_LINES) : texts.slice(-2);
+  const [x, end] = isColumn ? [right + 10, width] : [0, left];
+  const first = isColumn ? y + 10 - 6 * lines.length : y + 15;
   return (
     <text fontSize="10.5" fill={toneOf(row.marks)} {...HALO}>
       <title>{texts.join(' · ')}</title>
       {lines.map((line, i) => (
         <tspan key={line} x={x} y={first + 12 * i}>
-          {truncateMiddle(line, Math.floor((width - x) / 5.1))}
+          {truncateMiddle(line, Math.floor((end - x) / 5.1))}
         </tspan>
       ))}
     </text>
@@ -198,7 +207,9 @@ function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly fr
 
 function outcomesOf({ marks, legs }: WaterfallRow, from: number): readonly string[] {
   if (marks.length > 0) return marks.flatMap((mark) => markText(mark, from).split('; '));
-  return legs.some(({ to }) => to === undefined) ? ['no response yet'] : [];
+  const open = legs.find(({ to }) => to === undefined);
+  if (open?.due !== undefined) return [`in flight, due at ${durationText((open.due - from) / 1000)}`];
+  return open === undefined ? [] : ['no response yet'];
 }
 
 const markText = ({ what, at, text }: Mark, from: number): string => {
@@ -225,20 +236,22 @@ interface LegShapeProps {
 }
 
 /** Draws a bar for processing or an arrow for a message. A lost message ends in a cross, and one in flight is faint. */
-function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y }, index }: LegShapeProps) {
+function LegShape({ leg: { what, from, to, due, isLost, peer }, node, axes: { x, y, right }, index }: LegShapeProps) {
   const colour = nodeColour(Math.max(0, index));
   const x1 = x(from);
   if (peer === undefined)
     return <rect x={x1} y={y(node) - 5} width={Math.max(2, x(to) - x1)} height="10" rx="2" fill={colour} />;
   const [y1, target] = what === 'answers' ? [y(node), y(peer)] : [y(peer), y(node)];
   const [x2, y2] = isLost
-    ? [Math.min(x(undefined), Math.max(x(to), x1 + MIN_LOSS_WIDTH)), y1 + LOSS_SHARE * (target - y1)]
-    : [x(to), target];
+    ? [Math.min(right, Math.max(x(to), x1 + MIN_LOSS_WIDTH)), y1 + LOSS_SHARE * (target - y1)]
+    : [x(to ?? due), target];
   const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
-  const loss = x2 + 80 > x(undefined) ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
+  const loss = x2 + 80 > right ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
   const caption = isLost ? loss : CAPTIONS[what];
   const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // clear of the lines that the arrow crosses
-  const label = isLost ? { x: x2 + 8, y: y2 + 3.5 } : { x: x2 + share * (x1 - x2), y: y2 + share * (y1 - y2) + 3.5 };
+  const label = isLost
+    ? { x: x2 + 8, y: y2 + 3.5 }
+    : { x: Math.min(right - 26, x2 + share * (x1 - x2)), y: y2 + share * (y1 - y2) + 3.5 };
   return (
     <g data-leg={what} stroke={isLost ? 'var(--bad)' : colour} strokeWidth="1.75" strokeLinecap="round" fill="none">
       <line
@@ -247,9 +260,7 @@ function LegShape({ leg: { what, from, to, isLost, peer }, node, axes: { x, y },
         opacity={to === undefined ? 0.5 : 1}
       />
       {isLost && <path d={`M${x2 - 4} ${y2 - 4}l8 8m0 -8l-8 8`} />}
-      {!isLost && to !== undefined && (
-        <path d="M-7 -3.5L0 0L-7 3.5" transform={`translate(${x2} ${y2}) rotate(${degrees})`} />
-      )}
+      {!isLost && <path d="M-7 -3.5L0 0L-7 3.5" transform={`translate(${x2} ${y2}) rotate(${degrees})`} />}
       {caption !== undefined && (
         <text
           {...label}

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { labTime } from '../../../base/ids';
 import type { ObservableLab, OperationResult } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { waterfallOf } from './waterfall';
 
-function waterfallFor(lab: ObservableLab, { request }: OperationResult) {
+function waterfallFor(lab: ObservableLab, { request }: OperationResult, until = lab.now()) {
   const view = lab.view('requests').recent.get(request);
   if (view === undefined) throw new Error('the request is not in the trace');
-  return waterfallOf(view, lab.events({ from: view.startedAt }), lab.now(), {
+  return waterfallOf(view, lab.events({ from: view.startedAt, to: until }), until, {
     nodes: lab.view('nodes'),
     cluster: lab.view('cluster'),
   });
@@ -50,6 +51,16 @@ describe('a request as a waterfall', () => {
     const lab = await create({ nodes, replicasPerDc: { east: 2, west: 2 } });
     const { rows } = waterfallFor(lab, await lab.put('cart', 1, { via: 'n2', w: 'all' }));
     expect(rows.map(({ dc }) => dc)).toEqual(['west', 'west', 'east', 'east']);
+    await lab.close();
+  });
+
+  it('extends the time axis to the arrival of a message that is still in flight', async () => {
+    const lab = await create({ nodes: 3 });
+    await lab.setLink('n1', 'n3', { latency: { minMs: 80, maxMs: 80 } });
+    const { rows, now, to } = waterfallFor(lab, await lab.put('cart', 1, { via: 'n1' }), labTime(50_000));
+    const [slow] = rows.find(({ node }) => node === 'n3')?.legs ?? [];
+    expect(slow).toMatchObject({ to: undefined, due: to, from: to - 80_000 });
+    expect(now).toBeLessThan(to);
     await lab.close();
   });
 

@@ -14,6 +14,8 @@ export interface Leg {
   readonly from: LabTime;
   /** Undefined while in progress. */
   readonly to: LabTime | undefined;
+  /** When a message that is still in flight will arrive. */
+  readonly due?: LabTime;
   readonly isLost: boolean;
 }
 
@@ -36,7 +38,9 @@ export interface Waterfall {
   /** The entry node comes first, and the nodes of a datacenter are adjacent. */
   readonly rows: readonly WaterfallRow[];
   readonly from: LabTime;
+  /** Late enough to include the arrival of messages in flight. */
   readonly to: LabTime;
+  readonly now: LabTime;
   /** When the required number of responses had arrived. */
   readonly quorumAt: LabTime | undefined;
   readonly answeredAt: LabTime | undefined;
@@ -95,7 +99,7 @@ class WaterfallBuilder {
   }
 
   private send(event: Extract<LabEvent, { kind: 'MessageSent' }>, sender: NodeId): void {
-    const { at, id, type, to, key } = event;
+    const { at, id, type, to, key, due } = event;
     const isRepair = type === 'RepairReplica' && key === this.request.key && this.repairs.delete(to);
     if (!isRepair && event.request !== this.request.request) return;
     if (this.isBookkeeping(type, at)) return;
@@ -107,6 +111,7 @@ class WaterfallBuilder {
     const leg: OpenLeg = {
       what: isRepair ? 'repaired' : (outward ?? 'answers'),
       peer,
+      due,
       from: at,
       to: undefined,
       isLost: false,
@@ -203,11 +208,13 @@ class WaterfallBuilder {
       legs: legs.filter(({ what, from, to }) => what !== 'works' || from !== to), // the node only forwarded a message
       marks,
     }));
+    const arrivals = [...this.inFlight.values()].flatMap(({ leg }) => leg.due ?? []);
     const dcs = rows.map(({ dc }) => dc);
     return {
       rows: rows.sort((a, b) => dcs.indexOf(a.dc) - dcs.indexOf(b.dc)),
       from: startedAt,
-      to: isOver ? (Math.max(this.lastAt, closedAt) as LabTime) : until,
+      to: (isOver ? Math.max(this.lastAt, closedAt) : Math.max(until, ...arrivals)) as LabTime,
+      now: until,
       quorumAt: this.quorumAt,
       answeredAt,
       isOk: this.request.outcome === 'ok',
