@@ -32,3 +32,13 @@ export function errorMessageOf(check: () => unknown): string | undefined {
     return thrownMessage(thrown);
   }
 }
+
+/** Returns undefined if `act` throws a LabError. Any other error is a bug, so it propagates. */
+export function unlessLabError<T>(act: () => T): T | undefined {
+  try {
+    return act();
+  } catch (thrown) {
+    if (thrown instanceof LabError) return undefined;
+    throw thrown;
+  }
+}

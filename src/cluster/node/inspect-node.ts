@@ -2,7 +2,7 @@
 import { assertUnreachable } from '../../base/assert';
 import { textOf, utf8 } from '../../base/bytes';
 import type { NodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
+import { LabError, unlessLabError } from '../../base/lab-error';
 import { type Steps, wait } from '../../base/maybe-promise';
 import { dataKey, decodeHint, decodeSet, hintKey, keyOfDataRecord, recordNameOf } from '../../protocol/records';
 import { MerkleIndex } from '../../protocol/repair/merkle-index';
@@ -170,11 +170,6 @@ function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
 
 // A record that cannot be decoded is listed by its size; the node reports it when it reads it (rule 37).
 function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
-  try {
-    if (prefix === 'd/') return decodeSet(value).siblings;
-    return prefix === 'h/' ? decodeHint(value).set.siblings : [];
-  } catch (thrown) {
-    if (thrown instanceof LabError) return [];
-    throw thrown;
-  }
+  if (prefix !== 'd/' && prefix !== 'h/') return [];
+  return unlessLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];
 }

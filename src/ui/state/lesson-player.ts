@@ -2,13 +2,12 @@
 // reveal a later outcome.
 import { create } from 'zustand';
 import { addTime, type LabTime, labTime } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
 import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
-import { toast } from '../browser/toast';
+import { toast, withErrorToast } from '../browser/toast';
 import { markLessonDone } from './course-progress';
 import { type Scene, sceneOf, showScene } from './lesson-scene';
 import { closeRun, labOf, MAIN_RUN, openRuns, setRunRoute, showRun, useRuns } from './runs';
@@ -229,17 +228,14 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   await lab.play();
 }
 
-const withErrorToast =
-  <Args extends unknown[]>(act: (...args: Args) => Promise<void>) =>
-  (...args: Args): void =>
-    void act(...args).catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
+const asHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
 /** Presentation mode requires no selection, because the audience answers aloud. */
 export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting: boolean): boolean =>
   phase === 'asking' && !answers.has(step) && !isPresenting;
 
 /** Handles the card's main button: plays after a question, skips a playing step, or moves to the next step. */
-export const continueLesson = withErrorToast(async () => {
+export const continueLesson = asHandler(async () => {
   const active = shownLesson();
   if (active === undefined || isLessonFinished(active)) return;
   if (active.phase === 'asking')
@@ -262,9 +258,9 @@ export function previousStep(): void {
 
 export const setAutoplay = (autoplay: boolean): void => updateActiveLesson({ autoplay });
 
-export const replayStep = withErrorToast(playStep);
+export const replayStep = asHandler(playStep);
 
-export const toggleSlowPlayback = withErrorToast(async () => {
+export const toggleSlowPlayback = asHandler(async () => {
   useLessonPlayer.setState(({ slow }) => ({ slow: !slow }));
   await playStep();
 });

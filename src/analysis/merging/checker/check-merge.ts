@@ -1,7 +1,7 @@
 // The merge checker's entry point: runs the search and decides on a verdict.
 
 import { labTime, requestId, usFromMs } from '../../../base/ids';
-import { LabError } from '../../../base/lab-error';
+import { LabError, unlessLabError } from '../../../base/lab-error';
 import { runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
 import type { Command } from '../../../cluster/conductor/commands/command';
@@ -207,13 +207,8 @@ async function toCounterexample(
       : withSignature(check.mergeFunction ?? '', signature);
   const replay = counterexampleRun(finding, source);
   const logs = await consoleOutput(source, finding.base, finding.siblings.slice(0, 2));
-  const found = { ...finding, logs, runFile: runText(replay) };
-  try {
-    return { ...found, link: `${page}#${encodeRunLink(replay)}` };
-  } catch (thrown) {
-    if (!(thrown instanceof LabError)) throw thrown;
-    return { ...found, link: undefined };
-  }
+  const link = unlessLabError(() => `${page}#${encodeRunLink(replay)}`);
+  return { ...finding, logs, runFile: runText(replay), link };
 }
 
 /** Turns a counterexample into a run in which clients write the conflict and the nodes merge it. */

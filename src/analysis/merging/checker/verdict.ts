@@ -1,6 +1,6 @@
 // Decides what the trials show: a violation under every plausible model, a pass, or a question for the user.
 
-import { LabError } from '../../../base/lab-error';
+import { unlessLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
 import { allFields, type Field, isRecord, isWithin } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
@@ -200,12 +200,8 @@ const isRestriction = ({ type, values, growOnly }: FieldSpec): boolean =>
 
 /** Undefined if a candidate contradicts a type that the user gave inside the field. */
 function modelKey({ check }: Search, assumptions: Assumptions): string | undefined {
-  try {
-    return JSON.stringify(allFields(resolveModel(check, check.model, assumptions)).map(({ spec }) => spec));
-  } catch (thrown) {
-    if (thrown instanceof LabError) return undefined;
-    throw thrown;
-  }
+  const model = unlessLabError(() => resolveModel(check, check.model, assumptions));
+  return model && JSON.stringify(allFields(model).map(({ spec }) => spec));
 }
 
 /**
