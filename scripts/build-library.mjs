@@ -18,7 +18,7 @@ const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
 
 /**
- * Socket.IO, the Redis client and Sucrase (`esm`) would otherwise be nearly half of lib/. Names are kept for stack traces.
+ * Minifies Socket.IO, the Redis client and Sucrase (`esm`), which would otherwise be nearly half of lib/. Names are kept for stack traces.
  * @type {import('vite').Plugin}
  */
 const minifyLargeLibraries = {

@@ -23,7 +23,6 @@ const TEST_ONLY = /\.test\.tsx?$|^(testing|fixtures|transcripts)$/;
 /** Packages imported by style sheets, which do not appear in source maps. */
 const FONTS = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'];
 
-/** The build output directory. */
 export const dist = join(root, 'dist');
 
 /** Builds the page if a source has changed since the last build. Returns false if the build fails. */
@@ -50,7 +49,7 @@ function build() {
     });
     if (run.status !== 0) return false;
   }
-  const licensesPath = join(dist, 'licenses.md'); // Vite's list omits style sheets and workers
+  const licensesPath = join(dist, 'licenses.md'); // Vite's license list omits style sheets and workers
   const licensed = readFileSync(licensesPath, 'utf8');
   for (const name of [...builtInPackages(), ...FONTS]) {
     if (licensed.includes(`\n## ${name} - `)) continue;

@@ -73,7 +73,7 @@ async function linesOf(load: () => Promise<unknown>): Promise<readonly string[]>
   return log.mock.calls.map(([line]) => String(line));
 }
 
-it('disk-loss, also by its former name', async () => {
+it('the disk-loss example restores every key when run by its former name', async () => {
   vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'disk-loss.ts', '40']);
   const lines = await linesOf(() => import('../examples/an-empty-disk'));
   expect(lines).toEqual([
@@ -82,7 +82,7 @@ it('disk-loss, also by its former name', async () => {
   ]);
 });
 
-it('replica-failures, also by its former name', async () => {
+it('the replica-failures example runs by its former name', async () => {
   const lines = await linesOf(() => import('../examples/who-may-die'));
   const countAvailable = (consistency: string): number =>
     lines.filter((line) => line.startsWith(consistency) && /get ok .*put ok$/u.test(line)).length;
@@ -100,7 +100,7 @@ it('jepsen-riak loses writes only in the documented setups', async () => {
   expect(unlocked?.lossRate).toBeGreaterThan(0.5);
   expect(locked).toEqual({ acknowledged: 30, lossRate: 0 });
   expect(partitioned?.lossRate).toBeGreaterThan(0);
-  // Unlike Riak in 2013, the minority cannot read, so it never writes a stale set (docs/comparison.md).
+  // Unlike in Riak in 2013, the minority side cannot read, so it never writes a stale set (docs/comparison.md).
   expect(strictLocked?.acknowledged).toBeLessThan(30);
   expect(strictLocked?.lossRate).toBe(0);
   expect(strictUnlocked?.lossRate).toBeGreaterThan(0);

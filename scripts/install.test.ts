@@ -19,12 +19,12 @@ test('every required package supports the Node versions in engines', () => {
   expect(narrower).toEqual([]);
 });
 
-test('the start-up check agrees with engines', () => {
+test('the start-up check accepts exactly the Node versions in package.json’s engines', () => {
   const versions = ['18.20.8', '20.18.3', '20.19.0', '21.7.3', '22.12.0', '22.13.0', '23.11.1', '24.0.0', '25.1.0'];
   expect(versions.filter(isSupportedNode)).toEqual(versions.filter((version) => satisfies(version, engines.node)));
 });
 
-test('start and test load without node_modules, in a path with spaces', async () => {
+test('the start and test scripts load without node_modules, in a path with spaces', async () => {
   const clone = mkdtempSync(join(tmpdir(), 'ringside fresh clone '));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   for (const path of ['package.json', 'scripts', 'src/cli'])

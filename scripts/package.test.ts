@@ -164,9 +164,9 @@ test('the CLI serves a working page', async () => {
   }
 });
 
-test('the CLI holds a live class', async () => {
+test('the CLI hosts a live class', async () => {
   const bin = join(home, 'node_modules', 'ringside-lab', 'lib', 'ringside-lab.js');
-  const redis = hasRedis() ? await startRedis() : undefined; // shows that the bundled Redis client works
+  const redis = hasRedis() ? await startRedis() : undefined; // tests the bundled Redis client
   onTestFinished(() => redis?.stop());
   const server = await startClassProcess([process.execPath, bin, 'class'], redis && ['--redis', redis.url], {
     cwd: home,

@@ -2,5 +2,5 @@
 import { ensureLibrary } from './build-library.mjs';
 
 await ensureLibrary();
-const command = '../lib/ringside-lab.js'; // not a literal import: the file exists only after the build
+const command = '../lib/ringside-lab.js'; // a variable, because the file exists only after the build
 await import(command);

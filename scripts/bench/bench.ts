@@ -39,7 +39,7 @@ if (wanted.includes('histories')) printSection('Checking an imported history of 
 if (wanted.includes('table'))
   printSection("User-facing performance, compared with targets and this machine's limits", showTable);
 
-// Measure the first variant alone first: the other variants' retained memory and effect on the JIT slow it down.
+// Measure the first variant before the others run, because their retained memory and JIT effects would slow it.
 function showSpeed(rounds: number): void {
   printSection('Run alone, per CPU second: handled events, trace events, operations', () =>
     printRates(measureVariants(VARIANTS.slice(0, 1), rounds)),

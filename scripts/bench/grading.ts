@@ -73,7 +73,7 @@ try {
     ids.length,
   );
   if (values.base !== undefined) {
-    // The same solutions with the same timing, as stand-alone results.
+    // The base checkout grades the same solutions with the same timing, but as stand-alone result files.
     const baseIds = studentIds(values['base-students'] ?? values.students);
     mkdirSync(join(folder, 'results'));
     for (const id of baseIds)

@@ -13,7 +13,7 @@ type View = (typeof VIEWS)[number];
 interface Bench {
   readonly page: Page;
   readonly address: string;
-  /** Returns the seconds that `work` takes: on the clock, in all browser processes, and on the page's main thread. */
+  /** Returns the seconds that `work` takes: wall time, CPU time of all browser processes, and main-thread time. */
   measure(work: () => Promise<unknown>): Promise<{ wall: number; browser: number; main: number }>;
 }
 
@@ -46,7 +46,7 @@ async function createBench(page: Page, address: string): Promise<Bench> {
   return { page, address, measure };
 }
 
-/** Puts the view on the stage. A build without a stage opens the view's tab instead. */
+/** Shows the view in the page's main area (the stage). In a build without a stage, opens the view's tab instead. */
 async function showView(page: Page, view: View): Promise<void> {
   const name = new RegExp(`^${view}$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();

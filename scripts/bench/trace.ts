@@ -5,7 +5,6 @@ import { cpuSeconds, median } from './variants';
 import { runWorkload } from './workload';
 
 const SEEKS = 200;
-/** Events per appended batch. */
 const BATCH_SIZE = 500;
 
 export function showTrace(): void {

@@ -56,7 +56,7 @@ async function setUpBusyCluster(lab: Lab): Promise<void> {
   await lab.runFor(300);
 }
 
-/** A thousand keys, and thirty siblings of one. */
+/** Creates a thousand keys, and thirty siblings of one key. */
 async function setUpCrowdedCluster(lab: Lab): Promise<void> {
   for (let batch = 0; batch < 4; batch++)
     await Promise.all(Array.from({ length: 250 }, (_, i) => lab.put(`user:${batch * 250 + i}`, { visits: i })));

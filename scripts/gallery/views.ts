@@ -34,7 +34,6 @@ const viewsAtSizes = (look: Theme, ...sizes: readonly View['size'][]): readonly 
 
 const COMMON_VIEWS = [...viewsAtSizes('light', 'hall', 'desk', 'tablet', 'phone'), ...viewsAtSizes('dark', 'laptop')];
 
-/** Every view on the stage, in both themes. */
 const STAGE_VIEWS = ['ring', 'versions', 'gossip', 'merkle', 'storage'].flatMap((stage) =>
   (['notebook', 'hall', 'phone'] as const)
     .flatMap((size) => [...viewsAtSizes('light', size), ...viewsAtSizes('dark', size)])

@@ -176,7 +176,7 @@ async function exercise(): Promise<void> {
   await page.load('exercise=two-truths');
   await waitFor('[data-testid=check-exercise]');
   await page.evaluate(writeSiblings);
-  await page.evaluate((lab) => lab.pause()); // at full speed it would compete with grading
+  await page.evaluate((lab) => lab.pause()); // a running lab would compete with grading
   await click('check-exercise');
   await waitFor('[data-solved=true]');
 }
@@ -255,6 +255,6 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   it('grades an exercise', options, exercise);
   it('plays a lesson to its end', options, lesson);
   it('joins a live class as a student, votes, rejoins and edits the cart', long, studentPage);
-  // e2e/offline.spec.ts covers Chromium.
+  // e2e/offline.spec.ts covers offline use in Chromium.
   if (name !== 'Chromium') it('reloads, and opens the editor and a lesson, with the server stopped', long, offline);
 });

@@ -3,7 +3,7 @@ import type { Heap } from './heaps';
 
 /** The allowed rise of the fitted line, as a fraction of its mean. */
 const MAX_RISE = 0.1;
-/** A rise that is always allowed, because a node's request and Merkle tree caches reach their bounds late. */
+/** This much growth is always allowed, because a node's request and Merkle tree caches take long to fill. */
 const SLACK_MIB = 1;
 /** The minimum number of samples for a meaningful fit. */
 const MIN_SAMPLES = 10;
@@ -13,7 +13,7 @@ export class MemoryMonitor {
   readonly #lasting: ReadonlySet<string>;
   readonly #measured = new Map<string, number[]>();
 
-  /** `lasting` lists the nodes that are never killed. Restarts would hide growth in the others. */
+  /** `lasting`: the nodes that are never killed. A restart resets a node's heap, which would hide its growth. */
   constructor(lasting: readonly string[]) {
     this.#lasting = new Set(lasting);
   }

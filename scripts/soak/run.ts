@@ -52,7 +52,7 @@ export class Soak {
   readonly #memory: MemoryMonitor;
   readonly #monitor = new GuaranteeMonitor();
   #begun = 0;
-  /** The time and count at which completed requests last increased. */
+  /** When the number of completed requests last increased, and its value then. */
   #progress = { at: 0, operations: 0 };
   /** The number of progress lines printed before the page's event buffer filled. */
   #linesToFill = 0;
@@ -105,7 +105,7 @@ export class Soak {
     const at = performance.now();
     if (now.operations > this.#progress.operations) this.#progress = { at, operations: now.operations };
     if (at - this.#progress.at > HANG_TIMEOUT_MS) {
-      const why = now.problem === undefined ? '' : `; lab error: ${now.problem}`; // the lab reports a slow node much earlier
+      const why = now.problem === undefined ? '' : `; lab error: ${now.problem}`; // stalls are reported much earlier
       throw new Error(`no request was answered for ${HANG_TIMEOUT_MS / 1000} s${why}`);
     }
     return now;
@@ -177,13 +177,12 @@ class GuaranteeMonitor {
     for (const event of events) if (affectsGuarantees(event) && isWatched(event)) this.#events.push(event);
   }
 
-  /** Returns the current state of each guarantee. */
   check(): readonly GuaranteeState[] {
     return evaluateGuarantees(this.#events);
   }
 }
 
-/** Excludes metrics-only load, which would make the checks inconclusive although it uses different keys. */
+/** Excludes metrics-only load. It uses other keys, but its presence alone would make the checks inconclusive. */
 function isWatched(event: LabEvent): boolean {
   if (event.kind === 'LoadStarted') return event.trace === 'all';
   return !('key' in event) || event.key === undefined || event.key.startsWith(WATCHED_PREFIX);

@@ -36,7 +36,6 @@ function makeKeys(count: number): Keys {
   return { present: names.map((name) => text.encode(name)), absent: names.map((name) => text.encode(`${name}x`)) };
 }
 
-/** One implementation under comparison. */
 interface Contender {
   readonly name: string;
   /** The total number of operations across all slices. */

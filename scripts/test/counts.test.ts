@@ -14,7 +14,7 @@ function reportOf(content: string): string {
   return path;
 }
 
-test('a file that does not load is a failed test', () => {
+test('a test file that fails to load counts as a failed test', () => {
   const testResults = [
     { status: 'failed', assertionResults: [] },
     { status: 'failed', assertionResults: [{}] },
@@ -30,7 +30,7 @@ test('tests outside the tag filter do not count as skipped', () => {
   expect(vitestCounts(reportOf(JSON.stringify(report)), (tags) => !tags.includes('long')).skipped).toBe(1);
 });
 
-test('a test that passed only at the second try is a failed test', () => {
+test('a test that passed only on a retry counts as failed', () => {
   const report = { stats: { expected: 5, unexpected: 1, flaky: 1, skipped: 0 } };
   expect(playwrightCounts(reportOf(JSON.stringify(report)))).toEqual({ passed: 5, failed: 2, skipped: 0 });
 });

@@ -33,7 +33,7 @@ export function passedTests(path) {
   try {
     report = JSON.parse(readFileSync(path, 'utf8'));
   } catch {
-    return []; // its stage has failed already
+    return []; // the stage that writes this report has already failed
   }
   return report.suites === undefined ? vitestNames(report) : report.suites.flatMap(playwrightNames);
 }

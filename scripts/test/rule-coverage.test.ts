@@ -26,7 +26,7 @@ test.each([
   expect(ruleNumbersIn(text)).toEqual(rules);
 });
 
-test('only passed tests of a Vitest report count', () => {
+test('rule coverage counts only the passed tests of a Vitest report', () => {
   const assertionResults = [
     { status: 'passed', fullName: 'rule 1: a' },
     { status: 'failed', fullName: 'rule 2: b' },
@@ -38,14 +38,14 @@ test('only passed tests of a Vitest report count', () => {
 });
 
 test.each(['/repo/scripts/a.test.ts', '/repo/src/checks/a.test.ts', 'C:\\repo\\src\\trace\\a.test.ts'])(
-  'tests that do not exercise the store do not count: %s',
+  'rule coverage ignores tests that do not exercise the store: %s',
   (name) => {
     const assertionResults = [{ status: 'passed', fullName: 'rule 1: a' }];
     expect(passedTests(reportOf({ testResults: [{ name, assertionResults }] }))).toEqual([]);
   },
 );
 
-test('only passed tests of a Playwright report count, with the names of their suites', () => {
+test('rule coverage counts only the passed tests of a Playwright report, including their suite names', () => {
   const spec = (title: string, ok: boolean, status: string) => ({ title, ok, tests: [{ status }] });
   const inner = { title: 'rule 4:', specs: [spec('holds', true, 'expected'), spec('once', true, 'flaky')] };
   const specs = [spec('fails', false, 'unexpected'), spec('skipped', true, 'skipped')];

@@ -44,7 +44,7 @@ export async function runCommand({ command, args, env = {}, silenceMs, signal, o
     });
     child.once('exit', () => setTimeout(() => stream.destroy(), DRAIN_MS).unref());
   }
-  child.once('exit', () => killProcessGroup(child)); // kill anything that it left running
+  child.once('exit', () => killProcessGroup(child)); // kill any processes that the command left running
   signal.addEventListener('abort', onAbort, { once: true });
   if (signal.aborted) onAbort();
 

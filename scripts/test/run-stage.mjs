@@ -66,7 +66,7 @@ async function execute(stage, run, print) {
   });
   if (stage.runner === undefined) return singleTestCounts(succeeded);
   const counts = stage.runner.counts(reportPath);
-  // A stage can fail without a failed test: an error after the tests, or a filter that selects nothing.
+  // A stage can fail although no test did: after a late error, or if its filter selects no tests.
   return counts.failed === 0 && (!succeeded || counts.passed === 0) ? { ...counts, failed: 1 } : counts;
 }
 

@@ -22,7 +22,7 @@ test('long stages run only with --full or by name', () => {
   expect(() => selectedNames({ only: ['unit,typo'] })).toThrow('"typo"');
 });
 
-test('a recorded failure is not run again, and still fails the combined run', async () => {
+test('a stage with a recorded failure is not run again, and still fails the combined run', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-stages-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const run = { folder, hasBrowser: false, signal: new AbortController().signal };

@@ -28,7 +28,7 @@ interface Round {
   readonly delay: number;
 }
 
-/** The approximate duration of a change. A mid-change kill happens at a random time within it. */
+/** The approximate duration of a change. A mid-change kill happens at a random time within this period. */
 const CHANGE_MS = 1_500;
 
 /** Returns one message per failed round. */
@@ -77,7 +77,7 @@ async function runRound(
   }
 }
 
-// An interrupted change must be atomic: applied fully or not at all. Only its sequence of writes may be partial.
+// An interrupted change must apply fully or not at all, except that only some of its writes may have completed.
 function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: boolean): string | undefined {
   const after = CHANGES[change].after(BEFORE);
   const sides = isOver ? [after] : [BEFORE, after];

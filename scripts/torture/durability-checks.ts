@@ -30,7 +30,6 @@ export interface Plan {
 const browserToKill = ({ inShell }: Plan, kind: BrowserKind): BrowserKind =>
   inShell && kind.family === 'chromium' ? { ...kind, path: preferHeadlessShell(kind.path) } : kind;
 
-/** An installed browser and its name. */
 interface TargetBrowser {
   readonly name: KindName;
   readonly kind: BrowserKind;

@@ -24,7 +24,7 @@ const USAGE = `Usage: npm run torture -- [--terminate N] [--sigkill N] [--visit]
   --writes N      no browser: N writes to one engine in process, whose memory must not grow
 Without any of them: a small sample of --visit, --sigkill and --changes. Terminated writers are also tested by "npm run browser".`;
 
-/** One change per category: membership, actor ID and cluster replacement. */
+/** One change from each category: a membership change, a new actor ID and a replaced cluster. */
 const SAMPLED_CHANGES = ['joined', 'wiped', 'replaced'];
 
 const plan = planFromArguments();

@@ -20,7 +20,7 @@ export const serviceWorker: Plugin = {
       const pages = Object.values(output).filter(isCachedPage);
       const assets = Object.keys(output).filter((file) => file.startsWith('assets/') && !file.endsWith('.map'));
       const files = [...pages.map(({ fileName }) => fileName), ICON, ...assets.sort()];
-      const hash = createHash('sha256').update(files.join()); // the assets' names cover their content
+      const hash = createHash('sha256').update(files.join()); // asset names contain content hashes
       for (const content of [...pages.map(({ source }) => source), readFileSync(join(ROOT, 'public', ICON))])
         hash.update(content);
       const build = hash.digest('hex').slice(0, 16);

@@ -47,7 +47,7 @@ describe('reported cases', { tags: 'long' }, () => {
   const reported: { file: string; command: string; exit: number | number[]; output?: string }[] = JSON.parse(
     readFileSync(path('expected.json'), 'utf8'),
   );
-  /** The exit code after one suggestion has been accepted. */
+  /** The expected exit code of each case after the checker's suggestion has been accepted. */
   const ACCEPTED: Record<string, number> = {
     'pass-mixed-offsets.json': 1,
     'hidden-by-commutativity.json': 1,

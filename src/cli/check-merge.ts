@@ -1,4 +1,4 @@
-// The `check-merge` subcommand: checks the merge function in a conflict file, or in a module named beside it.
+// The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 import { parseArgs } from 'node:util';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import { conflictText } from '../analysis/merging/checker/report';

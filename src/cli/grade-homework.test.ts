@@ -9,7 +9,7 @@ import { fixturePath } from '../base/testing/fixtures';
 import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
 import { run } from './grade';
 
-// Every download has the same work, so each result is replayed once, in this thread.
+// Every download contains the same work, so outcomes are cached and each result is replayed once.
 const outcomes = new Map<string, Promise<Outcome>>();
 const replayOnce = ({ text }: GradingJob) => outcomes.set(text, outcomes.get(text) ?? gradeJob({ text })).get(text);
 vi.mock('./grade-threads', () => ({ threadPool: () => (jobs: GradingJob[]) => Promise.all(jobs.map(replayOnce)) }));
@@ -38,7 +38,7 @@ async function gradesIn(download: string, sheet: string) {
 }
 
 it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'student-b-submission.json']]])(
-  'grades the released %s with the same points',
+  'grades %s from an earlier release with unchanged points',
   async (files) => {
     expect(await grade(...files.map(homework), '--assignment', homework('assignment.json'))).toMatchObject([
       { student: 'Student A', points: '9', 'out of': '9' },
@@ -47,7 +47,7 @@ it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'stu
   },
 );
 
-it('grades the released coding result with the same verdict', async () => {
+it('grades a coding result from an earlier release with an unchanged verdict', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });
 
@@ -58,7 +58,7 @@ it.each([
   [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('plain.zip'), gradingCase('canvas-excel.csv'), ['10', '3,33', '']],
-])('fills in sheet %# without flags', async (download, sheet, grades) => {
+])('fills in grade sheet %# without flagging any student', async (download, sheet, grades) => {
   expect(await gradesIn(download, sheet)).toEqual(grades);
   expect(messages()).not.toContain('flagged');
   expect(messages().includes('Windows-1252')).toBe(sheet.includes('excel'));
@@ -67,7 +67,7 @@ it.each([
 it.each([
   ['borrowed.zip', 'canvas.csv', /flagged: cother .*the id in the file belongs to Student B \(102\)/],
   ['anonymous.zip', 'canvas-unposted.csv', /post the assignment’s grades first.*Student B \(102\)/],
-])('fills in nothing from %s, and says why', async (download, sheet, reason) => {
+])('fills in no grades from %s, and says why', async (download, sheet, reason) => {
   await expect(gradesIn(gradingCase(download), gradingCase(sheet))).rejects.toThrow('no row gets a grade');
   expect(messages()).toMatch(reason);
 });

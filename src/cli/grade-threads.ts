@@ -5,7 +5,7 @@ import { type PoolWorker, workerPool } from '../course/grading/worker-pool';
 import { spawnThread } from './thread';
 
 const ROLE = 'ringside-grader';
-/** One thread and the main process fit in Gradescope's 768 MB. */
+/** With these limits, one thread and the main process fit in Gradescope's 768 MB. */
 const HEAP_LIMITS = { maxOldGenerationSizeMb: 384, maxYoungGenerationSizeMb: 96 };
 
 if (workerData === ROLE) {

@@ -79,7 +79,7 @@ it('rejects an oversized submission without reading it', async () => {
   expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // maxRSS is in KiB
 });
 
-it('gives Gradescope the results so far at the deadline', { tags: 'long' }, async () => {
+it('writes partial results for Gradescope when the deadline is reached', { tags: 'long' }, async () => {
   const assignment = assignmentOf(
     { kind: 'lesson', name: 'consistent-hashing', points: 1 },
     exerciseItem('two-truths'),

@@ -117,7 +117,7 @@ async function gradeAssignment(
   { positionals, values }: Arguments,
   pool: JobRunner,
 ): Promise<void> {
-  // Read the sheet first, so that a mistake in it shows before the replays.
+  // Read the sheet first, so that a mistake in it is reported before the slow replays.
   const sheet = values.sheet === undefined ? undefined : parseSheet(await readBytes(values.sheet), values.encoding);
   const column = sheet && gradeColumn(sheet, assignment.title, values.column);
   const roster = buildRoster(assignment, await readUploads(positionals, values));

@@ -18,10 +18,10 @@ const metadataSchema = z.object({
   users: z.array(z.object({ name: optionalText, email: optionalText, sid: optionalText })).default([]),
 });
 
-/** Gradescope's default format for the top-level output is HTML. */
+/** Requests plain text, because Gradescope treats the top-level output as HTML by default. */
 const PLAIN_TEXT = { output_format: 'text', test_output_format: 'text', test_name_format: 'text' };
 
-/** By default, Gradescope stops an autograder after 600 s and scores everything 0. */
+/** Stays below 600 s, after which Gradescope by default stops an autograder and scores everything 0. */
 export const DEFAULT_DEADLINE_SECONDS = 540;
 
 const OUT_OF_TIME: Outcome = {

@@ -21,7 +21,7 @@ interface HistoryOptions {
 
 const PROGRESS_INTERVAL_MS = 1000;
 const MAX_PRINTED_EVENTS = 200;
-/** A read of a set may list thousands of elements. */
+/** Truncates long lines, because a read of a set may list thousands of elements. */
 const LONG_TEXT = /^(.{300}).+/su;
 
 /** Sets a non-zero exit code if the history is invalid. Throws LabError `bad-data` or `usage`. */

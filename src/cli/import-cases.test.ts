@@ -44,7 +44,7 @@ it.each(CASES)('$file gives its expected result and states its format', async ({
   const { exit, output } = await runLab(...args);
   expect(output).toMatch(/^Format: /m);
   if (expected.exit !== undefined) expect(exit).toBe(expected.exit);
-  // The cases use the wording of the release that they were recorded on.
+  // The cases were recorded on a release that printed "judged" where this one prints "checked".
   if (expected.output !== undefined) expect(output).toMatch(new RegExp(expected.output.replace('judged', 'checked')));
   if (!args.includes('OUT')) return;
   const stored: { key: string; value: unknown; siblings: unknown }[] = JSON.parse(readFileSync(OUT, 'utf8')).keys;

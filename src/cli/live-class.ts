@@ -27,7 +27,7 @@ export const run: SubcommandMain = async (args, { as, usage }) => {
   const backend = values.redis === undefined ? memoryBackend() : await redisBackend(values.redis, log);
   let publicUrl: string | undefined;
   const classroom = await openClassroom({ backend, publicUrl: () => publicUrl, log });
-  // With --url, a proxy or the students expect exactly this port.
+  // With --url, never fall back to another port, because a proxy or the students expect this one.
   const listening = {
     host: values.host,
     isPortFixed: url !== undefined,
@@ -61,7 +61,7 @@ export function parsePublicUrl(text: string): string {
 }
 
 /**
- * `students` lists the candidates, best first, and is empty if only this computer can connect. The teacher uses
+ * `students` lists possible addresses, best first, and is empty if only this computer can connect. The teacher uses
  * `localhost` or https where possible, because plain http has no Web Locks and so no persistent cluster.
  */
 export function classAddresses(

@@ -12,7 +12,7 @@ import { resolveTsxApi, spawnThread } from './thread';
 
 const ROLE = 'ringside-merge-checker';
 const POLL_MS = 100;
-/** Loading may compile a whole application. */
+/** Generous, because loading the module may compile a whole application. */
 const LOAD_SECONDS = 120;
 
 export interface ModuleJob {
@@ -86,7 +86,7 @@ async function requireTypeScript(file: string): Promise<object> {
         transforms: ['typescript', 'imports'],
         disableESTransforms: true,
       });
-      // TypeScript sources import each other as `./name.js`.
+      // TypeScript sources import each other as `./name.js`, although the file is `name.ts`.
       const linked = code.replace(/(?<=require\(')(\.[^']*)\.js(?='\))/g, (whole, stem) =>
         existsSync(resolve(name, '..', whole)) ? whole : stem,
       );
@@ -95,7 +95,7 @@ async function requireTypeScript(file: string): Promise<object> {
   return load(file);
 }
 
-/** Rejects with LabError `bad-arguments`, also if a call exceeds the time limit or ends the thread. */
+/** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
 export async function checkModule(job: ModuleJob): Promise<MergeReport> {
   const calls = new Int32Array(new SharedArrayBuffer(4));
   // The function runs thousands of times, so what it prints is discarded.

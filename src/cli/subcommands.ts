@@ -12,7 +12,6 @@ interface Subcommand {
   readonly options: Readonly<Record<string, string>>;
   /** The exit code for bad input and other errors. Default 1. */
   readonly errorExitCode?: number;
-  /** Imports the implementation on demand. */
   readonly load: () => Promise<{ readonly run: SubcommandMain }>;
 }
 
@@ -136,9 +135,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
 };
 
-/**
- * Runs a subcommand. On error it prints the message and exits. `as` is the command as the user typed it.
- */
+/** Runs a subcommand. On error it prints the message and exits. `as` is the command as the user typed it. */
 export async function runSubcommand(name: string, args: readonly string[], as: string): Promise<void> {
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined) {
@@ -165,7 +162,6 @@ export async function runSubcommand(name: string, args: readonly string[], as: s
   }
 }
 
-/** Formats names and descriptions as two aligned columns. */
 export function formatColumns(rows: Readonly<Record<string, string>>): string {
   const width = Math.max(...Object.keys(rows).map((word) => word.length));
   return Object.entries(rows)

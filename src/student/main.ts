@@ -40,7 +40,7 @@ function connect(credentials: Credentials): void {
     const { status, view } = client ?? {};
     if (view !== undefined) saveToken(view.token);
     if (typeof status === 'object') {
-      // An earlier visit's class has ended, which does not need an error message.
+      // Show no error if a token saved on an earlier visit belongs to a class that has ended.
       const isStale = status.closed === 'ended' && view === undefined && 'token' in credentials && !invitation;
       setText('error', isStale ? '' : REJECTIONS[status.closed]);
       if (status.closed === 'ended') invitation = undefined;

@@ -1,4 +1,4 @@
-// The teacher's page while every student adds a different item to the cart at once, across a partition.
+// Measures the teacher's page while all students add different items to the cart at once, across a partition.
 import { chromium } from 'playwright';
 import { startClassProcess } from '../../../src/classroom/testing/class-process';
 import { watchedStudent } from '../../../src/classroom/testing/failover';

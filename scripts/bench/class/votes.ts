@@ -1,4 +1,4 @@
-// Time from a student's vote to the teacher's tally, beside a bare Socket.IO echo with the same clients and timing.
+// Compares the time from a student's vote to the teacher's tally with a bare Socket.IO echo under the same load.
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

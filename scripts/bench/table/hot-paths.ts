@@ -16,7 +16,7 @@ export interface HotPath {
   readonly name: string;
   /** The size of the data structure. */
   readonly n: number;
-  /** CPU time of one call, in ns; medians. */
+  /** The median CPU time of one call, in ns. */
   readonly ours: number;
   readonly theirs: number;
   readonly packageName: string;

@@ -12,7 +12,7 @@ declare global {
 }
 
 const FRAME_SECONDS = 4;
-/** With N = 3 and R = W = 2: three requests and three responses, minus the coordinator's local pair. */
+/** With N = 3 and R = W = 2, an operation has three requests and three responses, of which one pair is local. */
 const MESSAGES_PER_OPERATION = 4;
 
 export async function measureInBrowser(page: Page, address: string, limitsAddress: string): Promise<readonly Series[]> {

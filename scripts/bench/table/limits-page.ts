@@ -16,7 +16,7 @@ const ECHO = `onmessage = ({ data }) => {
 };`;
 
 /**
- * The minimum browser work for a node in one time window. If it writes, one strict transaction stores a log chunk, the
+ * A worker that does a node's minimum I/O per time window. If it writes, one strict transaction stores a log chunk, the
  * log's length and the watermark. It then sends a message to each of `peers` peers.
  */
 const BARE_NODE = `let database, channels;

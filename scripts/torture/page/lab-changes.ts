@@ -63,7 +63,7 @@ export const CHANGES = {
     after: (before) => ({ ...before, cut: ['n1>n2', 'n2>n1'] }),
     writes: ['first'],
   },
-  // A wiped node that reused its actor ID would have its new writes superseded by older versions.
+  // If a wiped node reused its actor ID, older versions would supersede its new writes.
   wiped: {
     act: async (lab) => {
       await lab.wipe('n3');

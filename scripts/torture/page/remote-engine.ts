@@ -34,7 +34,6 @@ export class RemoteEngine {
     private readonly memtableBytes: number,
   ) {}
 
-  /** Opens or reopens the engine. */
   async open(): Promise<void> {
     await this.#engine?.close();
     const disk = indexedDbDisk({ name: this.name, startTimer, onError: () => undefined });

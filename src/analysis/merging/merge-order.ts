@@ -17,7 +17,7 @@ export function mergeOrders(count: number): readonly (readonly number[])[] {
   return [...new Map(both.map((order) => [order.join(), order])).values()];
 }
 
-/** Applies to siblings that all have the same base. */
+/** Returns the merge orders for siblings that all have the same base. */
 export const ordersWithBase = ({ base, siblings }: Conflict): readonly MergeOrder[] =>
   mergeOrders(siblings.length).map((order) => {
     const [first, ...others] = order.map((i) => siblings[i]);
@@ -33,7 +33,6 @@ export function mergeInOrder({ first, rest }: MergeOrder, merge: CustomMerge): C
   return result;
 }
 
-/** The built-in three-way merge. */
 export const threeWay: CustomMerge = (base, [ours, theirs]) => {
   const { value, disagreements } = mergeThreeWay(base, ours, theirs);
   const [first] = disagreements;

@@ -5,7 +5,7 @@ import { type Conflict, clockPath, entriesOf, type Field, fieldAt, isArray, keyF
 import type { ModelSpec, RemovalPolicy } from './model/model-spec';
 import { separatorOf } from './model/text-edits';
 
-/** Each helper may call only those before it. */
+/** Each helper may call only the helpers listed before it. */
 const HELPERS = {
   text: `// JSON with sorted fields, for comparing values.
 function text(value) {

@@ -35,7 +35,7 @@ it.each(Object.entries(CRDT_TEMPLATES))('the %s template rejects data of another
   });
 });
 
-it('reports a result that depends on order or changes when merged again', async () => {
+it('reports a merge that depends on sibling order or is not idempotent', async () => {
   expect((await preview('(base, [a]) => a')).violation).toEqual({ law: 'order', result: { ok: true, value: 2 } });
   expect((await preview('(base, [a, b]) => a + b')).violation).toEqual({
     law: 'idempotence',

@@ -13,7 +13,7 @@ export interface PreviewRequest {
 
 export interface Preview {
   readonly result: CustomMergeResult;
-  /** A different result from another order, or from merging a sibling twice. */
+  /** Set if merging in another order, or merging a sibling twice, gives a different result. */
   readonly violation?: { readonly law: 'order' | 'idempotence'; readonly result: CustomMergeResult };
   readonly logs?: readonly string[];
 }

@@ -60,7 +60,7 @@ describe('comparePlacements', () => {
     expect(oneToken?.loads.filter(({ keys }) => keys === 0)).toHaveLength(3);
   });
 
-  it('a change in token count affects only virtual nodes, and dropping the step undoes it', () => {
+  it('changing the token count affects only virtual-node placement, and removing that step undoes the change', () => {
     expect(movedKeysByPlacement({ nodes: 3, tokensPerNode: 1 }, { do: 'tokens', perNode: 16 })).toMatchObject({
       modulo: 0,
       'consistent-hash': 0,

@@ -10,7 +10,7 @@ import type { Settings } from '../../protocol/settings';
 /** A node whose token is skipped when the preference list is built. */
 export interface SkippedNode {
   readonly node: NodeId;
-  /** The replica that caused the skip: the same node, or another in its rack. */
+  /** The replica that caused the skip: the skipped node itself, or another node in its rack. */
   readonly hasCopy: NodeId;
   readonly rack: string | undefined;
 }

@@ -40,7 +40,7 @@ describe('a search for a seed', () => {
     ['siblings', { consistency: 'cp' }],
     ['lost-write', {}],
     ['broken-promise', {}],
-  ])('finds no %s where the settings exclude it', (anomaly, config) => {
+  ])('finds no %s under settings that make it impossible', (anomaly, config) => {
     expect(firstFound(anomaly, config, 40)).toBeUndefined();
   });
 });

@@ -88,7 +88,7 @@ function randomFault(random: RandomStream, nodes: readonly NodeId[]): Command {
   }
 }
 
-/** Returns both directions of every link between `some` and the rest, or all links if `some` is every node. */
+/** Returns both directions of every link between `some` and the other nodes, or all links if there are no others. */
 const linksToOtherNodes = (nodes: readonly NodeId[], some: readonly NodeId[]): Link[] =>
   nodes
     .flatMap((from) => nodes.map((to) => ({ from, to })))

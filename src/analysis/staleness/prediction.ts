@@ -23,7 +23,7 @@ export interface QuorumPrediction extends Quorum {
 }
 
 export interface StalenessPrediction {
-  /** From the write's acknowledgement to the read's start, in ms; the first is 0. */
+  /** Delays from the write's acknowledgement to the read's start, in ms. The first is 0. */
   readonly times: readonly number[];
   /** The current R and W come first. */
   readonly quorums: readonly QuorumPrediction[];

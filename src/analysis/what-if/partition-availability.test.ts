@@ -14,7 +14,7 @@ function predictPartition(given: SettingsInput, apart: readonly string[]) {
 }
 
 describe('availability on each side of a partition', () => {
-  it('lets only the side with a majority of a key’s replicas answer under cp', () => {
+  it('lets only the side with a majority of a key’s replicas serve requests in cp mode', () => {
     const { sides, writtenApart } = predictPartition({ consistency: 'cp' }, ['n1', 'n2']);
     expect(sides.map(({ nodes }) => nodes.length)).toEqual([3, 2]);
     expect(writtenApart).toBe(0);
@@ -28,7 +28,7 @@ describe('availability on each side of a partition', () => {
     }
   });
 
-  it('reports that both sides can write every key under ap if each has W nodes', () => {
+  it('reports that in ap mode both sides can write every key if each has W nodes', () => {
     expect(predictPartition({}, ['n1', 'n2']).writtenApart).toBeCloseTo(1);
     expect(predictPartition({}, ['n1']).writtenApart).toBe(0);
   });

@@ -7,7 +7,7 @@ import type { Settings } from '../../protocol/settings';
 import { type Faults, type PredictedOutcome, RequestModel } from './request-model';
 
 export interface Availability {
-  /** The number of the side's nodes through which the request succeeds. */
+  /** Whether the request succeeds through all, some or none of this side's nodes. */
   readonly through: 'all' | 'some' | 'none';
   /** A representative outcome: a failing one if there is any. */
   readonly answer: PredictedOutcome;

@@ -28,7 +28,7 @@ export class RequestModel {
   private readonly n: number;
   private readonly sloppy: boolean;
 
-  /** `nodes`: the members of the ring. `believesUp` replaces the converged failure detectors with other views. */
+  /** `nodes`: the ring's members. `believesUp` supplies failure-detector state; by default it has converged. */
   constructor(
     private readonly settings: Settings,
     private readonly nodes: readonly NodeId[],

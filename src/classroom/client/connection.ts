@@ -84,7 +84,7 @@ export class Connection<Api extends Calls> {
     });
   }
 
-  /** Also detects a connection that died while the device slept. A rejected attempt is repeated by the timer. */
+  /** Reads a snapshot, which also detects a connection that died during sleep. The timer retries on failure. */
   async sync(): Promise<void> {
     if (this.#isSyncing || !this.socket.connected) return;
     this.#isSyncing = true;

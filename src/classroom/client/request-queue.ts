@@ -6,7 +6,7 @@ import type { CartRequest, CartResponse } from '../wire/schemas';
 export type RequestResult = Omit<CartResponse, 'student' | 'seq'>;
 
 interface RequestQueueOptions {
-  /** Records durably that a request starts. Returns false if it had started before the page was reloaded. */
+  /** Durably records a request's start. Returns false if it had already started before the page was reloaded. */
   readonly claim: (student: number, seq: number) => boolean;
   readonly execute: (student: Participant, request: CartRequest) => Promise<RequestResult>;
   readonly respond: (response: CartResponse) => void;
@@ -46,7 +46,7 @@ export class RequestQueue {
     this.#startWaiting();
   }
 
-  /** Drops the waiting requests, which the server still has, so that another page can execute them. */
+  /** Drops the waiting requests. The server still has them, so another teacher page can execute them. */
   clear(): void {
     this.#waiting.clear();
   }

@@ -35,7 +35,7 @@ it('reports a failed read without writing', async () => {
   await lab.close();
 });
 
-it('rejects an item beyond the limit, and fits the largest cart into one message', async () => {
+it('rejects an item when the cart is full, and fits the largest cart into one message', async () => {
   const lab = await create();
   for (const side of [0, 1, 2]) {
     const item = (i: number) => String.fromCharCode(0x4e00 + side * MAX_CART_ITEMS + i).repeat(MAX_ITEM_LENGTH);

@@ -9,13 +9,13 @@ export type Credentials = { readonly token: string } | { readonly code: string; 
 export type CartOperation = { readonly op: 'read' } | { readonly op: 'add' | 'remove'; readonly item: string };
 
 export class StudentClient {
-  /** Undefined until the student has joined. Its vote and request are those that the server has acknowledged. */
+  /** Undefined until the student has joined. Contains only the vote and request that the server has acknowledged. */
   view: StudentSnapshot | undefined;
   readonly #connection: Connection<StudentCalls>;
   readonly #onChange: () => void;
   #lastVoteSeq = 0;
   #voting: Promise<unknown> = Promise.resolve();
-  /** The newest state received. It can arrive before the first snapshot and be newer than it. */
+  /** The newest class state received. It can arrive before the first snapshot and be newer than that snapshot. */
   #state: ClassState | undefined;
 
   constructor(url: string, credentials: Credentials, onChange: () => void = () => undefined) {

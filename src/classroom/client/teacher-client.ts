@@ -34,7 +34,7 @@ export class TeacherClient {
     this.#listeners = listeners;
     this.#connection = new Connection<TeacherCalls>({
       url,
-      // Sending the key again would reopen a room that has ended.
+      // Send the key only until the room exists, because resending it would reopen a room that has ended.
       auth: () => ({ role: 'teacher', secret, ...(this.room === undefined && { key }) }),
       onSnapshot: (snapshot) => this.#applySnapshot(snapshot),
       onStatus: () => listeners.onChange?.(),
@@ -45,7 +45,7 @@ export class TeacherClient {
       this.#merge(update);
       listeners.onChange?.();
     });
-    // The previous server may have stored the state and crashed before forwarding it.
+    // Resend the state after a disconnect: the server may have stored it and crashed before forwarding it.
     this.#connection.socket.on('disconnect', () => {
       this.#storedVersion = 0;
     });

@@ -116,7 +116,7 @@ async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
   }
 }
 
-/** The adapter does not handle a denied subscription, which would crash the process, and retries a denied read forever. */
+/** Checks permissions first, because the adapter crashes on a denied subscription and retries a denied read forever. */
 async function checkPermissions(redis: Redis): Promise<void> {
   await redis.subscribe([`${PREFIX}#/#`, `${PREFIX}#/#check#`], () => undefined);
   await redis.unsubscribe();

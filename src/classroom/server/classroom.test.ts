@@ -115,7 +115,7 @@ async function commandRedis(url: string | undefined, command: string): Promise<u
 }
 
 describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
-  it('being unresponsive is reported to all clients', async () => {
+  it('is reported to all clients as unavailable when it stops responding', async () => {
     const { teach, join, redis, logged } = await startServers(true);
     const teacher = await teach();
     const ann = await join(teacher, 'Ann');
@@ -153,7 +153,7 @@ describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
   });
 });
 
-it('sends a freeze without waiting for the acknowledgements of 300 responses', async () => {
+it('freezes student input without waiting for 300 earlier responses to be acknowledged', async () => {
   const { key, teach, join, separateNetwork } = await startServers(false);
   const wifi = await separateNetwork();
   const teacher = await teach({ secret: randomSecret(), key }, {}, wifi.url);
@@ -172,7 +172,7 @@ describe.each([
   const start = (options?: Partial<ClassroomOptions>) => startServers(usesRedis, options);
   const long = { tags: ['long'] };
 
-  it('counts each student’s latest vote, and none after the reveal', async () => {
+  it('counts each student’s latest vote, and no vote after the results are revealed', async () => {
     const { teach, join } = await start();
     const teacher = await teach();
     const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
@@ -187,7 +187,7 @@ describe.each([
     expect(bo.view?.vote?.choice).toBe(1);
   });
 
-  it('executes a request once although its acknowledgement was lost and input was then frozen', long, async () => {
+  it('executes a resent request once if its acknowledgement was lost and input was then frozen', long, async () => {
     const { key, teach, join, separateNetwork } = await start();
     const executed: unknown[] = [];
     const queue = new RequestQueue({
@@ -276,12 +276,12 @@ describe.each([
       Array.from({ length: 3 * STUDENT_RATE.points }, () => socket.emitWithAck('x', {})),
     );
     expect(replies).toContainEqual({ rejected: 'too-fast' });
-    expect((await join(teacher, 'Bo')).status).toBe('connected'); // same address, own limit
+    expect((await join(teacher, 'Bo')).status).toBe('connected'); // the limit is per student, not per address
     socket.emit('vote', 'x'.repeat(MAX_MESSAGE_BYTES));
     await eventually(() => socket.connected).toBe(false);
   });
 
-  it('limits code guesses without locking out tokens or the QR code', long, async () => {
+  it('rate-limits wrong class codes but still admits clients with a token or the QR code', long, async () => {
     const { teach, join, connect, rawSocket } = await start();
     const teacher = await teach();
     const ann = await join(teacher, 'Ann');
@@ -308,7 +308,7 @@ describe.each([
     await eventually(() => teacher.students.map(({ name }) => name)).toEqual(['Ann Lee', 'Bo']);
   });
 
-  it('removes a student permanently, closes the class to new students and ends it', async () => {
+  it('lets the teacher remove a student permanently, close the class to new students and end it', async () => {
     const { teach, join, connect } = await start();
     const teacher = await teach();
     const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
@@ -331,14 +331,14 @@ describe.each([
     expect((await teach()).status).toBe('connected');
   });
 
-  it('expires a room and frees its place', long, async () => {
+  it('expires a room, which then no longer counts towards the room limit', long, async () => {
     const { teach } = await start({ maxRooms: 1, lifetimeMs: 1000 });
     const teacher = await teach();
     await eventually(() => teacher.status).toEqual({ closed: 'ended' });
     await eventually(async () => (await teach()).status).toBe('connected');
   });
 
-  it('admits a full class from one address, and one more for each who is removed', long, async () => {
+  it('admits a full class from one address, and one more student for each student removed', long, async () => {
     const { teach, join } = await start();
     const teacher = await teach();
     const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));

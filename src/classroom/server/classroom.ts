@@ -48,7 +48,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
     return io.engine.clientsCount < MAX_CONNECTIONS ? undefined : 'too-many-connections';
   };
   let isUpgradeStripped = false;
-  // This server never listens: it receives the upgrade requests of the HTTP servers, one per address.
+  // This server never listens. The HTTP servers (one per address) pass their upgrade requests to it.
   const upgrades = createServer();
   // Connection state recovery stays off, so every reconnection is authenticated and then reads a snapshot.
   const io: ClassServer = new Server(upgrades, {
@@ -66,7 +66,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       decide(null, obstacle === undefined);
     },
   });
-  // Clients then show that they are waiting, and reconnect.
+  // Drop all connections during an outage, so that clients show that they are waiting and reconnect.
   backend.onOutage?.(() => {
     for (const socket of io.sockets.sockets.values()) socket.conn.close();
   });
@@ -89,7 +89,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       const isHandshake = query.get('transport') === 'websocket';
       isUpgradeStripped ||= isHandshake;
       if (isHandshake) logOnce(`A connection failed. ${OBSTACLES['no-upgrade']} See examples/nginx.conf.`);
-      // A client whose WebSocket has failed asks for the cause.
+      // A client whose WebSocket has failed sends this HTTP request to learn the cause.
       const obstacle = isUpgradeStripped ? 'no-upgrade' : findObstacle(query.get('origin') ?? '', headers.host);
       response.writeHead(isHandshake ? 400 : 200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' });
       response.end(obstacle);

@@ -49,7 +49,7 @@ async function startProxiedClass({ passesUrl = true, edit = (config: string) => 
 
 it('nginx is installed', ({ skip }) => requireProgram(NGINX, skip));
 
-it.runIf(isInstalled(NGINX))('holds a full class, in which everyone votes', async () => {
+it.runIf(isInstalled(NGINX))('a full class can join and vote through nginx', async () => {
   const { url, teacher } = await startProxiedClass({});
   await eventually(() => teacher.status).toBe('connected');
   const poll = pollWithId(1);
@@ -74,7 +74,7 @@ it.runIf(isInstalled(NGINX)).each([
   await eventually(() => server.output).toContain(OBSTACLES[obstacle]);
 });
 
-it('fails if the port behind --url is taken', async () => {
+it('fails to start if --url is given and the port is in use', async () => {
   const first = await startClassProcess(CLASS_FROM_SOURCE);
   onTestFinished(first.kill);
   await expect(startClassProcess(CLASS_FROM_SOURCE, ['--url', 'https://class.test/'], {}, first.port)).rejects.toThrow(

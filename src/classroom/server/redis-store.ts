@@ -29,7 +29,7 @@ redis.call('HSET', room, unpack(ARGV, 4))
 redis.call('PEXPIRE', room, lifetime)
 return 'created'`;
 
-/** The check for the room keeps a late write from recreating it without an expiry time. */
+/** Checks that the room exists, so that a late write cannot recreate it without an expiry time. */
 const CURRENT_VERSION = `
 if redis.call('EXISTS', KEYS[1]) == 0 then return false end
 local stored = redis.call('HGET', KEYS[1], ARGV[1])
@@ -66,8 +66,8 @@ export class RedisStore implements RoomStore {
   }
 
   /**
-   * If Redis loses its data, the next server to start creates a new key. A server with the old one announces that key
-   * for as long as it runs, so that every printed link works on every server.
+   * If Redis loses its data, the next server to start creates a new teacher key. A server that has the old key keeps
+   * announcing it in this heartbeat, so that every printed link works on every server.
    */
   async heartbeat(): Promise<void> {
     const key = this.#key;

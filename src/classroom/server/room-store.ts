@@ -11,7 +11,7 @@ export interface NewRoom {
 
 /** Every method is atomic, also across servers, and rejects if the storage is unreachable. */
 export interface RoomStore {
-  /** Stores the key that permits creating rooms, unless there is one. Returns the stored key. */
+  /** Stores the key that permits creating rooms, unless one is already stored. Returns the stored key. */
   adoptKey(candidate: string): Promise<string>;
   /** Whether another server has printed this key. */
   hasKey(key: string): Promise<boolean>;
@@ -19,9 +19,9 @@ export interface RoomStore {
   idOf(code: string): Promise<string | undefined>;
   /** A missing field, and every field of a missing room, is undefined. */
   read(id: string, fields: readonly string[]): Promise<readonly unknown[]>;
-  /** Writes the field unless it has this version or a higher one. Returns its value, or undefined without the room. */
+  /** Writes unless the field has this version or a higher one. Returns its value, or undefined if there is no room. */
   write(id: string, field: string, version: number, value: unknown): Promise<unknown>;
-  /** Returns the field's new value, or undefined without the room. */
+  /** Returns the field's new value, or undefined if the room does not exist. */
   increment(id: string, field: string): Promise<number | undefined>;
   delete(id: string, code: string): Promise<void>;
 }

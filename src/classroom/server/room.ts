@@ -60,7 +60,7 @@ export class Room {
     return requireOpenRoom(await this.store.increment(this.id, 'joined'));
   }
 
-  /** Whether a student with this number fits, counting the places of those who were removed. */
+  /** Whether the class has space for the student with this number. Removed students free their places. */
   async hasPlaceFor(number: number): Promise<boolean> {
     if (number <= MAX_STUDENTS || number > MAX_JOINS) return number <= MAX_STUDENTS;
     const earlier = await this.read(...Array.from({ length: number - 1 }, (_, i) => `student:${i + 1}` as const));

@@ -46,7 +46,7 @@ export class Sessions {
     const { identity, expiresAt } = admitted;
     const { room } = identity;
     const sender = identity.role === 'teacher' ? teacherAudience(room) : studentAudience(room, identity.number);
-    // Two teacher pages would both execute every request.
+    // Disconnect any other teacher page, because two pages would both execute every request.
     if (identity.role === 'teacher') disconnectAudience(this.io.to(sender).except(socket.id), 'replaced');
     void socket.join(identity.role === 'teacher' ? sender : [sender, studentsAudience(room)]);
     const expiry = setTimeout(() => disconnectAudience(this.io.local.to(socket.id), 'ended'), expiresAt - Date.now());

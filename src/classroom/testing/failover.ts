@@ -20,7 +20,7 @@ async function waitUntil(isDone: () => boolean): Promise<void> {
   while (!isDone() && Date.now() < deadline) await sleep(50);
 }
 
-/** Resolves `when(condition)` on the client's changes, because thousands of polling loops would starve the process. */
+/** `when(condition)` reacts to client changes, because thousands of polling loops would starve the process. */
 export function watchedStudent(url: string, code: string, name: string) {
   let check = (): void => undefined;
   const client = new StudentClient(url, { code, name }, () => check());

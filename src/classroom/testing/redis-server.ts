@@ -44,7 +44,7 @@ export async function startRedis(): Promise<{
       await server;
     };
     if (isReady) return { url: `redis://127.0.0.1:${port}`, signal: (name) => void server.kill(name), stop };
-    // Another process can take the port between the probe and Redis.
+    // Retry if another process took the port after it was found free and before Redis bound it.
     const { stdout } = await server;
     if (!stdout.includes('Address already in use') || attempt === 5) throw new Error(`redis-server failed: ${stdout}`);
   }

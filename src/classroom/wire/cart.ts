@@ -3,7 +3,7 @@ import { assert } from '../../base/assert';
 import type { Side } from './schemas';
 
 export const CART_KEY = 'cart:class';
-/** These stay visible when the teacher hides student text. */
+/** These items stay visible when the teacher hides text typed by students. */
 export const SUGGESTED_ITEMS: readonly string[] = ['pen', 'ink', 'book', 'lamp', 'mug', 'tea'];
 
 /**

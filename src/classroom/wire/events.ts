@@ -10,7 +10,7 @@ export interface Participant {
   readonly name: string;
   readonly isRemoved?: boolean | undefined;
   readonly vote?: Vote | undefined;
-  /** The latest request, unless the server has its response. */
+  /** The student's latest request, unless the server already has the response to it. */
   readonly request?: CartRequest | undefined;
 }
 

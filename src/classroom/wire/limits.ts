@@ -3,7 +3,7 @@
 export const MAX_ROOMS = 200;
 export const ROOM_LIFETIME_MS = 12 * 3_600_000;
 export const MAX_STUDENTS = 600;
-/** Includes the students who were removed, whose records stay in the room. */
+/** The limit on joins per room. Removed students count, because their records stay in the room. */
 export const MAX_JOINS = 5 * MAX_STUDENTS;
 export const MAX_CONNECTIONS = 10_000;
 export const MAX_MESSAGE_BYTES = 64 * 1024;
@@ -18,7 +18,7 @@ export const GUESS_RATE = { points: 120, duration: 60 } as const;
 export const MAX_NAME_LENGTH = 24;
 export const MAX_ITEM_LENGTH = 24;
 export const MAX_CART_ITEMS = 300;
-/** Merging siblings can exceed MAX_CART_ITEMS. This many items always fit in one message. */
+/** A merged cart can exceed MAX_CART_ITEMS. This many items always fit in one message. */
 export const MAX_LISTED_ITEMS = 2 * MAX_CART_ITEMS;
 
 /** Omits 0, 1, I, L and O, which are easily confused on a projector. */

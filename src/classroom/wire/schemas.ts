@@ -18,7 +18,7 @@ const studentText = (maxLength: number) =>
 export const nameSchema = studentText(MAX_NAME_LENGTH);
 
 export const authSchema = z.discriminatedUnion('role', [
-  /** With the server's `key`, a room is created if the secret has none. */
+  /** If `key` is the server's key and no room exists for `secret`, the server creates one. */
   z.strictObject({ role: z.literal('teacher'), secret, key: secret.optional() }),
   /** `code` is a join code or an invitation. Joins with the same `nonce` get the same token. */
   z.strictObject({ role: z.literal('newcomer'), code: z.string().max(64), name: z.string().max(200), nonce: secret }),
@@ -31,7 +31,7 @@ const pollSchema = z.strictObject({
   answers: z.array(z.string().max(1000)).min(2).max(5),
   /** Votes per answer. Publishing them closes the poll. */
   counts: z.array(z.int().min(0)).max(5).optional(),
-  /** Published only after the cluster has run. */
+  /** The index of the correct answer. Published only after the cluster has played the step. */
   correct: z.int().min(0).max(4).optional(),
 });
 
@@ -53,7 +53,7 @@ const activitySchema = z.discriminatedUnion('kind', [
       .optional(),
     poll: pollSchema.optional(),
   }),
-  /** A connected cluster is a single side. */
+  /** A cluster without a partition has a single side. */
   z.strictObject({ kind: z.literal('cart'), sides: z.array(sideSchema).min(1).max(64) }),
 ]);
 

@@ -42,7 +42,7 @@ function customItem(check: CustomExercise['check']): TaskItem {
   };
 }
 
-it('derives the same variant in every release, however the id is typed', () => {
+it('derives the same variant from a student id in every release, however the id is typed', () => {
   const { exercise } = taskOf(exerciseItem('bring-it-home'), ' S 1001');
   expect(exercise.goal).toBe(taskOf(exerciseItem('bring-it-home'), 's1001').exercise.goal);
   expect([exercise.goal, exercise.hints[2]]).toMatchInlineSnapshot(`
@@ -56,7 +56,7 @@ it('derives the same variant in every release, however the id is typed', () => {
 it.each([
   ['n4', CART, true],
   ['n3', CART, false],
-])('requires the variant’s target node (%s)', (node, key, holds) => {
+])('meets a variant’s goal only on its target node (%s)', (node, key, holds) => {
   const solution = [
     [1000, kill(node)],
     [1000, put('phone', key, 'pen')],
@@ -69,7 +69,7 @@ it.each([
   expect([finding.holds, finding.says.includes('The hint must be for')]).toEqual([holds, !holds]);
 });
 
-it('applies the hint policy', () => {
+it('shows only the hints that the assignment allows', () => {
   const item = exerciseItem('zombie');
   const taskWith = (hints: 'none' | 'all-but-last') =>
     requireTask(studentTaskLink({ ...assignmentOf(item), hints }, item, 'a'));

@@ -69,7 +69,7 @@ export const emptyAssignment = (id: string): Assignment => ({
   items: [],
 });
 
-/** Identifies an item in submissions and grade sheets. It keeps a lesson's former name, which older graders expect. */
+/** Identifies an item in submissions and grade sheets. Former lesson names are kept, for older graders. */
 export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => `${kind}/${name}`;
 
 /** An item's name in the catalogue. An assignment may list a lesson by its former name. */

@@ -6,10 +6,10 @@ import { countMoves } from '../exercises/allowed-actions';
 import type { CustomExercise } from '../grading/custom-exercise';
 
 const LEAD_US = usFromMs(1000);
-/** The cluster keeps running while the teacher fills in the form, so the wait after the last command is capped. */
+/** Caps the wait after the last command, because the cluster keeps running while the teacher fills in the form. */
 const MAX_WAIT_US = usFromMs(60_000);
 
-/** Commands before `startsAt` are the setup, and the others the solution. Idle time before the first one is dropped. */
+/** Commands before `startsAt` become the setup, and the rest the solution. Initial idle time is dropped. */
 export function exerciseFromRun(
   run: Run,
   startsAt: LabTime,

@@ -57,7 +57,7 @@ export function submissionText(assignment: Assignment, student: Student, work: W
 export const parseSubmission = (text: string): AssignmentSubmission =>
   parseFile(text, submissionSchema, 'bad-result', 'Invalid submission');
 
-/** Keeps the fields of a result that the student determines. */
+/** Keeps only the result fields that record the student's own choices and commands. */
 export const pickAnswerFields = ({ choice, variant, held, tried, until, commands }: Answer): Answer => ({
   choice,
   variant,

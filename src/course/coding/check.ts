@@ -37,7 +37,7 @@ export async function checkCode(
 
 const severity = ({ consequence }: Failure): number => -CONSEQUENCES.indexOf(consequence.kind);
 
-/** Takes the run with the worst consequence and removes commands until every remaining one is needed for it. */
+/** Picks the run with the worst consequence and removes every command that is not needed to reproduce it. */
 function findSmallestFailure(trial: Trial, onProgress: (stage: CheckStage) => void): Failure | undefined {
   let worst: Failure | undefined;
   for (const seed of SEEDS) {
@@ -63,7 +63,7 @@ function findSmallestFailure(trial: Trial, onProgress: (stage: CheckStage) => vo
 
 export interface CodeGrade {
   readonly isPassed: boolean;
-  /** The examples and fault runs that passed before the first failure. */
+  /** The number of examples and fault runs that passed before the first failure. */
   readonly passed: number;
   readonly total: number;
   /** Empty if the code passed. */

@@ -10,7 +10,6 @@ const VERSION = 1;
 export interface CodeResult {
   /** The student's name (untrusted text). */
   readonly student: string;
-  /** The name of the exercise. */
   readonly exercise: string;
   readonly source: string;
 }

@@ -76,7 +76,7 @@ const detectLostWrite: Detector = (actual, reference) => {
       record.key === key && record.siblings?.some((sibling) => sibling.value?.digest === value?.digest);
     if (value === undefined || kept.some(hasValue) || !expected.some(hasValue)) continue;
     const isAcknowledged = responses.some((response) => response.request === request && response.outcome === 'ok');
-    // A client that has seen the value may overwrite it.
+    // The write is not lost if a client read the value and then overwrote it.
     const isOverwritten = responses.filter(hasValue).some((seen) => {
       const reader = requests.find((one) => one.request === seen.request)?.client;
       return requests.some((one) => one.client === reader && one.key === key && one.op !== 'get' && one.at >= seen.at);

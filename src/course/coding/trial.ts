@@ -37,8 +37,8 @@ export interface Trial {
 }
 
 /**
- * The distinct arguments in each passing run, by exercise and seed. Runs are deterministic, so any function that is
- * correct on them produces the same run, and grading a class replays it only once.
+ * The distinct call arguments of each passing run, by exercise and seed. Runs are deterministic, so any function that
+ * is correct on these arguments produces the same run. Grading a class therefore replays each run only once.
  */
 const passingInputs = new Map<string, readonly string[]>();
 

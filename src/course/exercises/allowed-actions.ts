@@ -48,7 +48,7 @@ const FORBIDDEN_LABELS: Readonly<Partial<Record<Command['kind'], string>>> = {
 export function forbiddenReason(actions: readonly Action[], command: Command): string | undefined {
   const { kind } = command;
   if (kind === 'Request' && actions.includes('quorum')) return undefined;
-  // A request's own quorum would bypass the R and W that the exercise is about.
+  // Per-request quorums are forbidden, because they would bypass the R and W that the exercise is about.
   if (kind === 'Request')
     return command.request.quorum && "In this exercise, requests use the cluster's R and W. Omit r, w, pr and pw.";
   const action = ACTION_OF[kind];

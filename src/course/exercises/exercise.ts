@@ -44,10 +44,10 @@ export interface Choice {
 
 /** What differs between students besides node names and placement. */
 export interface Variation {
-  /** The key that is replaced by each student's own. */
+  /** The key that each student's variant replaces with a key of its own. */
   readonly key?: string;
   readonly target?: Target;
-  /** Rebuilds a goal whose definition names nodes or the key. */
+  /** Rebuilds the goal with a variant's names, if its definition mentions nodes or the key. */
   readonly renameGoal?: (rename: (text: string) => string) => Goal;
 }
 

@@ -59,7 +59,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     const onKey = key === undefined ? attempt : restrictToKey(attempt, key);
     const own = baseGoal(target?.restrict(onKey, renameNode(target.node)) ?? onKey);
     if (own.holds) return own;
-    const any = baseGoal(attempt); // feedback describes the whole run
+    const any = baseGoal(attempt); // unrestricted, so that feedback describes the whole run
     return any.holds
       ? { ...any, holds: false, says: `${any.says} However, your goal is more specific. ${requirement}` }
       : any;

@@ -74,14 +74,14 @@ export function checkGoalWithSeed(work: StudentWork, seed: number, graceUs = GRA
   trace.append(events.filter(({ at }) => at <= work.until));
   const onTime = checkGoal(trace, work);
   if (onTime.holds) return onTime;
-  // An autosaved attempt ends at its last command. Its feedback is useful only once that request has completed.
+  // An autosaved attempt ends at its last command, so a request may be pending and its feedback premature.
   const isPending = [...trace.latest().requests.recent.values()].some(({ outcome }) => outcome === 'running');
   trace.append(events.slice(trace.length));
   const late = checkGoal(trace, work);
   return late.holds || isPending ? late : onTime;
 }
 
-/** The verdict of `checkGoalWithSeed`. Faster for work that passes, because it rarely needs the grace period. */
+/** Gives the verdict of `checkGoalWithSeed`, but is faster because it first tries without the grace period. */
 export const passesWithSeed = (work: StudentWork, seed: number): boolean =>
   checkGoalWithSeed(work, seed, 1).holds || checkGoalWithSeed(work, seed).holds;
 

@@ -78,7 +78,7 @@ it('does not claim that nothing was written after a write missed its quorum', ()
   expect(checkGoalWithSeed(work, 1).says).toMatch(/^No write has succeeded yet/);
 });
 
-it('does not accept a recovery of a full memtable that was never flushed', () => {
+it('does not accept the crash-recovery exercise as solved if the memtable was never flushed', () => {
   const work = workOf(getExercise('crash-recovery'), [
     [1000, put('phone', 'cart:alice', 'x'.repeat(1100))],
     [1000, kill('n4')],

@@ -8,7 +8,7 @@ import type { StudentWork } from './attempt';
 import type { Grade } from './grading';
 import type { GradingWorker } from './grading.worker';
 
-/** The sandbox's step limit does not cover the time spent inside a built-in, such as a string search. */
+/** Limits wall time, because the sandbox's step limit does not cover built-ins such as a string search. */
 const MAX_SECONDS_PER_RUN = 20;
 
 function startWorker(signal: AbortSignal) {

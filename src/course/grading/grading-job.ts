@@ -22,7 +22,7 @@ export interface GradingJob {
   readonly text: string;
   /**
    * Selects a sample of the seeds, and must be unpredictable for the student. A result that claims to have passed on
-   * the page is accepted if the whole sample passes. Undefined: replay every seed.
+   * the page is accepted if the whole sample passes. If undefined, every seed is replayed.
    */
   readonly sampleKey?: string | undefined;
 }
@@ -36,7 +36,7 @@ export interface Outcome {
   /** How many seeds passed, such as `38 of 40`; absent if nothing could be replayed. */
   readonly held?: string;
   readonly claimed?: string;
-  /** Absent if the file is invalid. */
+  /** Details from the result file. Absent if the file is invalid. */
   readonly about?: {
     readonly student: string;
     readonly exercise: string;

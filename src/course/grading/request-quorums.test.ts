@@ -10,7 +10,7 @@ const CART = 'cart:alice';
 it.each([
   ['n1', true, 'With R = 2, laptop read ["pen"] from n1 and n3. With R = 3, it read “ink”.'],
   ['n4', false, 'Only R may differ'],
-])('read-quorums: the steps of the last hint work with the second get via %s', (via, holds, feedback) => {
+])('read-quorums: following the last hint solves the exercise, with the second get via %s', (via, holds, feedback) => {
   const work = workOf(READ_QUORUMS, [
     [1000, cut('n4', 'n1 n2 n3 n5')],
     [9000, put('phone', CART, 'ink', 'n4', { w: 'one' })],
@@ -26,7 +26,7 @@ it.each([
   ['n5 n6 n7 n8', 'laptop', 'n2', false, 'Only east'],
   ['n5 n6 n7 n8', 'phone', 'n5', false, 'It must return a write from each side'],
   ['n8', 'laptop', 'n5', false, 'still connected'],
-])('isolated-datacenters: east is cut from %s, and %s writes via %s', (west, client, via, holds, feedback) => {
+])('isolated-datacenters: grades east cut from %s, %s writing via %s', (west, client, via, holds, feedback) => {
   const work = workOf(ISOLATED_DATACENTERS, [
     [1000, cut('n1 n2 n3 n4', west)],
     [1000, put('phone', CART, 'pen', 'n1', { w: 'local_quorum' })],

@@ -13,10 +13,10 @@ import { parseTaskLink } from './task';
 const FORMAT = 'ringside-result';
 const VERSION = 1;
 const MAX_COMMANDS = 10_000;
-/** More lab time than a page reaches when left open for a day. */
+/** This limit exceeds the lab time that a page reaches when left open for a day. */
 const MAX_DURATION_US = usFromMs(24 * 3_600_000);
 const MAX_NAME = 200;
-/** A link may contain a custom exercise. */
+/** Large, because a link may contain a custom exercise. */
 const MAX_LINK = 20_000;
 
 export interface Result {
@@ -73,7 +73,7 @@ export function parseResultFile(text: string): Result {
   if (task === undefined)
     throw new LabError('bad-result', 'Invalid result file: its "task" field does not name an exercise.');
   const claimed = { task, choice, variant, until, commands };
-  // An earlier end would check the goal before the setup has run, when some goals hold vacuously.
+  // End no earlier than the setup, because some goals hold vacuously before the setup has run.
   const work = { ...claimed, until: labTime(Math.max(until, setupRunOf(claimed).until)) };
   checkWork(work);
   return { student, work, held, tried };

@@ -16,7 +16,7 @@ const digest = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(va
  */
 export function timingFingerprint({ task, commands, until }: StudentWork): string | undefined {
   const times = commands.map(({ at }) => at);
-  const gaps = [times, [0, ...times, until]] // a short solution also needs its start and end
+  const gaps = [times, [0, ...times, until]] // with few commands, also use the attempt's start and end
     .map((all) =>
       all
         .slice(1)

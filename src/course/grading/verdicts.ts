@@ -14,7 +14,7 @@ export interface Verdict {
   readonly file: string;
   readonly student: string;
   readonly exercise: string;
-  /** The customisations in the teacher's link. */
+  /** The changes that the teacher's link makes to the exercise. */
   readonly changed: string;
   readonly verdict: 'solved' | 'refused';
   /** How many seeds met the goal, such as `38 of 40`. */

@@ -40,7 +40,7 @@ export const workerPool =
     return outcomes;
   };
 
-/** The worker is terminated if the outcome is `ungraded`. */
+/** Terminates the worker and returns an `ungraded` outcome if the job fails or times out. */
 async function gradeWithTimeout(worker: PoolWorker, job: GradingJob, seconds: number): Promise<Outcome> {
   const deadline = AbortSignal.timeout(Math.ceil(seconds * 1000));
   deadline.addEventListener('abort', worker.terminate);

@@ -9,7 +9,7 @@ import { type Run, runToJson } from '../../lab/runs/run-file';
 import { commandToSteps } from './command-to-steps';
 import { LESSON_FORMAT, type LessonFile, type LessonStage, MAX_STEPS } from './lesson-schema';
 
-/** Commands of the same kind less than this far apart form one step. Simultaneous commands always do. */
+/** Commands of the same kind less than this far apart form one step. Simultaneous commands of any kind do too. */
 const PAUSE_US = 1_000_000;
 const MAX_DESCRIBED_COMMANDS = 3;
 

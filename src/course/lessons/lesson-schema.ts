@@ -28,7 +28,7 @@ const showSchema = exactObject('field', {
   stage: z.enum(LESSON_STAGES).optional(),
   /** Secondary panels beside the stage. */
   panels: z.array(z.enum(PANELS)).max(PANELS.length).optional(),
-  /** Parts of the view, as named by their `data-part` attribute, such as `node:n1` or `hint`. */
+  /** The parts of the view to highlight, by their `data-part` attribute, such as `node:n1` or `hint`. */
   highlight: z.array(boundedText(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
   hide: z.array(boundedText(60)).max(12).optional(),

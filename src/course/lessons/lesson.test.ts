@@ -79,7 +79,7 @@ describe('a lesson', () => {
     ]);
   });
 
-  it('reads glossary links from version 2, and never in stored values', async () => {
+  it('parses glossary links in format version 2 and later, but never inside stored values', async () => {
     const step = { do: [{ put: ['k', '[[ring]]'], as: 'first' }], say: '[[Hints|hint]] hold {first.value}' };
     const play = async (version: number) =>
       (await narrateLesson(parseLesson(lesson([step], { version })).lesson)).steps[0];
@@ -91,7 +91,7 @@ describe('a lesson', () => {
     expect(await play(3)).toEqual(await play(2));
   });
 
-  it('has exactly one right answer to a question', async () => {
+  it('requires each question to have exactly one right answer', async () => {
     const answers = [
       { answer: 'yes', if: 'first.ok' },
       { answer: 'of course', if: 'first.needed = 2' },

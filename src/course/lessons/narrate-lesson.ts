@@ -87,7 +87,7 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
   }
 }
 
-/** Version 1 has no link markup. A version 3 lesson that uses none gets automatic links, like version 1. */
+/** Version 1 has no link markup, so terms are linked automatically. So are those of version 3 without markup. */
 const hasTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
   (version === 3 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));

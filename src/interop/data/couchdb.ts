@@ -59,7 +59,7 @@ export function couchDbData({ documents, notes }: Omit<JsonDocuments, 'isLines'>
         ),
       ),
     read: ({ key = id }) => {
-      // Revisions conflict only under their own _id. With another key they are ordinary records.
+      // Revisions conflict only if `_id` is the key. If the user picks another key, they are ordinary records.
       const parsed =
         key === id ? { columns, key, keySource: '“_id”', ...readLeaves(revisions) } : readRecords(revisions, { key });
       return { ...parsed, skipped: [...others, ...parsed.skipped], notes: [...notes, ...parsed.notes] };
@@ -82,7 +82,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
   const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
   if (oldest === undefined || next === undefined) return [];
   const listed = all.flatMap(({ _conflicts, _deleted_conflicts }) => [_conflicts, _deleted_conflicts].flat());
-  // Without revision histories, only its generation suggests that a revision is the ancestor of the others.
+  // Without revision histories, assume that a revision with a lower generation is the ancestor of the others.
   const isAssumed =
     ancestors.size === 0 &&
     all.length > 2 &&
@@ -91,7 +91,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
     !oldest._deleted &&
     !oldest._conflicts;
   const leaves = all.filter((one) => !ancestors.has(one._rev) && !(isAssumed && one === oldest));
-  // A deleted leaf is often pasted without its history.
+  // Ignore empty histories, because users often paste a deleted leaf without its history.
   const histories = leaves.map(ancestorsOf).filter((history) => history.length > 0);
   const shared = histories[0]?.filter((rev) => histories.every((history) => history.includes(rev))) ?? [];
   const base = isAssumed ? oldest : shared.flatMap((rev) => all.filter(({ _rev }) => _rev === rev))[0];

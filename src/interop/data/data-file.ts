@@ -43,7 +43,7 @@ export interface ParsedData {
   readonly notes: readonly string[];
 }
 
-/** A key's concurrent versions as its store has them, including those that an import leaves out. */
+/** A key's concurrent versions in the source database, including those that an import leaves out. */
 export interface StoredConflict {
   readonly key: string;
   /** Undefined stands for a deletion. */

@@ -5,7 +5,7 @@ import { dynamoDbData } from './dynamodb';
 import { parseJsonDocuments } from './json-documents';
 import { multipartData, startsLikeHttpResponse } from './multipart';
 
-/** Avoids parsing JSON that has neither a revision nor a typed attribute. */
+/** A quick test that avoids parsing JSON with neither a CouchDB revision nor a typed DynamoDB attribute. */
 const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
 
 /**

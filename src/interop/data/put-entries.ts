@@ -48,7 +48,7 @@ async function putOne(lab: Lab, writer: LabClient, { key, values }: Entry): Prom
   try {
     if (lab.view('versions').has(key)) await writer.get(key);
     let result = await writer.put(key, first);
-    // The key existed before the trace began. Write again with the returned context.
+    // Siblings mean that the key existed before the trace began. Write again with the returned context.
     if (result.outcome === 'ok' && (result.siblings?.length ?? 0) > 1) result = await writer.put(key, first);
     for (const value of others) if (result.outcome === 'ok') result = await writer.put(key, value, { blind: true });
     return failureReason(result);

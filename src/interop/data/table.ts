@@ -115,7 +115,7 @@ function findAnnotationRows(body: readonly NumberedRow[], names: readonly string
   const [first, last] = [body[0], body.at(-1)];
   if (first === undefined || last === undefined) return found;
   if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it is a row of units');
-  // In a column named "key", "total" is a key like any other.
+  // If the column is named "key", a last row labelled "total" is ordinary data.
   const label = last.cells.findIndex(isFilled);
   if (names[label]?.trim().toLowerCase() !== 'key' && isTotalRow(last, label, body.slice(found.size, -1)))
     found.set(last, 'it is a total row');
@@ -204,7 +204,7 @@ function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boo
   if (/^(?:id|key)$/i.test(cells[0] ?? '')) return true;
   const types = cells.map(cellTypeOf);
   if (types.includes('number')) return false;
-  // Concatenated files repeat their header.
+  // Drop repeats of the header, which occur in concatenated files.
   const body = below.filter((row) => row.cells.join() !== first.cells.join());
   const columns = cells.map((_, at) =>
     body.map((row) => row.cells[at]?.trim() ?? '').filter((cell) => !NULL.test(cell)),

@@ -39,7 +39,7 @@ it('the CSV export escapes formulas in user text', async () => {
   expect(rows).not.toMatch(/(^|,)"?=/m);
 });
 
-it('the Perfetto trace has a process per node, an end for each request and numeric, unambiguous flows', async () => {
+it('the Perfetto trace has a process per node, an end event per request and unique numeric flow ids', async () => {
   const { traceEvents } = JSON.parse(await exportText('perfetto', events, NOW)) as {
     traceEvents: {
       ph: string;

@@ -25,7 +25,7 @@ export const exportJepsen = (events: readonly LabEvent[]): string =>
     return [f, [traced.received.key, invoked], [traced.received.key, completed]];
   });
 
-/** Knossos accepts a read of nil in any state, so a missing key needs a value of its own, written at the start. */
+/** Stands for a missing key and is written at the start. nil would not do: Knossos accepts a nil read in any state. */
 const ABSENT = toKeyword('absent');
 /** A zip without the Zip64 extension cannot hold more files. */
 const MAX_ZIP_FILES = 65_535;
@@ -50,7 +50,7 @@ export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuff
 
 /**
  * Transactions for Elle's rw-register checker. It requires unique writes, so a value is the number of the request that
- * wrote it. A version from outside the trace is read as its dot.
+ * wrote it. A version written outside the trace is identified by its dot.
  */
 export function exportElle(events: readonly LabEvent[]): string {
   const requests = collectRequests(events);

@@ -28,7 +28,7 @@ export function exportShiviz(events: readonly LabEvent[]): string {
   return lines.join('');
 }
 
-/** Omits background noise. Messages are included only if they concern a key or a request. */
+/** Omits background events. Messages are included only if they concern a key or a request. */
 function isExported(event: LabEvent, carried: VectorClock | undefined): boolean {
   if (event.kind === 'MessageSent') return event.key !== undefined || event.request !== undefined;
   if (event.kind === 'MessageDelivered') return carried !== undefined;

@@ -130,7 +130,7 @@ it.each<[string, string, unknown]>([
   expect(values(await read(text))).toEqual(expected);
 });
 
-it('says when the header is only an assumption', async () => {
+it('notes when a header row was assumed rather than detected', async () => {
   expect((await read('ann,pen\nbob,ink')).notes).toEqual([
     expect.stringContaining('Row 1 is assumed to be the header'),
   ]);
@@ -228,7 +228,7 @@ it('distinguishes runs, lessons, results and scripts from data', () => {
   expect(detectedType('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]')).toBe('run');
   expect(detectedType('{"name":"x","format": "ringside-lesson"}')).toBe('lesson');
   expect(detectedType('{\n  "format": "ringside-result"}')).toBe('result');
-  expect(detectedType('{"commands":[{"at":0}],"format":"ringside-run","version":1}')).toBe('run'); // its fields are sorted
+  expect(detectedType('{"commands":[{"at":0}],"format":"ringside-run","version":1}')).toBe('run'); // sorted JSON fields
   expect(detectedType('{"seed":1,"steps": []}')).toBe('script');
   expect(detectedType('[{"at":"noon","command":"run"}]')).toBe('data');
   expect(detectedType('{"pancake":{"steps": ["mix","fry"]}}')).toBe('data');

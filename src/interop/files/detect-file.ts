@@ -38,7 +38,7 @@ export interface RingsideFile {
 interface DetectOptions extends OpenOptions {
   /** The option that sets the encoding, for error messages. */
   readonly option?: string;
-  /** Treats an unrecognised JSON object as a script, even if its fields are misspelt. `format` does not apply to scripts. */
+  /** Treats an unrecognised JSON object as a script, even with misspelt fields. Scripts ignore `format`. */
   readonly expectsScript?: boolean;
 }
 

@@ -23,7 +23,7 @@ function runningReader(): WorkerClient<FilesService> {
 
 /** Rejects with LabError `bad-encoding` or `bad-data`. The message is a clause, such as “it is empty”. */
 export function openFileInWorker(name: string, content: FileContent, options: OpenOptions): Promise<OpenedFile> {
-  // The previous file may never finish, because a ShiViz log supplies its own regular expression.
+  // Restart the worker if it is still parsing a file: a ShiViz log's own regular expression may never finish.
   if (pendingOpens++ > 0) closeFiles();
   return runningReader()
     .call('open', name, content, options)

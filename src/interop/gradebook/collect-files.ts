@@ -15,14 +15,14 @@ const MAX_UPLOAD_MIB = 32;
 const MAX_UPLOAD_FILES = 2000;
 
 const SYSTEM_FILE = /(^|[\\/])(__MACOSX[\\/]|(\._[^\\/]*|\.DS_Store|Thumbs\.db|desktop\.ini)$)/;
-/** Office documents are zips, but their parts are of no interest. */
+/** Office documents are zips, but are not unpacked because they contain no submissions. */
 const OFFICE_FILE = /\.(docx|xlsx|pptx|odt|ods|pages)$/i;
 const OTHER_ARCHIVE = /\.(7z|rar|tar|gz|tgz|bz2|xz)$/i;
 
 export interface CollectedFile {
   readonly path: string;
   readonly participant: Participant | undefined;
-  /** The text of a Ringside file, or why there is none. `isUnrelated`: it does not look like a student's work. */
+  /** The text of a Ringside file, or why it has none. `isUnrelated`: the file does not look like student work. */
   readonly text: string | { readonly problem: string; readonly isUnrelated?: boolean };
 }
 
@@ -35,7 +35,7 @@ interface Container {
   readonly prefix: string;
   readonly depth: number;
   readonly participant?: Participant | undefined;
-  /** The upload whose limits the contents count against. */
+  /** The upload to whose size and file limits this container's contents are charged. */
   readonly owner?: string | undefined;
 }
 
@@ -54,7 +54,7 @@ export async function collectFiles(
   const files: CollectedFile[] = [];
   const usages = new Map<string | undefined, Usage>();
   let unpackedBytes = 0;
-  // The teacher's own zip may have a name like a Canvas upload, such as hw_2026_10_01.zip.
+  // Treat top-level zips as whole downloads, even if a name such as hw_2026_10_01.zip looks like a Canvas upload.
   const areDownloads = entries.every(({ path }) => /\.zip$/i.test(path) && participantOf(path)?.lms !== 'Moodle');
 
   const openEntry = async (
@@ -126,7 +126,7 @@ function readEntryText(path: string, bytes: Uint8Array, encoding: string | undef
   }
 }
 
-/** Ringside writes UTF-8, so `encoding` applies only to files that were saved again in another one. */
+/** Ringside writes UTF-8, so `encoding` applies only to files that were re-saved in another encoding. */
 function decodeUpload(bytes: Uint8Array, encoding: string | undefined): string {
   try {
     return decodeText(bytes);

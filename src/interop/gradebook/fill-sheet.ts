@@ -21,7 +21,7 @@ export interface FilledSheet {
   readonly notes: readonly string[];
 }
 
-/** Finds the column called `chosen`, or else the assignment's. Throws LabError `bad-sheet`. */
+/** Finds the column called `chosen`, or else the column for this assignment. Throws LabError `bad-sheet`. */
 export function gradeColumn({ headings, lms }: Sheet, title: string, chosen?: string): number {
   const wanted = chosen ?? (lms === 'Moodle' ? 'Grade' : title);
   const matches = headings.flatMap((heading, i) =>
@@ -77,7 +77,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
   return { text: replaceCells(sheet, values), filled, notes: [...notes] };
 }
 
-/** Returns the grade for a cell, or the reason to leave it. */
+/** Returns the grade for a cell, or the reason to leave the cell unchanged. */
 function gradeForCell(cell: Cell | undefined, [student, second]: readonly StudentGrade[]) {
   if (student === undefined) return 'the submission’s owner is uncertain (see above)';
   if (second !== undefined) return 'several submissions match the row';
@@ -89,7 +89,7 @@ function gradeForCell(cell: Cell | undefined, [student, second]: readonly Studen
   return { student, points: student.points, cell };
 }
 
-/** A sheet without decimals follows Excel, which separates by semicolons where the decimal mark is a comma. */
+/** Uses the sheet's usual decimal mark. If it has none, semicolon separators imply a comma, as in Excel. */
 function decimalMarkOf({ rows, separator }: Sheet): string {
   const marks = rows.flat().map(({ value }) => /^\d+([.,])\d{1,2}$/.exec(value)?.[1]);
   const lead = marks.filter((mark) => mark === ',').length - marks.filter((mark) => mark === '.').length;

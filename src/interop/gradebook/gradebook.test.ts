@@ -44,7 +44,7 @@ it.each([
   ['doejane_1234_5_Bo_7_assignsubmission_file_a.json', 'Canvas', '1234'],
   ['hw_1_2_x/Zoë Li_7_assignsubmission_file_/bo_1_2_a.json', 'Moodle', '7'],
   ['Participant_7_assignsubmission_file_bo_1_2_a.json', 'Moodle', '7'],
-])('reads the uploader of %s', (path, lms, id) => {
+])('extracts the uploader from the path %s', (path, lms, id) => {
   expect(participantOf(path)).toMatchObject({ lms, id });
 });
 
@@ -96,7 +96,7 @@ describe('a Canvas download', () => {
   });
 });
 
-it('fills in Moodle sheets, scaled and in their language', async () => {
+it('fills in Moodle sheets in the sheet’s language, with points scaled to its maximum', async () => {
   const assignment = assignmentOf(LESSON, { ...LESSON, name: 'replication', points: 2 });
   const gradebook = await grade(
     { 'Ann_7_assignsubmission_file/a.json': solvedSubmission(assignmentOf(LESSON), '<b>Ann', 'a1') },
@@ -173,7 +173,7 @@ it('reports oversized, nested and damaged zips without stopping', async () => {
   );
 });
 
-it('keeps the better submission if a later one has another id, and says so', async () => {
+it('keeps the better submission if a later one has a different student id, and reports this', async () => {
   const later = submissionText(ASSIGNMENT, { name: 'Ann Lee', id: '1a' }, {}, 2000);
   const { students, files } = await grade({
     'leeann_1_10_a.json': solvedBy('Ann Lee', 'a1'),
@@ -185,7 +185,7 @@ it('keeps the better submission if a later one has another id, and says so', asy
   expect(files.map(({ status }) => status)).toEqual(['graded', 'superseded']);
 });
 
-it('fills in each member’s row from an older Moodle’s copies of a group submission', async () => {
+it('fills in each member’s row when an older Moodle repeats a group’s submission per member', async () => {
   const file = solvedBy('Ann', 'a1');
   const gradebook = await grade({
     'Pair-Ann_1_assignsubmission_file_/a.json': file,
@@ -195,7 +195,7 @@ it('fills in each member’s row from an older Moodle’s copies of a group subm
   expect(fill(sheet, gradebook).text).toBe(sheet.replaceAll(',\n', ',3\n'));
 });
 
-it('trusts a Moodle path that names the author, but not one that names a group', async () => {
+it('matches a Moodle account number if the path names the author, but not if it names a group', async () => {
   const file = solvedBy('Zoë', 'z1');
   const sheet = 'Identifier,Full name,Grade\nParticipant 3,???,';
   expect(fill(sheet, await grade({ 'Zoë Roe_3_assignsubmission_file/a.json': file })).filled).toBe(1);

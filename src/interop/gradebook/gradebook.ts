@@ -24,7 +24,7 @@ export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 't
   readonly status: Outcome['status'] | 'missing';
   readonly points: number;
   readonly maxPoints: number;
-  /** The result file that was replayed. */
+  /** The text of the result file that was replayed for this item. */
   readonly result: string | undefined;
 }
 
@@ -66,7 +66,7 @@ export async function gradeClass(
     })),
   );
   const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
-  // The sample depends on everyone's work, so it is reproducible but no student of a class can predict it.
+  // Seeds are sampled by a hash of everyone's work, so the sample is reproducible but no student can predict it.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
   const isSampled = !allSeeds && roster.students.length > 1;
   const outcomes = await runJobs(
@@ -81,8 +81,8 @@ export async function gradeClass(
         items.map((item) => ({ ...item, ...byText.get(item.result) })),
       ),
     );
-    // Solutions do not carry over to another id, so a later file with a mistyped id must not replace a better one. An
-    // incomplete grade might be the best, so it goes to the teacher for review.
+    // A solution works only for its own id's variant, so a later file with a mistyped id must not replace a better one.
+    // An incomplete grade might be the best, so it goes to the teacher for review.
     const best = grades.reduce((a, b) => ((b.points ?? Infinity) > (a.points ?? Infinity) ? b : a));
     const others = grades.filter((other) => other !== best);
     for (const { file } of others) replaced.set(file, best.file);

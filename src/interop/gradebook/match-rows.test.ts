@@ -51,7 +51,7 @@ function generateClass(random: Random) {
   const uploaders = hasGroups ? students.filter((_, i) => i % 3 === 0) : students;
   for (const { account, first, last, id, group, behaviour } of uploaders) {
     const name = `${first} ${last}`;
-    // Without an account, a namesake's id makes a file indistinguishable from the namesake's own.
+    // Avoid namesakes: without an account, a file with a namesake's id looks exactly like the namesake's own.
     const other = pick(students.filter((each) => each.group !== group && each.first !== first && each.last !== last));
     const otherId = other?.id ?? 'none';
     const upload = (typed: { name: string; id: string }, counts: boolean, order = 1): void => {

@@ -1,5 +1,5 @@
-// Finds the rows of a grade sheet that a submission belongs to. The evidence is the account or group in the file's path
-// and the id and name that the student typed. A row matches only if they agree.
+// Finds the rows of a grade sheet that a submission belongs to. A row matches only if the account or group in the
+// file's path agrees with the id and name that the student typed.
 
 import { groupBy } from '../../base/collections';
 import { normalizeId } from '../../course/assignments/assignment';
@@ -11,7 +11,7 @@ import type { Sheet, SheetStudent } from './sheet';
 type Rows = readonly SheetStudent[];
 
 interface Match {
-  /** Several for a group. If there is a `problem`, these are the rows that the submission might belong to. */
+  /** The matching rows (several for a group). If there is a `problem`, they are only candidates. */
   readonly rows: Rows;
   readonly problem?: string | undefined;
   /** Whether the problem suggests that the work is another student's. */
@@ -24,7 +24,7 @@ interface Match {
 interface Typed {
   readonly name: string;
   readonly withId: Rows;
-  /** The rows with the typed name, or else those that share the most words with it, if any. */
+  /** The rows with the typed name or, failing that, the rows that share the most words with that name. */
   readonly withName: Rows;
 }
 
@@ -82,7 +82,7 @@ function otherAuthorMatch(rows: Rows, { name, withId, withName }: Typed): Match 
 }
 
 function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
-  // A path loses punctuation, so “Team 1.1” and “Team 11” can look alike.
+  // Download paths omit punctuation, so the groups “Team 1.1” and “Team 11” can look alike.
   const groups = [...groupBy(similar, ({ group }) => group).values()];
   const named = groups.filter(([first]) => first?.group.replaceAll('_', ' ') === account.name);
   const [rows, second] = groups.length > 1 ? named : groups;
@@ -100,7 +100,7 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
   );
   const typedWords = wordsOf(name);
   const confirmed = candidates.filter(({ account, row }) => {
-    // If nothing typed occurs in the sheet, but the path names the author and not a group, its number is an account.
+    // If the sheet has neither the typed name nor the id, trust the number only if the path names the author.
     const isPerson =
       row.group === '' && wordsOf(account.name).some((word) => word.length > 1 && typedWords.includes(word));
     if (withName.length === 0) return withId.length === 0 ? isPerson : withId.includes(row);

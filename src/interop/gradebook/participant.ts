@@ -8,8 +8,8 @@ export interface Participant {
   readonly name: string;
   readonly isLate: boolean;
   /**
-   * Set if the path has several interpretations, which `id` then lists. `team_3_102_901_a.json` is from user 102 of
-   * group `team_3`, or else from user 3, whose file is called `901_a.json`.
+   * The interpretations of an ambiguous path; `id` then lists all their ids. `team_3_102_901_a.json` is from user 102
+   * of group `team_3`, or else from user 3, whose file is called `901_a.json`.
    */
   readonly readings?: readonly Participant[];
 }
@@ -18,7 +18,7 @@ const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
 const CANVAS_ANONYMOUS = /^(LATE_)?anon_([A-Za-z0-9]+)_(?:\d+_|text\.html$|link\.html$)/;
 const CANVAS_USER = /(_LATE|_late)?_(\d+)(?=_(?:\d+_.|text\.html$|link\.html$))/g;
 
-/** The outermost match counts, because the student chooses the names after it. */
+/** Uses the outermost path segment that matches, because the student controls the segments below it. */
 export function participantOf(path: string): Participant | undefined {
   const parts = path.split(/[\\/]/);
   for (const [i, part] of parts.entries()) {

@@ -42,7 +42,7 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
   const studentKey = ({ submission, participant }: Upload): string | undefined => {
     const account = participant && accountKey(participant);
     if (submission === undefined) return account === undefined || readable.has(account) ? undefined : account;
-    // Without an account, a second name under one id may be a correction or a copy, so both are graded.
+    // Without an account, key by name too: two names under one id may be a correction or a copy, so grade both.
     return JSON.stringify([account ?? normalizeId(submission.student.name), normalizeId(submission.student.id)]);
   };
   const newest = [...groupBy(uploads, studentKey).values()].map((own) =>
@@ -59,8 +59,8 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
 }
 
 /**
- * Further interpretations of a path mostly come from digits in a file's own name, which differ between one group's
- * files.
+ * Uses only the first two interpretations of a path. Later ones mostly come from digits in the file's own name, which
+ * differ between the files of one group.
  */
 const accountKey = (participant: Participant): string =>
   (participant.readings?.slice(0, 2) ?? [participant]).map(participantKey).join();
@@ -71,7 +71,7 @@ export const supersededFile = (path: string, by: string): Roster['files'][number
   note: `${by} is from the same student and counts instead.`,
 });
 
-/** Identifies a student across typed ids. A name such as hw_3_1001_ann.json only looks like a Canvas account. */
+/** Identifies a student across typed ids. Ignores file names that only resemble Canvas's (hw_3_1001_ann.json). */
 function ownerOf({ participant, submission }: Upload): string | undefined {
   if (participant === undefined || submission === undefined) return undefined;
   const { name } = submission.student;

@@ -36,7 +36,7 @@ export interface Sheet {
   /** The rows below the header. */
   readonly rows: readonly Row[];
   readonly students: readonly SheetStudent[];
-  /** The LMS whose accounts the rows identify. Undefined for a Moodle gradebook export, which has none. */
+  /** The LMS whose account ids are in the rows. Undefined for a Moodle gradebook export, which has no such ids. */
   readonly lms: Participant['lms'] | undefined;
 }
 
@@ -44,7 +44,7 @@ const MAX_SHEET_MIB = 16;
 /** Columns that may contain the id that a student typed. */
 const STUDENT_ID_HEADING = /^(SIS (User|Login) ID|Integration ID|ID number|Email address|Username)$/i;
 const NAME_HEADING = /^(Student|(Full|First|Last) ?name|Surname)$/i;
-/** Moodle translates the headings of a worksheet. */
+/** Matches several languages, because Moodle translates the headings of a worksheet. */
 const GROUP_HEADING = /^(Group|Groupe|Groep|Grupp[eo]?|Grup[ao]|Ryhmä|Skupina|Группа|グループ|小组)$/i;
 /** `Participant 123`, in any language. */
 const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
@@ -115,7 +115,7 @@ export function checkSheetSize(sizeBytes: number): void {
   if (sizeBytes > MAX_SHEET_MIB * 1024 * 1024) throw sheetError(`it is larger than ${MAX_SHEET_MIB} MiB`);
 }
 
-/** Keeps a byte-order mark, and adds one to text from Excel, which would otherwise misread the UTF-8 result. */
+/** Keeps a byte-order mark, and adds one to Windows-1252 text so that Excel reads the UTF-8 output correctly. */
 function decodeSheet(bytes: Uint8Array, encoding: string | undefined): Pick<Sheet, 'text' | 'isEncodingAssumed'> {
   if (isZip(bytes)) throw sheetError('it is a workbook or a zip. Export it as CSV');
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb;

@@ -9,14 +9,14 @@ export interface FileEntry {
   readonly sizeBytes: number;
   /** Throws if the content cannot be read. */
   readonly read: () => Uint8Array | Promise<Uint8Array>;
-  /** Reads only enough for `isZip`. */
+  /** Reads only the first bytes, enough for `isZip`. */
   readonly readStart?: () => Promise<Uint8Array>;
 }
 
 const END_RECORD = 0x06054b50;
 const ZIP64_LOCATOR = 0x07064b50;
 const CENTRAL_HEADER = 0x02014b50;
-/** This value means that the real one is in the Zip64 extra field. */
+/** A header field with this value has its real value in the Zip64 extra field. */
 const OVERFLOW = 0xffffffff;
 const STORED = 0;
 const DEFLATE = 8;

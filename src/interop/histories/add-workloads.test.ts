@@ -30,7 +30,7 @@ it.each([
   [['add 2', 'add -3 info', 'read -1', 'read 2'], true, 'Valid counter'],
   [['add 2', 'add -3', 'read 2'], false, 'between -1 and -1'],
   [['add 1', 'read "one"'], undefined, 'Not checked'],
-])('%j is valid: %s', (operations, valid, message) => {
+])('checks that %j has validity %s', (operations, valid, message) => {
   expect(check(history(operations)).verdict).toMatchObject({
     valid,
     linearizable: undefined,
@@ -38,7 +38,7 @@ it.each([
   });
 });
 
-it('lets a read miss a concurrent add', () => {
+it('accepts a read that misses a concurrent add', () => {
   const concurrentHistory = (value: string) =>
     `0 :invoke :read nil\n1 :invoke :add 1\n1 :ok :add 1\n0 :ok :read ${value}\n`;
   expect(['0', '1', '2', '[]'].map((value) => check(concurrentHistory(value)).verdict.valid)).toEqual([
@@ -49,7 +49,7 @@ it('lets a read miss a concurrent add', () => {
   ]);
 });
 
-it('marks the lost add and the final read', () => {
+it('reports the lost add and the final read as the counterexample', () => {
   expect([...check(history(['add 1', 'add 2', 'read [1]'])).counterexamples]).toMatchObject([{ rows: [2, 3, 4, 5] }]);
 });
 

@@ -46,7 +46,7 @@ export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
 const elementListText = (elements: readonly string[]): string =>
   elements.slice(0, MAX_LISTED).join(', ') + (elements.length > MAX_LISTED ? ', …' : '');
 
-/** An element is lost if the last read to begin lacks it, and began after the element was acknowledged or seen. */
+/** An element is lost if the last read lacks it, although that read began after it was acknowledged or seen. */
 function checkSet(calls: readonly Call[]): WorkloadResult {
   const model = 'grow-only set, as Jepsen’s set-full checker: stale reads are allowed';
   const adds = new Map(calls.filter(({ f }) => f === 'add').map((add) => [ednText(add.argument), add]));
@@ -95,7 +95,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   return { valid: true, message: `Valid set: ${counts}.`, model, evidence: [] };
 }
 
-/** Each read must lie between the sum of the adds that certainly preceded it and of those that may have. */
+/** Each read must lie between the sums of the adds that certainly preceded it and that possibly preceded it. */
 function checkCounter(calls: readonly Call[]): WorkloadResult {
   const adds = calls.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
   const reads = calls.filter(isRead);
@@ -105,7 +105,7 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       reads.filter(({ isFinal }) => isFinal),
     );
   const model = 'counter from 0, as Jepsen’s counter checker: every read includes the adds acknowledged before it';
-  // An increment may count from its invocation and must count from its completion. For a decrement the bounds swap.
+  // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
   const sumsBefore = (timeOf: (add: Call) => number) => {
     const timed = adds
       .map((add) => ({ time: timeOf(add), delta: Number(add.argument) }))

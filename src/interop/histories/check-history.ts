@@ -115,7 +115,7 @@ function searchRegisters(registers: readonly (readonly Operation[])[]) {
 
 const hasSiblings = ({ output }: Operation): boolean => output?.kind === 'found' && output.values.length > 1;
 
-/** True if no operation had completed on the register, so the blocked one may have seen its initial value. */
+/** True if no operation completed before the blocked one began, so it may have seen the initial value. */
 const dependsOnInitialValue = ({ operations, blocked }: Violation): boolean =>
   !hasSiblings(blocked) &&
   operations.every(({ returnedAt }) => returnedAt === undefined || returnedAt > blocked.calledAt);

@@ -39,7 +39,7 @@ const STALE = `; a comment
 {:type :ok, :process 1, :f :read, :value 1}
 `;
 
-it('minimises a stale read to the read and two writes', () => {
+it('minimises a stale-read counterexample to the read and two writes', () => {
   expect(check(STALE).verdict).toMatchObject({
     linearizable: false,
     message: expect.stringMatching(/^Not linearizable\. Process 1 read 1: /),

@@ -5,7 +5,7 @@ export interface Counterexample {
   /** Diagram rows of the operations, in ascending order. */
   readonly rows: readonly number[];
   readonly operations: number;
-  /** False while only the first invalid operation is known, and not those it conflicts with. */
+  /** False while only the first invalid operation is known, and not yet the operations that it conflicts with. */
   readonly isConflict: boolean;
 }
 

@@ -54,7 +54,7 @@ function unsupportedOperation(calls: readonly Call[]): string | undefined {
   return cas && `the cas at event ${cas.from + 1} does not have an [expected new] value`;
 }
 
-/** Bank, set and versioned-register workloads also name their operations read and write. */
+/** Detects bank, set and versioned-register workloads by their values, because they also use read and write. */
 function unsupportedValues(calls: readonly Call[], initial: string): string | undefined {
   const writes = calls.filter(({ f }) => f !== 'read');
   const results = calls.flatMap(({ f, outcome, result }) =>

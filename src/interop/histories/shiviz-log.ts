@@ -62,7 +62,7 @@ function splitHeader(lines: readonly string[]) {
   const at = findPatternLine(lines);
   const pattern = lines[at]?.trim();
   const second = pattern === undefined ? '' : (lines[at + 1]?.trim() ?? '');
-  // Some files omit the delimiter line and start the log on line 2. A delimiter has regex syntax or is a ruler.
+  // Line 2 may be a delimiter or the start of the log. A delimiter has regex syntax or is a line such as `===`.
   const isDelimiter =
     /\(\?<|\\[dswS]|\.[*+]|^\^|^\W+$/.test(second) ||
     (second !== '' && !startsWithEvent(lines.slice(at + 1, at + 50), pattern) && lines.includes(second, at + 2));
@@ -222,7 +222,7 @@ function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
     known.set(host, clock);
     const advanced = [...clock].filter(([other, count]) => other !== host && count > (before?.get(other) ?? 0));
     const from = advanced.flatMap(([other, count]) => rowOf.get(`${count} ${other}`) ?? []);
-    // An event that another candidate has already seen arrived transitively and gets no arrow.
+    // If another candidate sender has already seen an event, that event is an indirect cause and gets no arrow.
     const isDirectCause = (row: number): boolean => {
       const { host: sender, clock: sent } = events[row] as ClockedEvent;
       return !from.some((other) => other !== row && (events[other]?.clock.get(sender) ?? 0) >= (sent.get(sender) ?? 0));

@@ -46,7 +46,7 @@ describe('a module', () => {
     expect([verdict, call], text).toEqual(['passed', { name, signature, isDirect: true }]);
   });
 
-  it('gives a counterexample with its edits and without a run', async () => {
+  it('gets a counterexample that lists the edits but has no link to a run', async () => {
     const { counterexample } = await runMergeCheck(CARD, { module: (_base: Card, a: Card, _b: Card) => a });
     expect(counterexample).toMatchObject({
       link: undefined,
@@ -67,7 +67,7 @@ describe('a module', () => {
     expect([verdict, call.signature]).toEqual(['passed', '(a, b) with dates']);
   });
 
-  it('is not confused by a function that changes its arguments', async () => {
+  it('passes the check even if its function mutates its arguments', async () => {
     const module = (base: Card, a: Card, b: Card) => Object.assign(a, mergeCard(base, a, b));
     expect((await runMergeCheck(CARD, { module })).verdict).toBe('passed');
   });
@@ -80,7 +80,7 @@ describe('a module', () => {
     await expect(runMergeCheck(CARD, { module, export: name })).rejects.toThrow(message);
   });
 
-  it('cannot be loaded by a data file', async () => {
+  it('cannot be named by the input file', async () => {
     await expect(runMergeCheck({ ...CARD, module: './merge.js' })).rejects.toThrow('module');
   });
 });
@@ -166,7 +166,7 @@ it.each<[string, object, RegExp]>([
   expect([verdict, text]).toEqual(['inconclusive', expect.stringMatching(question)]);
 });
 
-it('reports every violated law, data loss first, and omits the waived ones', async () => {
+it('reports every violated law that is not waived, with data loss first', async () => {
   const input = { ...CARD, mergeFunction: '(o, [a, b]) => ({ ...b, title: a.title === o.title ? b.title : a.title })' };
   const laws = async (model: object) => (await runMergeCheck({ ...input, model })).violations.map(({ law }) => law);
   expect(await laws({})).toEqual(['model', 'commutativity', 'idempotence']);

@@ -48,7 +48,7 @@ export function signatureByNames(check: MergeCheck, code: LoadedCode): string | 
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
 }
 
-/** Returns signatures with the base in other positions, unless a parameter name confirms the current one. */
+/** Returns signatures with the base in other positions, or none if a parameter name confirms its position. */
 export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
   const roles = positionalRoles(signature);
   const position = roles.indexOf('base');
@@ -66,7 +66,7 @@ export function distinguishesSides(signature: string, { parameters }: LoadedCode
   return rolesIn(args).includes('local') && (parameters.some(isSideName) || /local|remote|server/.test(signature));
 }
 
-/** True if the value has the JSON type of the user's data and, for objects, fields in common with it. */
+/** True if the value has the JSON type of the user's data and, if it is an object, shares fields with that data. */
 function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boolean {
   const samples = [base, ...siblings].filter(isPresent);
   return (
@@ -84,10 +84,7 @@ function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boole
   );
 }
 
-/**
- * Two probe conflicts: the user's first two siblings, and one sibling merged with itself, which no function should
- * fail.
- */
+/** Two probe conflicts: the first two siblings, and one sibling with itself (which any function should handle). */
 function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [
@@ -156,6 +153,6 @@ export function* callProblem(signature: string, check: MergeCheck, code: LoadedC
     : undefined;
 }
 
-/** Returning nothing is part of the PouchDB convention. */
+/** Whether the function may leave a conflict unresolved. PouchDB resolvers do so by returning nothing. */
 export const mayDecline = (signature: string, { model }: MergeCheck): boolean =>
   model.declines ?? parseSignature(signature)?.framework === 'pouchdb';

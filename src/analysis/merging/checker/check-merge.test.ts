@@ -18,7 +18,7 @@ const COUNTER = {
 } as const;
 
 describe('reported cases', { tags: 'long' }, () => {
-  /** Numbers alone do not show whether a field is a counter. */
+  /** Cases that are ambiguous because numbers alone do not show whether a field is a counter. */
   const AMBIGUOUS: Record<string, string> = {
     'thousand-decimals.json': 'counter',
     'thousand-crdt.json': 'per-client-counter',

@@ -17,7 +17,7 @@ import type { Merged } from './laws';
 export class Coverage {
   conflicts = 0;
   #hasDeclined = false;
-  /** The function resolved a conflict in which two siblings had edits. */
+  /** True once the function has resolved a conflict in which two siblings had edits. */
   #hasResolved = false;
   /** The number of conflicts whose result matched the model. */
   valid = 0;
@@ -66,7 +66,7 @@ export class Coverage {
     for (const situation of seen) this.situations[situation] = (this.situations[situation] ?? 0) + 1;
   }
 
-  /** Describes what should have been exercised and was not. `operations` names the user's edits. */
+  /** Describes the cases that the generated conflicts failed to cover. `operations` names the user's edits. */
   describeGaps(operations: readonly string[]): readonly string[] {
     if (this.#hasDeclined && !this.#hasResolved)
       return ['The function left every conflict unresolved. Check its signature and the data.'];
@@ -89,7 +89,7 @@ export class Coverage {
   }
 }
 
-/** Versions and maps of timestamps change along with other edits. */
+/** True for versions and maps of timestamps, which change only as a side effect of other edits. */
 const isMetadata = ({ spec, item }: Field): boolean =>
   spec.type === 'version' || (spec.growOnly === true && item !== undefined && isTime(item.spec));
 

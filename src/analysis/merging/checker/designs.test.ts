@@ -167,7 +167,7 @@ describe.each(Object.entries(DESIGNS))('%s', (_, { values: [base, ...siblings], 
     mergeFunction: `(o, [a, b]) => { ${HELPERS} return ${body}; }`,
   });
 
-  it('passes, and its buggy variant gives a counterexample with or without the suggested model', async () => {
+  it('a correct merge passes, and a buggy one gives a counterexample with or without the suggested model', async () => {
     const first = await runMergeCheck(input(merge));
     if (suggests === undefined) expect(first.verdict, first.text).not.toBe('counterexample');
     else

@@ -33,7 +33,7 @@ export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
 export interface EditContext {
   /** An index into CLIENTS. */
   readonly client: number;
-  /** Rotates the entries that clients own in a per-client counter. The same for all edits of a conflict. */
+  /** Shifts which entry of a per-client counter each client owns. Constant within one conflict. */
   readonly round: number;
   /** The random stream that chooses the field or item. Clients with equal streams edit the same one. */
   readonly where: RandomStream;
@@ -51,8 +51,8 @@ export function isEditable({ spec, children }: Field): boolean {
 }
 
 /**
- * Returns `value` itself if no edit is possible. An edit never re-adds an item of `base` or restores a register to it,
- * because a merge function could not detect that.
+ * Applies one random edit, or returns `value` if none is possible. An edit never re-adds an item of `base` or restores
+ * a register's base value, because a merge function could not detect such an edit.
  */
 export function editValue(field: Field, value: OptionalJson, base: OptionalJson, context: EditContext): OptionalJson {
   const { spec } = field;
@@ -67,7 +67,7 @@ export function editValue(field: Field, value: OptionalJson, base: OptionalJson,
   return advanceValue(field, value, context);
 }
 
-/** Returns a new value modelled on `example`, whose constants it keeps. */
+/** Returns a new value modelled on `example`, with the same values in its constant fields. */
 function createValue(field: Field, example: OptionalJson, context: EditContext): OptionalJson {
   const { spec, children } = field;
   if (spec.type === 'writer') return writerId(field, context);
@@ -194,7 +194,7 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   return advanceTimestamps(field, edited, name, context);
 }
 
-/** Once in this many conflicts, all clients write under one id, as two tabs of a browser do. */
+/** In one of this many conflicts, all clients write under the same id, as two tabs of a browser do. */
 const SHARED_WRITER_INTERVAL = 4;
 
 /** Advances the timestamps and sets the writer ids that follow an edit of the field `name`. */
@@ -291,7 +291,7 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
     const updated = item.spec.nullable && what.chance(0.2) ? null : editValue(item, part, original.get(id), context);
     return updated === undefined || updated === part ? value : fromEntries(field, current.set(id, updated));
   }
-  // A tombstone for an item that the base lacks would hide another client's addition, by design.
+  // Never remove an item that the base lacks: its tombstone would rightly hide another client's addition.
   if (spec.tombstones !== undefined && !original.has(id)) return value;
   const rest = entries.filter(([other]) => other !== id);
   if (operation === 'move') return fromEntries(field, rest.toSpliced(what.integer(0, rest.length), 0, [id, part]));

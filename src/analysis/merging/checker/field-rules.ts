@@ -66,7 +66,7 @@ function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJso
   });
 }
 
-/** Equivalence ignores versions, which a merge may raise but not lower. */
+/** Compares values but ignores version fields, which a merge may raise but not lower. */
 const matches = (field: Field, expected: OptionalJson, merged: OptionalJson): boolean =>
   isEquivalent(field, expected, merged) && (expected === merged || !lowersVersion(field, expected, merged));
 
@@ -103,7 +103,7 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
     return exists(kept)
       ? expectAllowed([kept], 'one sibling added it')
       : expectAllowed([ours, theirs], 'neither sibling has it');
-  // Without a policy, a deleted key may also merge as an empty value.
+  // Without a removal policy, merging a deleted key may also give an empty value.
   const empty = emptyValueOf(field, base);
   const canBeEmpty =
     type !== 'lww' && allFields(field).some(({ spec }) => isCollection(spec) || spec.type.endsWith('counter'));
@@ -185,7 +185,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'lww': {
       const times = mapMerge(merge, (value) => propertyAt(value, spec.by ?? ''));
       const later = laterSides(field, merge, times);
-      // A field that only the earlier sibling added may be kept as well.
+      // The result may be the later sibling plus fields that only the earlier sibling added.
       const added = [ours, theirs]
         .flatMap((side) => Object.entries(side ?? {}))
         .filter(([name]) => propertyAt(base, name) === undefined && propertyAt(merged, name) !== undefined);
@@ -218,7 +218,7 @@ function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): read
 function laterSides(field: Field, merge: Merge, times: Merge): readonly OptionalJson[] {
   const order = compare({ type: 'timestamp' }, times.ours, times.theirs);
   if (order !== 0) return [order > 0 ? merge.ours : merge.theirs];
-  // On a tie, the changed side should win over an unchanged one, but a two-way merge cannot tell which side changed.
+  // On a tie, the changed side should win. A two-way merge cannot tell which side changed, so accept either.
   return [merge.ours, merge.theirs].some((side) => textOf(side) === textOf(merge.base))
     ? [merge.ours, merge.theirs]
     : tieWinners(field, merge);
@@ -239,7 +239,7 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
   );
 }
 
-/** Ignores items that a sibling has a tombstone for and the base lacks, because they could be either new or removed. */
+/** Drops items that have a tombstone in a sibling and are not in the base: they could be either new or removed. */
 function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
   const isShown = ([id, item]: readonly [string, Json]) =>
@@ -284,7 +284,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
       laterSides(child, parts, mergeAtPath(clock)),
       `the later ${clock} wins`,
     );
-    // With one timestamp for the whole record, a function that uses the base may keep more edits than last-write-wins.
+    // If the whole record has one timestamp, also accept a three-way merge, which keeps more edits than LWW.
     return wrong !== undefined && !record.spec.by?.includes('*') && checkField(child, path, parts) === undefined
       ? undefined
       : wrong;
@@ -327,7 +327,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
       child.spec.type !== 'ignore'
     )
       return fieldError(child, path, 'is missing, although both siblings have it');
-    // A collection's membership rules also hold for items whose content is not checked.
+    // Additions and removals are checked even if the content of the items is not.
     const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
     const found =
       spec.type === 'record'
@@ -350,9 +350,9 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
 function keepsOrder({ base, ours, theirs, merged }: Merge<ReadonlyMap<string, Json>>): boolean {
   const movers = [ours, theirs].filter((side) => !inSameOrder(base, side));
   const bothAdded = [...ours.keys()].some((id) => theirs.has(id) && !base.has(id));
-  // An item that survived its removal has no defined position.
+  // An item that one sibling removed but the merge kept has no defined position.
   const isShared = (id: string) => ours.has(id) && theirs.has(id);
-  // After a move or a shared insertion, the siblings may contradict each other about where new items belong.
+  // If a sibling moved items or both added the same item, the positions of new items are undefined.
   const checksNew = movers.length === 0 && !bothAdded;
   const checked = new Map([...merged].filter(([id]) => (base.has(id) ? isShared(id) : checksNew)));
   if (movers.length === 2 && !inSameOrder(ours, theirs)) return true;

@@ -9,7 +9,7 @@ import { CLIENTS, editValue } from './edits';
 import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
-/** Once in this many histories, collections grow to dozens of items. */
+/** In one of this many histories, collections grow to dozens of items. */
 const GROWTH_INTERVAL = 50;
 
 /** An edit, stored as random seeds so that it stays valid when minimisation removes earlier edits. */
@@ -110,7 +110,7 @@ function applySteps(
   return siblings.length > 1 && (isPresent(base) || siblings.every(isPresent)) ? { base, siblings } : undefined;
 }
 
-/** Removes edits one at a time, as long as this law or a more serious one is still violated. */
+/** Removes edits one at a time, as long as the same law or a more serious one is still violated. */
 function* minimiseViolation(subject: Subject, round: Round, start: OptionalJson, found: Violation): Steps<Violation> {
   let smallest = found;
   let { base, steps } = round;

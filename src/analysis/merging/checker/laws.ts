@@ -25,7 +25,7 @@ export interface Subject {
   readonly code: UserCode;
   readonly deletes: boolean | RemovalPolicy;
   readonly declines: boolean;
-  /** The function may treat its two siblings differently on purpose. */
+  /** True if the function may deliberately treat its two siblings differently, such as client and server. */
   readonly hasSides: boolean;
   /** The laws that are waived or already reported. */
   readonly skipped: ReadonlySet<Law>;
@@ -33,11 +33,11 @@ export interface Subject {
 
 export interface Merged {
   readonly merged: OptionalJson;
-  /** A counter fell below its minimum. */
+  /** True if a counter fell below its minimum. */
   readonly underflowed?: boolean;
-  /** There is no result, and the siblings stay. */
+  /** True if the function returned no result, so the siblings remain. */
   readonly declined?: boolean;
-  /** The result violates a rule that is being skipped. */
+  /** True if the result violates one of the skipped laws. */
   readonly isInvalid?: boolean;
 }
 
@@ -101,8 +101,8 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
   if (ab.underflowed || skipped.has('idempotence')) return ab;
   for (const included of [a, ab.merged]) {
     if (included === undefined) continue;
-    // If the function treats its sides differently, `a` must keep its argument position. In the other one, it could win
-    // a tie that it lost before.
+    // If the function treats its sides differently, `a` must keep its argument position. In the other position, `a`
+    // could win a tie that it lost in the first merge.
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));
     if ('error' in again) {
@@ -135,7 +135,7 @@ function* checkAssociativity(
     ({ isReorder, field }) => !isReorder && field.spec.type !== 'text',
   );
   if (change === undefined || !isUsable(left) || !isUsable(right)) return undefined;
-  // Updates that cancel out (+1 and -1) look like no update, so no function can weigh them against a removal.
+  // Updates that cancel out (+1 and -1) are invisible, so no function can detect their conflict with a removal.
   const changesSamePath = (value: OptionalJson) => diff(root, base, value).some(({ at }) => isWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);
   if (isRemoval && changesSamePath(b) && !(changesSamePath(ab) && changesSamePath(bc.merged))) return undefined;

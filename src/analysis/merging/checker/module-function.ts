@@ -11,7 +11,7 @@ type Callable = (...args: unknown[]) => unknown;
 export type CallListener = () => () => void;
 
 export interface ModuleFunction {
-  /** The path by which it is exported, such as `Resolver.resolve`. */
+  /** The function's path among the module's exports, such as `Resolver.resolve`. */
   readonly name: string;
   readonly source: string;
   /** True for the `resolve` method of an object that also has `isEqual`, as an RxDB conflict handler does. */

@@ -9,7 +9,7 @@ import type { Law } from './laws';
 /** A conflict and the result of merging it. */
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
-  /** Why there is no result. */
+  /** The reason that the merge produced no result, if it failed. */
   readonly error: string | undefined;
   /** Each sibling's edits, and whether the result kept, combined or dropped them. */
   readonly places: readonly EditedPlace[];
@@ -25,11 +25,11 @@ export interface Counterexample extends Finding {
   readonly logs: readonly string[];
   /** The content of a run file that reproduces the conflict on a cluster. Empty for a module, which nodes cannot load. */
   readonly runFile: string;
-  /** Opens that run. Undefined if there is none or it is too long for a link. */
+  /** A link that opens `runFile`. Undefined if there is no run or the run is too long for a link. */
   readonly link: string | undefined;
 }
 
-/** Properties that replace those of the input. */
+/** Suggested replacements for properties of the checker's input. */
 export interface Suggestion {
   readonly model: ModelSpec;
   readonly signature?: string;
@@ -39,11 +39,11 @@ export interface MergeReport {
   readonly verdict: 'passed' | 'counterexample' | 'inconclusive';
   /** Which function was called, and how. */
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
-  /** The conflict in the input. */
+  /** The user's own conflict, as given in the input. */
   readonly conflict: MergedConflict;
-  /** What to specify, if the verdict is inconclusive. */
+  /** If the verdict is inconclusive: what the user must specify to get a definite one. */
   readonly questions: readonly string[];
-  /** A model or signature that explains the function, if the verdict is inconclusive. */
+  /** If the verdict is inconclusive: a model or signature that fits the function's behaviour. */
   readonly suggestion: Suggestion | undefined;
   /** One finding for each violated law, data loss first. */
   readonly violations: readonly Finding[];
@@ -53,10 +53,10 @@ export interface MergeReport {
   readonly laws: readonly string[];
   /** The number of generated conflicts that passed. */
   readonly conflicts: number;
-  /** How many of them included each situation, such as `decrement`. */
+  /** How many of those conflicts included each situation, such as `decrement`. */
   readonly situations: Readonly<Record<string, number>>;
   readonly notChecked: readonly string[];
-  /** The verdict and its details, as the command line prints them after the edits of your conflict. */
+  /** The verdict and its details. The command line prints this after the edits of the user's conflict. */
   readonly text: string;
 }
 
@@ -71,7 +71,7 @@ export function headline({ verdict, conflicts, counterexample }: Findings): stri
 export const callLine = ({ call: { name, signature, isDirect } }: Findings): string =>
   `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}.`;
 
-/** The messages of the other violated laws. */
+/** The messages of all violations after the first. */
 export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
 

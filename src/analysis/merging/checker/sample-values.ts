@@ -22,7 +22,7 @@ export function shiftDate(date: string, steps: number): string {
   return shifted.replace('T', date.charAt(10)) + date.slice(local.length);
 }
 
-/** An endless sequence: the samples, then variations of them. Clients that use the same index get the same value. */
+/** Indexes an endless sequence of the samples followed by their variations. Equal indexes give equal values. */
 export function nthValue(samples: readonly Json[], index: number): Json {
   return samples[index] ?? varyValue(samples[index % samples.length] ?? 'item', index - samples.length);
 }

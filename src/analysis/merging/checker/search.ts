@@ -45,7 +45,7 @@ export interface Trial {
   readonly root: Field;
   readonly coverage: Coverage;
   readonly violation: Violation | undefined;
-  /** The inferred fields that have other candidates, under which the violation might not occur. */
+  /** The fields with inferred types for which another candidate type might avoid the violation. */
   readonly guesses: readonly Field[];
 }
 
@@ -110,8 +110,8 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
   const playSeed = (run: Sandbox, seed: number) =>
     playHistory(buildSubject(search, root, run), starts[seed % starts.length], seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
-    // For an idempotence violation, the conflict is the repeated merge, whose result is wrong only in comparison with
-    // the first.
+    // An idempotence violation shows only when the repeated merge is compared with the first merge, so replay the whole
+    // history instead of the one conflict.
     const outcome =
       found.law === 'idempotence'
         ? yield* playSeed(code.sandbox, seed - 1)
@@ -130,10 +130,10 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
       }
       return 'clean';
     }
-    // A batch cannot wait for a promise or survive an exceeded limit. The remaining histories then run unbatched.
+    // A batch of sandbox calls cannot await a promise or survive an exceeded limit, so the rest then run unbatched.
     const step = code.canBatch() ? code.sandbox.batch((run) => playBatch(run).next()) : undefined;
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
-    // Calls in a batch share their globals, so a failure counts only if it recurs with each call isolated, as on a node.
+    // Batched calls share globals, so a failure counts only if it recurs with isolated calls, as on a node.
     const confirmed = found === 'clean' || !step?.done || code.isDirect ? found : yield* confirmViolation(found);
     if (confirmed !== 'clean') return toTrial(confirmed, true);
     onProgress?.(coverage.conflicts / check.conflicts);
@@ -157,7 +157,7 @@ export function* scoreModelFit(search: Search, { root, model }: Trial): Steps<nu
   return coverage.valid / Math.max(1, coverage.conflicts);
 }
 
-/** Merges each sibling with the unchanged base. Every field type requires the sibling as the result. */
+/** Merges each sibling with the unchanged base. Under every field type, the result must equal the sibling. */
 export function* findLostEdit(search: Search, root: Field): Steps<Violation | undefined> {
   const { base, siblings } = search.check;
   for (const sibling of base === undefined ? [] : siblings) {
@@ -170,9 +170,9 @@ export function* findLostEdit(search: Search, root: Field): Steps<Violation | un
 function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): readonly Field[] {
   const changes = isGenerated || path === undefined ? siblings.flatMap((sibling) => diff(root, base, sibling)) : [];
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
-  // Earlier edits may have left a value, such as a negative count, that the field cannot really have.
+  // Generated edits may have produced a value, such as a negative count, that never occurs in real data.
   const generated = fieldsWithNewValues(root, isGenerated ? [base, ...siblings] : []);
-  // An object that is compared whole also differs if the function only updates its metadata.
+  // Metadata fields are suspects too: updating one changes an object that is compared as a whole.
   const isMetadata = ({ spec, candidates }: Field) => isTime(spec) || candidates.some(({ type }) => type === 'ignore');
   return allFields(root).filter(
     (field) =>

@@ -34,7 +34,7 @@ export function advanceDate(field: Field, date: string, step: number, random: Ra
   return zones.length === 0 ? shifted : convertToZone(shifted, pick(random, zones));
 }
 
-/** Advances the wall time and resets the counter, or advances only the counter. The node becomes the client's. */
+/** Advances an HLC's wall time and resets its counter, or advances only the counter. Sets its node to the client. */
 export function advanceHlc({ samples }: Field, value: Json, step: number, client: number, random: RandomStream): Json {
   const nodes = distinct(samples.map((one) => String(clockParts(one)?.[2] ?? '')));
   const node = nodes[client] ?? `${nodes[0]?.slice(0, -1)}${client}`;
@@ -58,7 +58,7 @@ export function advanceHlc({ samples }: Field, value: Json, step: number, client
   return `${isLogical ? wall : later}${separator}${digits}${last === undefined ? '' : last + node}`;
 }
 
-/** Converts a time to the format of `example`, where one is a number of milliseconds and the other a date. */
+/** Converts a time between milliseconds and date text, so that it has the same form as `example`. */
 export function inTimeFormatOf(example: Json, time: Json): Json {
   if (typeof example === 'number' && isDate(time)) return dateMs(time);
   return isDate(example) && typeof time === 'number' ? isoText(time) : time;

@@ -28,7 +28,7 @@ interface EditArguments {
   readonly seed: number;
 }
 
-/** `declined`: the function returned nothing or threw an error of its own, which may be its way to keep the siblings. */
+/** `declined`: the function returned nothing or threw its own error, possibly to leave the siblings unmerged. */
 export type MergeResult = Resolution | { readonly error: string; readonly kind: 'declined' | 'crashed' };
 
 export interface LoadedCode {
@@ -41,7 +41,7 @@ export interface LoadedCode {
   readonly sandbox: BatchingSandbox;
   /** False if nothing runs in the sandbox, or once a direct call has returned a promise. */
   canBatch(): boolean;
-  /** A message if a call needed something that the sandbox does not have. */
+  /** Returns a message if a call needed a feature that the sandbox lacks. */
   missingFeature(): string | undefined;
   in(run: Sandbox, signature: string): UserCode;
 }

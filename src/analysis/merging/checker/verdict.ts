@@ -9,7 +9,7 @@ import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
 import { findLostEdit, ORDER_LAWS, runTrial, type Search, scoreModelFit, type Trial, withModel } from './search';
 
-/** The most models that each of the two search passes tries. */
+/** The maximum number of models that each of the two search passes tries. */
 const MAX_MODELS = 300;
 /** The margin by which another model must fit the function better for its counterexample to be shown instead. */
 const FIT_MARGIN = 0.1;
@@ -23,7 +23,7 @@ export interface Decision {
   readonly violations: readonly Violation[];
   /** Empty if the verdict is definite. */
   readonly questions: readonly string[];
-  /** A model that explains the function. */
+  /** A model that fits the function's behaviour. */
   readonly model?: ModelSpec | undefined;
 }
 
@@ -40,7 +40,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   const first = yield* runTrial(main);
   let best = first.violation === undefined ? first : yield* tryOtherModels(main, first);
   if (best !== undefined && isAlgebraic(best.violation?.law)) {
-    // A violated law must not hide data loss.
+    // Search again for data loss only, because a violated algebraic law must not hide it.
     const lossOnly = { ...search, skipped: ALGEBRAIC_LAWS };
     const trial = yield* runTrial(lossOnly);
     const loss = trial.violation === undefined ? trial : yield* tryOtherModels(lossOnly, trial);
@@ -72,7 +72,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
 
 function* counterexampleDecision(search: Search, trial: Trial, found: Violation): Steps<Decision> {
   const base = withModel(search, trial.model);
-  // An ambiguous field may have none of its candidate types: a bit mask looks like any other number.
+  // An ambiguous field's real type may not be among its candidates: a bit mask looks like any other number.
   const field = allFields(trial.root).find(({ path }) => path === found.path);
   const violation =
     found.law === 'model' && field?.source === 'ambiguous'
@@ -96,7 +96,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
   return { trial, violations: violations.sort((a, b) => lawPriority(a) - lawPriority(b)), questions: [] };
 }
 
-/** The function may keep one side's whole document whenever both changed it, as RxDB's default handler does. */
+/** Tests whether the function keeps one side's whole document on a conflict, as RxDB's default handler does. */
 function* explainByWinner(search: Search, failed: Trial): Steps<Decision | undefined> {
   const { model, root } = failed;
   if (model.fields !== undefined || !isRecord(root.spec)) return undefined;
@@ -166,7 +166,7 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
   return [...fields, ...added.map((name) => `Set model.${name} if ${properties[name]}.`)];
 }
 
-/** The trial's model, with its assumptions written out. A type inside a container needs the container's type too. */
+/** Returns the trial's model with the assumed types made explicit, including the types of their containers. */
 function explicitModel({ root, model }: Trial): ModelSpec {
   const fields = allFields(root);
   const open = fields.filter((field) => isAssumed(field) || field.source === 'ambiguous');
@@ -198,7 +198,7 @@ interface Explored {
 const isRestriction = ({ type, values, growOnly }: FieldSpec): boolean =>
   type === 'constant' || values !== undefined || growOnly === true;
 
-/** Undefined if a candidate contradicts a type that the user gave inside the field. */
+/** Returns undefined if an assumed type contradicts a type that the user gave for a nested field. */
 function modelKey({ check }: Search, assumptions: Assumptions): string | undefined {
   const model = unlessLabError(() => resolveModel(check, check.model, assumptions));
   return model && JSON.stringify(allFields(model).map(({ spec }) => spec));
@@ -223,7 +223,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
   function* isBetterModel(field: Field, other: Trial, best: Trial): Steps<boolean> {
     if (isRecord(field.spec) || other.assumptions.get(field.path)?.type === 'text')
       return (yield* cachedFitScore(other)) > (yield* cachedFitScore(best)) + FIT_MARGIN;
-    // Changing a container's type hides the guesses inside it, which does not make the failure more certain.
+    // Retyping a container only hides the guessed types inside it, so that counterexample is no more certain.
     return field.item === undefined && !other.guesses.some(({ path }) => path === field.path);
   }
 

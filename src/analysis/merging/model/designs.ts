@@ -18,7 +18,7 @@ const fieldNames = (seen: Occurrences): readonly string[] => [
   ...new Set(samplesOf(seen).filter(isObject).flatMap(Object.keys)),
 ];
 
-/** A record's fields, followed by the fields of the objects in it. */
+/** Returns the paths of a record's fields, followed by those of its nested objects' fields. */
 function fieldPaths(seen: Occurrences): readonly string[] {
   const names = fieldNames(seen);
   const innerPaths = (name: string) => {
@@ -42,7 +42,7 @@ export interface Clock {
 
 /** The fields of a record that could be the time of its last edit, most likely first. */
 export function findClocks(seen: Occurrences): readonly Clock[] {
-  // Without a base, two siblings show which fields differ together.
+  // If there is no base, use the first sibling as one, to see which fields change together.
   const pairs = seen.flatMap((one) =>
     baseSiblingPairs([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
   );
@@ -87,7 +87,7 @@ export function findFieldClocks(seen: Occurrences): readonly string[] {
   return [...new Set(patterns)];
 }
 
-/** A field that marks its record as deleted, if no sibling clears it. */
+/** Finds a field that marks its record as deleted and that no sibling clears. */
 export const findDeletedFlag = (seen: Occurrences): string | undefined =>
   fieldNames(seen).find((name) => {
     const field = occurrencesAt(seen, name);
@@ -113,8 +113,8 @@ export const isTombstoneOf = (tombstone: Json, reference: OptionalJson): boolean
   (isObject(tombstone) && Object.values(tombstone).some((part) => part === reference));
 
 /**
- * Finds the field of `record` that lists what was removed from its collection `name`. `isShown` if the data has a
- * removal together with its tombstone; otherwise only the field's name suggests it.
+ * Finds the field of `record` that lists what was removed from its collection `name`. `isShown` is true if the data has
+ * a removal together with its tombstone; otherwise only the field's name suggests it.
  */
 export function findTombstones(
   record: Occurrences,

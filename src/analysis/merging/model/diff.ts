@@ -19,7 +19,7 @@ import {
 } from './field';
 
 export interface Change {
-  /** For an added or removed entry, this is the collection. */
+  /** The changed field. For an added or removed entry, this is the collection. */
   readonly field: Field;
   /** The concrete location, such as `items["tea"].qty`. */
   readonly at: string;
@@ -62,7 +62,7 @@ export function hasEntries({ spec, samples }: Field, value: OptionalJson): boole
   return isArray(samples[0]) ? isArray(value) : isObject(value);
 }
 
-/** Compares the order of the entries that both have. */
+/** True if the entries that both maps contain are in the same order. */
 export function inSameOrder(a: ReadonlyMap<string, Json>, b: ReadonlyMap<string, Json>): boolean {
   const shared = [...a.keys()].filter((id) => b.has(id));
   return [...b.keys()].filter((id) => a.has(id)).every((id, i) => id === shared[i]);
@@ -117,7 +117,7 @@ export function excerpt(value: OptionalJson, other: OptionalJson): Excerpt {
   ];
 }
 
-/** A long value is cut to the part that differs from `other`. */
+/** Formats a value. A long value is truncated to the part that differs from `other`. */
 export const valueText = (value: OptionalJson, other?: OptionalJson): string =>
   excerpt(value, textOf(value).length > MAX_SHOWN_LENGTH && textOf(value) !== textOf(other) ? other : undefined).join(
     '',

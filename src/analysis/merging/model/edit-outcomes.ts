@@ -55,7 +55,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
     const present = [base, ...siblings, merged].filter((value) => value !== undefined);
     const holders = siblings.filter((value) => value !== undefined).length;
-    // An addition by one sibling and a removal are single edits, whatever the item contains.
+    // An item that one sibling added, or that was removed, counts as a single edit, whatever it contains.
     const isWhole = (base === undefined ? holders < 2 : holders < siblings.length) || (result && merged === undefined);
     const spec = isWhole ? undefined : inferContainerSpec(present);
     if (spec === undefined) {
@@ -68,7 +68,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       const edits = edited.map(([sibling, value]) => ({
         sibling,
         value,
-        // The later of two timestamps counts as keeping both siblings' edits to it.
+        // If the merge keeps a later timestamp than this sibling's, the edit counts as combined, not dropped.
         outcome:
           result &&
           (isRecordClock && compare({ type: 'timestamp' }, merged, value) > 0
@@ -106,13 +106,13 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
   return walk(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 
-/** At most `limit` places. If some must be left out, those with a dropped edit stay. */
+/** Returns at most `limit` places, preferring those with a dropped edit. */
 export function droppedFirst(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
   const droppedRank = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
   return places.length > limit ? places.toSorted((a, b) => droppedRank(b) - droppedRank(a)).slice(0, limit) : places;
 }
 
-/** How to match the entries of these values. Undefined if they can only be compared whole. */
+/** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
 function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;

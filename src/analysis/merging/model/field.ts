@@ -62,7 +62,7 @@ export function withProperty(value: OptionalJson, path: string, part: Json): Jso
 export const fieldAt = (field: Field, path: string): Field | undefined =>
   field.children.get(path) ?? path.split('.').reduce<Field | undefined>((one, name) => one?.children.get(name), field);
 
-/** The path of the timestamp that decides a register of a per-field last-write-wins record. */
+/** Returns the path of the timestamp for register `name` in a record with per-field last-write-wins. */
 export function clockPath(record: Field, name: string): string | undefined {
   const path = record.spec.type === 'record' ? record.spec.by?.replace('*', () => name) : undefined;
   if (path === undefined || record.children.get(name)?.spec.type !== 'register') return undefined;
@@ -81,7 +81,7 @@ const keyOf = (spec: FieldSpec, item: Json): readonly OptionalJson[] =>
   spec.key === undefined ? [item] : keyFields(spec).map((name) => propertyAt(item, name));
 export const itemId = (spec: FieldSpec, item: Json): string => keyOf(spec, item).map(textOf).join();
 
-/** List items by identity, or properties by name. Empty for a scalar. */
+/** Returns a list's items by identity, or an object's properties by name. Empty for a scalar. */
 export function entriesOf(spec: FieldSpec, value: OptionalJson): Map<string, Json> {
   if (isList(spec)) return new Map(isArray(value) ? value.map((item) => [itemId(spec, item), item]) : []);
   return new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);

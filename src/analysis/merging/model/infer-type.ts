@@ -23,7 +23,7 @@ export interface Inference {
    * them.
    */
   readonly candidates: readonly FieldSpec[];
-  /** True if passing under the first candidate is not enough, because another is as likely and contradicts it. */
+  /** True if another candidate is as likely as the first and contradicts it, so a pass is inconclusive. */
   readonly isAmbiguous?: boolean;
 }
 
@@ -34,7 +34,7 @@ const SET: FieldSpec = { type: 'set' };
 const specsIf = (condition: boolean, ...specs: FieldSpec[]): FieldSpec[] => (condition ? specs : []);
 const isNumber = (value: unknown): value is number => typeof value === 'number';
 
-/** What the enclosing record says about a field. */
+/** The properties of the enclosing record that help to infer a field's type. */
 export interface Surroundings {
   readonly name: string;
   readonly isRoot: boolean;
@@ -48,7 +48,7 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   const samples = samplesOf(seen);
   if (['_rev', '_revisions', '_conflicts'].includes(name)) return { candidates: [{ type: 'ignore' }] };
   if (samples.length === 0) return { candidates: [REGISTER, CONSTANT] };
-  // Without an example of an item, any generated one would be a guess.
+  // If the data has no example of an item, the checker cannot generate realistic ones.
   if (!isRoot && !isChanged(seen) && samples.every((one) => ['[]', '{}'].includes(textOf(one))))
     return { candidates: [CONSTANT] };
   const bookkeeping = specsIf(NAMES.bookkeeping(name), { type: 'ignore' });
@@ -63,7 +63,7 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   if (isChanged(seen) && hasTimestamp && NAMES.writer(name) && samples.every((one) => typeof one !== 'object'))
     return { candidates: [{ type: 'writer' }, REGISTER] };
   const inferred = samples.every(isArray) ? inferArray(name, samples, seen) : inferScalar(name, samples, seen);
-  // A field-by-field merge treats an array as one value.
+  // A field-by-field merge treats an array as one value, so a register is a candidate too.
   const candidates = [...inferred.candidates, ...specsIf(!isRoot && samples.every(isArray), REGISTER), ...bookkeeping];
   if (isChanged(seen) || NAMES.quantity(name)) return { ...inferred, candidates };
   return { candidates: NAMES.fixed(name) ? [CONSTANT] : [...candidates, CONSTANT] };
@@ -168,7 +168,7 @@ function inferObject(
   };
 }
 
-/** Returns the fields that could identify the items of these lists. A conventional name rules out the others. */
+/** Returns the fields that could identify these lists' items. A conventional id name rules out other fields. */
 export function findKeys(lists: readonly (readonly Json[])[]): readonly string[] {
   const [first] = lists.flat();
   const fields = Object.entries(isObject(first) ? first : {});

@@ -37,9 +37,9 @@ export interface FieldSpec {
   readonly type: FieldType;
   /** The field or fields that identify a list item. */
   readonly key?: string | readonly string[] | undefined;
-  /** The timestamp of a last-write-wins object. In a record, that of each register; `*` is the register's name. */
+  /** The timestamp field of a last-write-wins object. In a record, of each register: `*` is the register's name. */
   readonly by?: string | undefined;
-  /** The field, beside this collection, in which clients record their removals. */
+  /** The field of the same record in which clients list their removals from this collection. */
   readonly tombstones?: string | undefined;
   /** The field that clients set to mark this record as deleted. */
   readonly deletedFlag?: string | undefined;
@@ -47,9 +47,9 @@ export interface FieldSpec {
   readonly atomic?: boolean | undefined;
   /** Clients edit lines of the text, but do not add or remove any. */
   readonly inPlace?: boolean | undefined;
-  /** Clients write times with different UTC offsets. Default: if the data has an offset other than zero. */
+  /** Clients write times with different UTC offsets. Default: true if the data has a non-zero offset. */
   readonly offsets?: boolean | undefined;
-  /** One writer never uses the same timestamp twice. Default: only for logical clocks. */
+  /** One writer never uses the same timestamp twice. Default: true only for logical clocks. */
   readonly unique?: boolean | undefined;
   /** All allowed values; in ascending order for `max` and `min`. */
   readonly values?: readonly Json[] | undefined;
@@ -76,11 +76,11 @@ export const ALGEBRAIC_LAWS = ['commutativity', 'associativity', 'idempotence'] 
 export interface ModelSpec<Code = string> {
   /** Field types by path, such as `items[].qty`. Omitted fields are inferred. */
   readonly fields?: Readonly<Record<string, FieldType | FieldSpec>> | undefined;
-  /** Clients may delete the key. Default: only if a sibling is a deletion. */
+  /** Clients may delete the key. Default: true only if a sibling is a deletion. */
   readonly deletes?: boolean | RemovalPolicy | undefined;
-  /** Clients may create the key concurrently. Default: only if there is no base. */
+  /** Clients may create the key concurrently. Default: true only if there is no base. */
   readonly missingBase?: boolean | undefined;
-  /** The side that wins when both changed a register. It waives commutativity and associativity. */
+  /** The side that wins when both changed a register. Setting this waives commutativity and associativity. */
   readonly winner?: 'local' | 'remote' | undefined;
   readonly waive?: readonly (typeof ALGEBRAIC_LAWS)[number][] | undefined;
   /** The function may leave a conflict unresolved: it returns nothing, throws an Error or reports a conflict. */

@@ -43,17 +43,17 @@ interface Position {
   readonly seen: Occurrences;
   /** The key fields, if this is a list item. */
   readonly keys?: readonly string[];
-  /** The candidates that enclosing records and lists dictate for fields inside them, by path. */
+  /** The candidate types, by path, that enclosing records and lists impose on the fields inside them. */
   readonly implied: ReadonlyMap<string, readonly FieldSpec[]>;
   /** The enclosing record, if this is one of its fields. */
   readonly record?: Occurrences;
-  /** The enclosing object is merged as a whole. */
+  /** True if the enclosing object is merged as a whole. */
   readonly inLww?: boolean | undefined;
   /** The paths of the enclosing record's likely timestamps. */
   readonly clocks?: readonly string[];
 }
 
-/** Gives `items[].qty`, `$.items[*].qty` and `items.*.qty` one spelling. The root is the empty string. */
+/** Normalises `items[].qty`, `$.items[*].qty` and `items.*.qty` to the same path. The root is the empty string. */
 export const normalisePath = (path: string): string =>
   path
     .replace(/^\$(?=$|[.[])/, '')
@@ -82,7 +82,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     for (const rule of exact) unused.delete(rule);
     const implied = position.implied.get(path);
     const stated = exact[0]?.spec;
-    // A type given by the user refines an implied one, but cannot change the type of a key or a clock.
+    // The user's type may add options to an implied type, but cannot change the type of a key or a clock.
     const given = implied === undefined || implied.some(({ type }) => type === stated?.type) ? stated : undefined;
     const below = matching.flatMap((rule) => rule.segments[segments.length] ?? []);
     const inferred: Inference = given
@@ -133,16 +133,16 @@ function inferPosition(
     return { candidates: [{ type: 'custom' }, { type: 'custom', unordered: true }] };
   const [isRoot, hasTimestamp] = [path === ROOT, clocks.length > 0];
   let inferred = inferType(seen, { name, isRoot, hasTimestamp, isRecordClock: clocks.includes(name) });
-  // Inside an object that is merged as a whole, no field's type can justify a different result.
+  // Inside an object that is merged whole, listing a field's allowed values would not change the result.
   if (inLww) inferred = { ...inferred, candidates: inferred.candidates.filter(({ values }) => values === undefined) };
-  // Any string beside the value of a last-write-wins object may be the client id that breaks ties.
+  // In a last-write-wins object, any string field other than `value` may be the client id that breaks ties.
   if (inLww && hasTimestamp && name !== 'value' && typeof samplesOf(seen)[0] === 'string')
     return { candidates: [...inferred.candidates, { type: 'writer' }] };
   if (below.length === 0) return keys.length > 0 ? { candidates: recordDesigns(seen, isRoot) } : inferred;
   const samples = samplesOf(seen);
   if (samples.some((value) => typeof value !== 'object')) return inferred;
   if (keys.length > 0 || below.some((segment) => segment !== '*')) {
-    // If the user gives a type for one field, the record's fields are merged separately.
+    // If the user gave a type for any field of the record, its fields must be merged separately.
     const separate = recordDesigns(seen, isRoot).filter(
       ({ type, by, atomic }) => type === 'record' && !atomic && (by ?? '*').includes('*'),
     );
@@ -199,7 +199,7 @@ function childPositions(spec: FieldSpec, position: Position, lists: readonly Fie
       );
   if (deletedFlag !== undefined) addImpliedSpecs(deletedFlag, { type: 'register' });
   for (const { tombstones = '' } of lists.map((list) => list.spec)) {
-    // A function may purge tombstones by their age.
+    // If tombstones contain times, the function may purge old ones, so they may also go unchecked.
     const canExpire = samplesOf(occurrencesAt(seen, tombstones)).some(containsTime);
     addImpliedSpecs(tombstones, { type: 'tombstones' }, ...(canExpire ? [{ type: 'ignore' } as const] : []));
   }

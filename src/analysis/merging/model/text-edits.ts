@@ -35,7 +35,7 @@ export function containsEdit(base: string, edited: string, merged: string): bool
 /** Returns a line or word that the merge of two edited texts got wrong, with the reason. */
 export function textProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
   if (ours === theirs) return merged === ours ? undefined : 'differs from the text that both siblings wrote';
-  // Conflict markers and concatenation keep both versions.
+  // Accept a result that contains both versions, as with conflict markers or concatenation.
   if (merged.includes(ours) && merged.includes(theirs) && ours !== '' && theirs !== '' && merged !== base)
     return undefined;
   const separator = separatorOf([base, ours, theirs]);
@@ -47,7 +47,7 @@ export function textProblem(base: string, ours: string, theirs: string, merged: 
     const hasEdit =
       [ours, theirs].some((side) => merged === side || containsEdit(base, side, merged)) ||
       [...a.added, ...b.added].some((unit) => result.includes(unit)) ||
-      // A merge by characters interleaves the two edits.
+      // Also accept a character-level merge, which interleaves the two edits.
       (merged !== base && merged !== '' && [...merged].every((character) => (ours + theirs).includes(character)));
     return hasEdit ? undefined : 'has the edit of neither sibling';
   }

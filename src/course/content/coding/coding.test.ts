@@ -8,7 +8,7 @@ import { EXERCISES } from '../exercises/index';
 import { CODING_EXERCISES } from './index';
 import { PREFERENCE_LIST } from './placement';
 
-test.each(CODING_EXERCISES)('$name has correct examples, a starter that fails and a unique name', async (exercise) => {
+test.each(CODING_EXERCISES)('$name has correct examples, failing starter code and a unique name', async (exercise) => {
   const trial = await prepareTrial(exercise, exercise.solution);
   for (const { args, expected } of exercise.examples) expect(trial.call(args).output).toEqual(expected);
   expect((await gradeCode(exercise, starterCode(exercise))).feedback).toContain('missing return statement');

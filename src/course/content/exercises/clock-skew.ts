@@ -12,7 +12,7 @@ const NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi
 /** Enough carts that every node is a replica of one, in any student's placement. */
 const PEOPLE = ['', '2', '3', '4', '5'].flatMap((suffix) => NAMES.map((name) => name + suffix));
 
-/** Each node in turn overwrites a value that another replica of the key coordinated. */
+/** Each node in turn overwrites a value whose write was coordinated by another replica of the key. */
 function setupCommands({ nodes, ...settings }: Settings, variant: number): LoggedCommand[] {
   const ids = nodes.map(({ id }) => id);
   const nthNode = (i: number): NodeId => ids[i % ids.length] as NodeId;

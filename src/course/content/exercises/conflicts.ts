@@ -83,7 +83,6 @@ const THREE_WAY_SET = `// Items that are there or not: ["pen", "ink", …]. What
 };
 `;
 
-/** An exercise about merge functions. */
 export const SAVE_THE_CART: Exercise = {
   name: 'save-the-cart',
   title: 'Merging shopping carts',

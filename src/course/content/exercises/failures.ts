@@ -70,7 +70,6 @@ export const ZOMBIE: Exercise = {
   variation: { key: 'cart:alice' },
 };
 
-/** An exercise on crash recovery in the LSM storage engine. */
 export const CRASH_RECOVERY: Exercise = {
   name: 'crash-recovery',
   title: 'SSTables and the write-ahead log',

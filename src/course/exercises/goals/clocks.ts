@@ -19,7 +19,7 @@ import {
 
 const TARGET_SIBLINGS = 10;
 
-/** Met when, under last-write-wins, an acknowledged put loses to one that was acknowledged before it began. */
+/** Met when, under last-write-wins, an acknowledged put loses to a put that completed before it was sent. */
 export const hasWriteLostToSkew: Goal = (attempt) => {
   const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
   const lost = puts.flatMap((loser) => {

@@ -190,8 +190,8 @@ export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
 };
 
 /**
- * Met when a restarted node has an SSTable. Only a write triggers a flush, so its log always has a record to replay
- * too.
+ * Met when a restarted node has an SSTable. The log needs no check: only a write triggers a flush, so the log always
+ * has a record to replay too.
  */
 export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(
