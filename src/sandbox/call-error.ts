@@ -5,7 +5,7 @@ import { SANDBOX_LIMITS, type SandboxError } from './sandbox';
 export const MAX_MESSAGE_LENGTH = 300;
 const MIB = 1024 * 1024;
 
-/** Merge functions and coding exercises have separate reason codes, because both are in saved traces. */
+/** Merge functions and coding exercises keep separate reason codes, because saved traces contain both. */
 type Caller = 'merge' | 'code';
 
 function reasonOf(thrown: SandboxError, caller: Caller): Reason {
@@ -26,6 +26,6 @@ function reasonOf(thrown: SandboxError, caller: Caller): Reason {
 
 export const callError = (thrown: SandboxError, source: string, caller: Caller) => ({
   ...messageFields(reasonOf(thrown, caller)),
-  // An unexpected end of input is reported after the last line.
+  // QuickJS reports an unexpected end of input after the last line, so clamp the line number.
   line: thrown.line === undefined ? undefined : Math.min(thrown.line, source.trimEnd().split('\n').length),
 });

@@ -37,8 +37,8 @@ const isSameJson = (a: OptionalJson, b: OptionalJson): boolean => JSON.stringify
 let last: { readonly text: string; readonly signature: Signature | undefined } | undefined;
 
 /**
- * Builds the call's arguments, or returns the result directly if the framework would not call the function. REQUIRES:
- * the signature is valid.
+ * Builds the call's arguments. If RxDB, WatermelonDB or PouchDB would resolve these inputs without calling the
+ * function, returns that resolution instead. REQUIRES: the signature is valid.
  */
 export function prepareCall(
   text: string,
@@ -86,7 +86,7 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
   return argument.role === 'siblings' ? [inputs.local, inputs.remote] : inputs[argument.role];
 }
 
-/** Null and false mean "no result", unless the inputs show that they could be the merged value itself. */
+/** True if `value` means "no result": undefined, or else null or false when no input is null or a boolean. */
 export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
@@ -103,7 +103,7 @@ function signalsConflict(name: string, value: Json): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
 }
 
-/** Removes the framework's fields from a result, except those that the user's own data has. */
+/** Removes the fields that RxDB, WatermelonDB or PouchDB add from a result, unless the user's own data has them. */
 function withoutFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
   if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };
@@ -126,7 +126,7 @@ const FRAMEWORKS = {
     return {
       args: [input, 'replication-resolve-conflict'],
       read(result) {
-        // Before version 16, a handler returned { isEqual, documentData }.
+        // Before RxDB 16, a conflict handler returned { isEqual, documentData }.
         const { isEqual, documentData } = fieldsOf(result);
         const document = isEqual === true ? documentState(remote) : isEqual === false ? documentData : result;
         return withoutFields(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
@@ -155,7 +155,7 @@ const FRAMEWORKS = {
   },
   pouchdb(inputs: Inputs): PreparedCall | Resolution {
     const { local, remote } = inputs;
-    // A deleted leaf is not listed in _conflicts, and loses to any other.
+    // In PouchDB, a deleted leaf revision is not listed in _conflicts, and loses to any other revision.
     if (local === undefined || remote === undefined) return { value: local ?? remote };
     // As in CouchDB, a revision id depends only on the content.
     const leafRevision = (value: Json) => {

@@ -139,9 +139,7 @@ export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
 /** Returns the function's name and source instead of calling it. */
 export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
 
-/**
- * Wraps a script so that it also accepts an RxDB conflict handler, an object with a `resolve` method, as the function.
- */
+/** Wraps a script so that it accepts an RxDB conflict handler (an object with a `resolve` method) as the function. */
 export const handlerScript = (script: string): string =>
   `((call) => (own, given) => call(own?.resolve?.bind?.(own) ?? own, given))(${script})`;
 

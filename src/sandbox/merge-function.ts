@@ -24,15 +24,15 @@ import {
 } from './guest-scripts';
 import { type Program, type Sandbox, type SandboxResult, sandbox } from './sandbox';
 
-/** Limits the cache of results, which exists because a cluster merges the same siblings repeatedly. */
+/** Limits the result cache. Results are cached because a cluster merges the same siblings repeatedly. */
 const MAX_CACHED_RESULTS = 1000;
 
 const compiled = new Map<string, CustomMerge>();
 const MAX_CACHED_FUNCTIONS = 20;
 
 /**
- * Synchronous once the sandbox is loaded in this thread and, for TypeScript, this source has been compiled. Invalid
- * source yields a function that always returns an error.
+ * Returns synchronously once the sandbox is loaded in this thread and any TypeScript in this source has been compiled.
+ * Invalid source yields a function that always returns an error.
  */
 export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   const run = sandbox();
@@ -49,7 +49,7 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   );
 }
 
-/** Returns the first line that may be TypeScript. `new Set<string>(x)` also parses as JavaScript, as two comparisons. */
+/** Returns the first line that may be TypeScript, including `new Set<string>(x)`, which is also valid JavaScript. */
 function typeSyntaxLine(run: Sandbox, text: string): number | undefined {
   const called = callInSandbox(run, text, TYPE_CHECK_SCRIPT, '');
   if ('message' in called && called.reasonData?.code === 'merge-syntax')
@@ -115,14 +115,14 @@ export function callMergeFunction(
     : { ok: true, ...resolution };
 }
 
-/** The name and source of the function that JavaScript source evaluates to. An anonymous one has an empty name. */
+/** Returns the name (empty if anonymous) and source of the function that JavaScript source evaluates to. */
 export function describeFunction(run: Sandbox, text: string): { readonly name: string; readonly source: string } {
   const result = callUserFunction(run, text, undefined, [], DESCRIBE_ADAPTER);
   const [name = '', source = ''] = result.ok && Array.isArray(result.value) ? result.value.map(String) : [];
   return { name: name.replace(EXPORTED, 'the default export').replace('bound ', ''), source };
 }
 
-/** Calls JavaScript source once. `adapter` is guest code that turns the function into one of `(base, siblings)`. */
+/** Calls JavaScript source once. `adapter` is sandbox code that wraps the function to take `(base, siblings)`. */
 export function callUserFunction(
   run: Sandbox,
   text: string,
@@ -167,7 +167,7 @@ const FULL_PRELUDE = DETERMINISM_PRELUDE + GLOBALS_PRELUDE;
 
 function callInSandbox(run: Sandbox, text: string, after: string, given: string): CallResult | MergeError {
   if (text.trim() === '') return NOT_A_FUNCTION;
-  // Every call compiles its prelude, so the extra globals are included only if the function uses them.
+  // The prelude is compiled on every call, so the extra globals are included only if the function uses them.
   const before = /console|structuredClone/.test(text) ? FULL_PRELUDE : DETERMINISM_PRELUDE;
   const ran = runExpressionOrModule(run, text, {
     before,
@@ -181,7 +181,7 @@ function callInSandbox(run: Sandbox, text: string, after: string, given: string)
 
 let lastModule: { readonly text: string; readonly script: string | undefined } | undefined;
 
-// Runs the source as an expression and, after a syntax error, as a module with declarations.
+// Runs the source as an expression. If that is a syntax error, runs it as a module with declarations.
 function runExpressionOrModule(run: Sandbox, text: string, program: Omit<Program, 'own'>): SandboxResult {
   if (lastModule?.text !== text) lastModule = { text, script: moduleAsScript(text) };
   const asFile = lastModule.script;

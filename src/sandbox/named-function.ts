@@ -29,7 +29,7 @@ const MAX_JSON_LENGTH = 20_000;
 const MAX_CACHED_CALLS = 2000;
 const MAX_CACHED_SOURCES = 20;
 
-/** Guest code that returns one line of JSON for the result, and one for each log entry. */
+/** Sandbox code that returns one line of JSON for the result, and one for each log entry. */
 const CALL_SCRIPT = `(() => {
   const { parse, stringify } = JSON;
   let logs = '';

@@ -11,7 +11,10 @@ const INITIAL_MEMORY_BYTES = 16 * 1024 * 1024;
 const MAX_MEMORY_BYTES = 64 * 1024 * 1024;
 /** QuickJS's memory limit only bounds the size and number of allocations. The WebAssembly memory bounds the total. */
 const MAX_ALLOCATION_BYTES = 16 * 1024 * 1024;
-/** QuickJS counts only its stack in linear memory. Built-ins and the parser use many times as much of the host's stack. */
+/**
+ * QuickJS measures only its stack in WebAssembly memory. Built-ins and the parser use many times as much of the host's
+ * stack, so these limits must be small.
+ */
 const STACK_BYTES = 256 * 1024;
 const SMALL_STACKS_BYTES = [16 * 1024, 8 * 1024, 4 * 1024];
 
@@ -49,8 +52,8 @@ export type Sandbox = (program: Program) => SandboxResult;
 
 export interface BatchingSandbox extends Sandbox {
   /**
-   * Runs a task with a much faster sandbox, which compiles each program once and keeps its globals between calls. Returns
-   * undefined if a call exceeds a limit. REQUIRES: the task uses no other sandbox.
+   * Runs a task with a much faster sandbox, which compiles each program once and keeps its globals between calls.
+   * Returns undefined if a call exceeds a limit. REQUIRES: the task uses no other sandbox.
    */
   batch<T>(task: (run: Sandbox) => T): T | undefined;
 }
@@ -115,8 +118,9 @@ const errorResult = (name: string, message: string): SandboxResult => ({
 });
 
 /**
- * Whether QuickJS's stack or the host's overflows first depends on the browser, and only a QuickJS overflow has a line
- * number and can be caught. After either overflow, the program is rerun with a stack limit that QuickJS reaches first.
+ * Makes stack overflows the same in every browser. Either QuickJS's stack or the host's may overflow first, but only a
+ * QuickJS overflow has a line number and can be caught. After either, the program is rerun with a stack limit that
+ * QuickJS reaches first.
  */
 function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | undefined): SandboxResult {
   const first = attempt(STACK_BYTES);
@@ -135,7 +139,7 @@ function runProgram(engine: QuickJSWASMModule, program: Program, stackBytes: num
   runtime.setInterruptHandler(() => left-- <= 0);
   try {
     const text = compile(runtime.newContext(), program)(program.given);
-    // getString returns '' when there is no memory for the copy.
+    // getString returns '' when it runs out of memory while copying the string.
     return text === '' ? errorResult('InternalError', 'out of memory') : { ok: true, text };
   } catch (error) {
     // Firefox calls its stack overflow an InternalError.
@@ -143,7 +147,7 @@ function runProgram(engine: QuickJSWASMModule, program: Program, stackBytes: num
     // Browsers word their errors differently, so that text must stay out of the trace.
     if (!(error instanceof GuestException))
       return errorResult('Error', 'the function crashed the JavaScript interpreter');
-    // If the host's stack overflows inside the interrupt handler, the binding reports an interrupt.
+    // If the host's stack overflows inside the interrupt handler, the QuickJS binding reports it as an interrupt.
     const { name, message } = error.thrown;
     if (name === 'InternalError' && message === 'interrupted' && left >= 0) return undefined;
     return { ok: false, thrown: error.thrown };
@@ -207,7 +211,7 @@ function toSandboxError(dumped: unknown): SandboxError {
   };
 }
 
-/** Runs a task, then resets the module. The task need not dispose of its handles, and must not keep any. */
+/** Runs a task, then resets the WebAssembly module. The task need not dispose of its handles, and must not keep any. */
 type Isolate = <T>(task: () => T) => T;
 
 /**
@@ -218,7 +222,7 @@ type Isolate = <T>(task: () => T) => T;
 function createIsolate(engine: QuickJSWASMModule): Isolate {
   // biome-ignore lint/complexity/useLiteralKeys: the Emscripten module is a protected field
   const emscripten = engine['module'];
-  // The heap is last in memory and still empty: all state lies below the first allocation and the allocator's header after it.
+  // The heap is last in memory and still empty, so all state ends at the allocator header after the first allocation.
   const end = emscripten._malloc(1) + 1024;
   const snapshot = emscripten.HEAPU8.slice(0, end);
   return <T>(task: () => T): T => {

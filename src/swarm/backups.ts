@@ -7,7 +7,7 @@ import type { Command } from '../cluster/conductor/commands/command';
 import { loadDiskImageModule } from '../cluster/conductor/disk-images/lazy-disk-image';
 import type { Executor } from '../cluster/wire/executor';
 
-/** Loaded up front, because swarm runs are synchronous. */
+/** Loaded up front, because swarm runs are synchronous and cannot await an import. */
 const { packDisk, unpackDisk } = await loadDiskImageModule();
 
 export class Backups {

@@ -63,7 +63,8 @@ const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
       : [],
   );
 
-// After one crash on a full disk, a node stays read-only until a step of the plan restarts it or changes its disk.
+// Reports crash loops. After one full-disk crash, a node must stay read-only until the plan restarts it or changes its
+// disk.
 function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   const allowed = new Map<string, number>();
   const allow = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
@@ -78,7 +79,7 @@ function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   });
 }
 
-// The checks derive resurrections from the versions' histories, independently of the KeyResurrected events.
+// Reports resurrections that the versions' histories prove but no KeyResurrected event announced.
 function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
   const hasExactClocks =
     settings.conflicts !== 'last-write-wins' &&
@@ -102,14 +103,14 @@ function openRequests({ steps, healAt }: Plan, { replies, rejected }: PlanOutcom
   return open.map((request) => newFinding('every-request-ends', healAt, `${request} never finished`));
 }
 
-// Runs the guaranteed checks, with exemptions for damaged disks: recovery treats a damaged log tail as a torn write and
-// drops it.
+// Runs the checks for the guarantees. Damaged disks are exempt from some, because recovery treats a damaged log tail as
+// a torn write and drops it.
 function guaranteeFindings(plan: Plan, events: readonly LabEvent[]): { findings: Finding[]; undecided: number } {
   const damaged = new Set(
     plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? [step.node] : [])),
   );
   const isExempt = (check: string, { node }: Violation): boolean =>
-    // Either side of the comparison may have lost data that the trace shows as stored.
+    // Either node in a Merkle comparison may have lost data that the trace shows as stored.
     (check === 'merkle-agreement' && damaged.size > 0) ||
     (CHECKS_NEEDING_INTACT_DISK.has(check) && node !== undefined && damaged.has(node));
   let undecided = 0;

@@ -62,7 +62,7 @@ const isQuiet = (feature: Feature): boolean => QUIET.includes(feature);
 export function generateFeatures(random: RandomStream): Features {
   const share = pick(random, [0.15, 0.3, 0.5, 0.7]);
   const features = new Set<Feature>(FEATURES.filter(() => random.chance(share)));
-  // Without ring changes, the guarantees tolerate more disk losses.
+  // Sometimes drop ring changes, because the guarantees then tolerate more disk losses.
   if (features.has('rot-and-wipe') && random.chance(0.5)) {
     for (const change of ['join', 'leave', 'replace'] as const) features.delete(change);
   }

@@ -2,7 +2,7 @@
 import { rulesText } from '../checks/check-registry';
 
 export interface Finding {
-  /** The check that found it. */
+  /** The check that found the violation. */
   readonly check: string;
   /** The violated rules, such as `rule 26`; undefined if no specific rule applies. */
   readonly rules: string | undefined;

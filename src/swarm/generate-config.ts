@@ -98,7 +98,7 @@ function generateTimings(random: RandomStream, nodes: number): SettingsInput {
     fanout,
     suspectAfterMs: gossipIntervalMs * (rounds + random.integer(1, 5)),
     confirmations: random.integer(1, 3),
-    // Back-to-back rounds would keep a large cluster from ever being idle.
+    // Space the rounds out, because back-to-back rounds would keep a large cluster from ever being idle.
     antiEntropyIntervalMs: Math.max(gossipIntervalMs * random.integer(1, 4), Math.ceil(nodes * roundTripMs)),
     tombstoneGraceMs: random.chance(0.7) ? 10 * 86_400_000 : random.integer(500, 10_000),
     hintLimit: random.chance(0.8) ? 10_000 : random.integer(1, 8),

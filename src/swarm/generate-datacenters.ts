@@ -5,7 +5,7 @@ import type { Settings, SettingsInput } from '../protocol/settings';
 import { type GeneratorContext, randomFaultTime } from './generate-faults';
 import type { PlanStep } from './plan';
 
-/** The settings that a generated topology replaces. If the user fixes any of them, none is generated. */
+/** The settings that a generated topology replaces. If the user sets any of them, no topology is generated. */
 const TOPOLOGY_SETTINGS = ['nodes', 'n', 'r', 'w', 'replicaTimeoutMs', 'requestTimeoutMs'] as const;
 
 /** For two seeds in three, returns settings that place the nodes in two or three datacenters. */

@@ -49,7 +49,7 @@ export function generateFaults(scene: GeneratorContext, features: Features): Pla
   return steps;
 }
 
-/** Generates database connections that the browser closes or blocks. Uses a separate random stream. */
+/** Generates faults in which the browser closes or blocks a database connection. Uses a separate random stream. */
 export function generateConnectionFaults(scene: GeneratorContext): PlanStep[] {
   const { random, settings } = scene;
   if (!random.chance(0.2)) return [];
@@ -182,8 +182,7 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   if (victim === undefined) return [];
   const size = random.integer(1, others.length - 1);
   const [farSide, nearSide] = [others.slice(0, size), [...others.slice(size), victim]];
-  // Each pause is long enough to detect a failure or spread a heartbeat. The episode starts early enough to end before
-  // healing.
+  // Each gap is long enough to detect a failure or spread a heartbeat. The episode ends before faults are healed.
   const randomPauseUs = (): number => 1000 * settings.suspectAfterMs * random.integer(2, 3);
   const from = Math.max(0, Math.min(wanted, endUs - 12_000 * settings.suspectAfterMs));
   const back = from + randomPauseUs();

@@ -26,9 +26,7 @@ export interface PlanOptions {
   readonly scenario?: ScenarioName | 'all' | undefined;
 }
 
-/**
- * Plain vector clocks get fewer operations, because siblings grow with every write and the cost is quadratic in them.
- */
+/** Plain vector clocks get fewer operations, because each write adds siblings and the cost is quadratic in them. */
 const PLAIN_SHARE = 0.15;
 
 export function generatePlan(seed: number, options: PlanOptions): Plan {
@@ -84,7 +82,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
     settings,
     isPlain ? Math.ceil(operations * PLAIN_SHARE) : operations,
   );
-  // Only plans without disk losses can contain writes with W = 1.
+  // Some plans get no disk losses, because only such plans can contain writes with W = 1.
   const mayLose =
     quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, changesMembers(features));
   const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, workload.steps) : workload.steps;

@@ -1,10 +1,10 @@
-// Gives the requests of a workload their own quorums. Some are too weak for `cp` or `ca`, and the lab must reject those.
+// Adds per-request quorums to a workload. Some are too weak for `cp` or `ca`, and the lab must reject those.
 import { pick, type RandomStream } from '../base/random';
 import { QUORUM_NAMES, type QuorumLevel, quorumField, resolveQuorum } from '../protocol/quorum-levels';
 import type { Settings } from '../protocol/settings';
 import type { PlanStep } from './plan';
 
-/** Every write keeps a W above `diskLosses`, so that all acknowledged writes must survive the plan. */
+/** Every write gets a W greater than `diskLosses`, so that all acknowledged writes must survive the plan. */
 export function withRandomQuorums(
   random: RandomStream,
   settings: Settings,

@@ -80,8 +80,8 @@ function generateChange(
 }
 
 /**
- * Sometimes kills a node before its removal. If it may lose its disk, it may never restart. That is allowed only in the
- * first change, because an earlier change could wait forever for the dead node and block its removal.
+ * Sometimes kills a node before its removal. A node that is allowed to lose its disk may stay down for good, but only
+ * in the first change: an earlier change could wait forever for the dead node and block its removal.
  */
 function generateCrashBeforeRemoval(
   { random, settings, mayLose, gone }: PlannedMembership,
@@ -118,7 +118,7 @@ function generateJoin(
     ...dcField(dc),
   };
   planned.members = [...staying, id];
-  // Tries two seeds in case the first is down. If the first succeeds, the second is rejected as a duplicate name.
+  // Tries two seed nodes in case the first is down. If the first join succeeds, the second is rejected as a duplicate.
   const seeds = random.sample(staying, Math.min(2, staying.length));
   return seeds.map((seed) => stepAt(time, { kind: 'AddNode', member, seed, replaces }));
 }

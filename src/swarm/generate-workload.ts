@@ -26,7 +26,7 @@ export function generateWorkload(
   const clients = generateClients(random, settings);
   const keys = Array.from({ length: random.integer(1, 12) * Math.ceil(operations / 400) }, (_, i) => `key ${i + 1}`);
   const readShare = random.integer(20, 60);
-  // Run lengths range from below the suspicion timeout to many times that.
+  // Workload durations range from below the suspicion timeout to many times that timeout.
   const lengthUs = logUniform(random, 500, 20_000) * settings.suspectAfterMs;
   const gapUs = Math.ceil(lengthUs / operations);
   const blind = new Map<string, number>();

@@ -17,7 +17,7 @@ export class MembershipMonitor {
     return this.#live.has(node);
   }
 
-  /** Empty when each of these nodes sees every other one up. */
+  /** Describes the nodes in `among` that do not see each other as up; empty if all do. */
   disagreements(among: ReadonlySet<NodeId>): string[] {
     const messages = [...this.#isolated]
       .filter((node) => among.has(node))

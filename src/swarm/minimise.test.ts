@@ -16,7 +16,7 @@ const draw = (seed: number): Plan =>
   });
 
 describe('minimise', () => {
-  it('reduces a stale read to the write, the read and default settings', () => {
+  it('reduces a plan with a stale read to a few steps and mostly default settings', () => {
     const plan = draw(1);
     expect(isStale(plan)).toBe(true);
     const smallest = minimise(plan, { fails: isStale, shouldContinue: () => true });

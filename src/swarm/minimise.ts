@@ -62,7 +62,7 @@ class Search {
     return JSON.stringify(this.best.config) !== before;
   }
 
-  // Moves healing to just after the last step, if the plan still fails then.
+  // Moves the healing of faults to just after the last step, if the plan still fails with that change.
   #earliestHealTime(steps: readonly PlanStep[]): number {
     const last = steps.at(-1)?.at ?? 0;
     const soon = last + 1000;

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { generatePlan } from './generate-plan';
 import { planFrom } from './plan';
 
-it('reads back the plans that the swarm generates', () => {
+it('parses generated plans back from their JSON', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const plan = generatePlan(seed, { operations: 20 });
     expect(planFrom(JSON.parse(JSON.stringify(plan)))).toEqual(plan);

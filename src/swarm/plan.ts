@@ -33,7 +33,7 @@ export interface Plan {
   readonly mayLose: readonly NodeId[];
   /** The nodes in `mayLose` that are killed, removed from the ring and never restarted. */
   readonly gone: readonly NodeId[];
-  /** Nodes that are killed and never restarted. When the faults are healed, any that is not leaving yet is replaced. */
+  /** Nodes that are killed and never restarted. After healing, each is replaced unless it is already leaving. */
   readonly staysDown?: readonly NodeId[] | undefined;
   /** Reduced size limits for every node. */
   readonly limits?: Partial<Limits> | undefined;
@@ -86,7 +86,7 @@ export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
     });
   const plan = parse(planSchema, given);
   settingsFrom(plan.config, 'in-process', (path) => where(['config', ...path]));
-  // A union of the three schemas could not name the invalid field.
+  // Parse each step by its kind, because a union of the three schemas could not name the invalid field.
   const steps = plan.steps.map((step, i) =>
     parse<PlanStep>('disk' in step ? diskStep : 'backup' in step ? backupStep : commandStep, step, 'steps', i),
   );

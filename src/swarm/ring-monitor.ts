@@ -44,7 +44,7 @@ export class RingMonitor {
     this.hadElection ||= event.kind === 'ClaimantSought';
     if (event.kind === 'NodeAdded' && event.dc !== undefined) this.datacenters.set(event.subject, event.dc);
     if (event.kind === 'RingChangeRefused' && event.node === LAB) {
-      // The lab itself rejects a removal if no member is running.
+      // The lab rejects an accepted removal if no member is running, so stop expecting that change.
       const index = this.#accepted.findLastIndex((one) => sameChange(one, event.change));
       this.#accepted.splice(index, 1);
     }

@@ -45,7 +45,7 @@ export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): Plan
   try {
     run.injectFaults();
     run.heal();
-    if (run.findings.length === 0) run.verify(); // a stuck cluster would only time out again
+    if (run.findings.length === 0) run.verify(); // final reads on a stuck cluster would only time out
   } catch (thrown) {
     run.findings.push(
       newFinding('no-exception', run.now, thrown instanceof Error ? (thrown.stack ?? '') : `${thrown}`),
@@ -59,7 +59,7 @@ export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): Plan
  */
 const READ_ROUNDS = 2;
 const READ_BATCH_SIZE = 25;
-/** The maximum number of waits for convergence, of ten anti-entropy intervals each. */
+/** The maximum number of waits for convergence. Each wait lasts ten anti-entropy intervals. */
 const MAX_CONVERGENCE_WAITS = 60;
 const READ_TRIES = 4;
 
@@ -129,7 +129,7 @@ class PlanRun implements PlanOutcome {
     this.#waitUntilSettled('all nodes see each other up and nothing is in progress', true);
   }
 
-  // A join must reach the ring without its contact, and before another change reveals the ring to the joining node.
+  // Waits for joins whose seed node died. Each must reach the ring unaided, before a later change announces the ring.
   #awaitOrphanedJoins(): void {
     const { staysDown = [] } = this.#plan;
     const limit = this.now + this.#boundUs;
@@ -150,8 +150,8 @@ class PlanRun implements PlanOutcome {
     return usFromMs(30 * suspectAfterMs + 100 * gossipIntervalMs + 20 * requestTimeoutMs);
   }
 
-  // Replaces the nodes that stay down, as an operator would. Beyond the loss budget, `cp` also needs a second removal,
-  // which accepts the loss of the node's data.
+  // Replaces the nodes that stay down, as an operator would. Beyond the loss budget, `cp` also needs each node removed
+  // a second time, which accepts the loss of its data.
   #replaceDeadNodes(): void {
     const hosts = this.#ring.hosts;
     for (const node of this.#plan.staysDown ?? []) {
@@ -175,7 +175,7 @@ class PlanRun implements PlanOutcome {
   // Abandons dead nodes, as an operator would, if ring changes have no live majority.
   #abandonDeadNodes(): void {
     const { staysDown = [] } = this.#plan;
-    // Unless there was an election, the claimant must suspend a change that would lose the majority.
+    // A change that would lose the majority blocks only after an election; otherwise the claimant must suspend it.
     const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
     const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
     while (staysDown.length > 0 && this.#ring.unfinishedChanges().length > 0 && this.now < limit && !isBlocked())
@@ -287,10 +287,7 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  /**
-   * True if the node must never restart. A node whose removal is in no ring configuration is restarted and leaves
-   * normally.
-   */
+  /** True if the node must never restart. If no ring configuration has its removal, it restarts and leaves normally. */
   #isGone(node: NodeId): boolean {
     return (
       this.#plan.staysDown?.includes(node) || (this.#plan.gone.includes(node) && this.#ring.isLeavingOrRemoved(node))

@@ -41,5 +41,4 @@ export function runAndReport(plan: Plan): SeedReport {
   };
 }
 
-/** Runs a plan and checks the result. */
 export const checkPlan = (plan: Plan): PlanCheckResult => checkOutcome(plan, runPlan(plan));

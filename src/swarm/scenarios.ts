@@ -32,7 +32,7 @@ interface Scenario {
 
 const stepAt = (time: number, command: Command): PlanStep => ({ at: Math.round(time), command });
 
-/** Lists every seed, because some may be down. Once one succeeds, the others are skipped as duplicates. */
+/** Tries the join through every seed node, because some may be down. After one succeeds, the rest are skipped. */
 const joinSteps = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
   seeds.map((seed) =>
     stepAt(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
@@ -64,7 +64,7 @@ function requestStep(
   return { ...stepAt(time, { kind: 'Request', request: asked, via }), client: 99 };
 }
 
-/** At least five nodes, and quorums that usually tolerate the loss of one or two. */
+/** Returns settings with at least five nodes, and quorums that usually tolerate the loss of one or two nodes. */
 function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): SettingsInput {
   const count = Math.min(8, Math.max(nodes.length, random.integer(5, 6)));
   const [n, w] = pick(random, [
@@ -83,7 +83,7 @@ function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): Set
 const deadNodes: Scenario = {
   configure: tolerantClusterSettings,
   script({ random, settings, nodes, start, suspectUs }) {
-    // If the deaths come first, the removal of a live node may leave no majority, and the claimant must suspend it.
+    // If the nodes die first, removing a live node may leave no majority, and the claimant must suspend that removal.
     const isTight = nodes.length % 2 === 1 && random.chance(0.15);
     const hasRemoval = isTight || random.chance(0.7);
     const maxDead = Math.floor((nodes.length - (hasRemoval && !isTight ? 2 : 1)) / 2);
@@ -107,9 +107,7 @@ const deadNodes: Scenario = {
   },
 };
 
-/**
- * So many nodes fail permanently during other changes that the ring, or the one after a removal, has no live majority.
- */
+/** So many nodes fail permanently during other changes that the current or next ring has no live majority. */
 const lostMajority: Scenario = {
   configure: (random, settings) =>
     random.chance(0.3) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantClusterSettings(random, settings),
@@ -120,7 +118,7 @@ const lostMajority: Scenario = {
     const fewest = Math.ceil((candidates.length + 1) / 2);
     const staysDown = candidates.slice(0, random.chance(0.6) ? fewest : random.integer(fewest, candidates.length));
     const living = nodes.filter((node) => !staysDown.includes(node));
-    // The dying side may change the ring first, without the survivors' knowledge.
+    // The nodes that will die may change the ring first, without the survivors' knowledge.
     const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
     const steps = [
       ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
@@ -157,7 +155,7 @@ const deadContact: Scenario = {
   },
 };
 
-/** Round trips take several gossip intervals throughout, while claimants fail and wiped nodes compete for votes. */
+/** Every round trip takes several gossip intervals, while claimants fail and wiped nodes compete for votes. */
 const slowLinks: Scenario = {
   configure(random) {
     const minMs = random.integer(150, 500);
@@ -193,7 +191,7 @@ const slowLinks: Scenario = {
   },
 };
 
-/** A node is removed while down, and returns after its keys have been deleted and purged. Limits are tiny. */
+/** A node is removed while down, and returns after its keys have been deleted and purged. Size limits are tiny. */
 const longAbsence: Scenario = {
   configure: (random) => ({
     ...(random.chance(0.25) ? { nodes: 3, n: 2, r: 1, w: 2 } : { nodes: random.integer(4, 5), n: 3, r: 2, w: 2 }),
@@ -218,7 +216,7 @@ const longAbsence: Scenario = {
       stepAt(removed, { kind: 'Kill', node: absent }),
     ];
     if (settings.tombstoneReap === 'grace-only') {
-      // The node stays a member and resurrects the values, on nodes that have forgotten their purges.
+      // Here the absent node stays a member, and resurrects the values on restarted nodes that forgot their purges.
       const restarts = others.flatMap((node) => [
         stepAt(purged, { kind: 'Kill', node }),
         stepAt(purged, { kind: 'Start', node }),
@@ -250,7 +248,9 @@ const nearlyFullDisk: Scenario = {
   },
 };
 
-/** In `cp`, a coordinator is paused and replaced in the middle of its writes, and a replica then forgets the change. */
+/**
+ * In `cp`, a coordinator is paused and replaced mid-write, and a replica is then wiped and forgets that ring change.
+ */
 const forgottenRing: Scenario = {
   configure: (random, { suspectAfterMs }) => ({
     ...{ consistency: 'cp', conflicts: 'siblings', replication: 'peer-to-peer' },

@@ -1,4 +1,4 @@
-// A short swarm. A failing seed: `npm run swarm -- --seeds 17..17 --operations 100`, then `--minimise 17`.
+// A short swarm. To debug seed 17, run `npm run swarm -- --seeds 17..17 --operations 100`, then `--minimise 17`.
 // @module-tag long
 
 import { describe, expect, it } from 'vitest';
@@ -27,7 +27,7 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     });
   });
 
-  it('rule 23: a dead node is marked down although some nodes did so before its last heartbeat, seed 1153', () => {
+  it('rule 23: all nodes mark a dead node down, even if some did so before its last heartbeat, seed 1153', () => {
     expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
   });
 
@@ -39,7 +39,7 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     expect(runSeed(300387, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('rule 33: a skipped new owner that returns does not block its own replacement, seed 500057', () => {
+  it('rule 33: a new owner that was skipped while down can still be replaced after it returns, seed 500057', () => {
     expect(runSeed(500057, { operations: 60, quorums: true }).findings).toEqual([]);
   });
 
@@ -47,7 +47,7 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     expect(runSeed(601464, { operations: 60, scenario: 'dead-nodes' }).findings).toEqual([]);
   });
 
-  it('rule 28: a resurrected value may be a sibling of a later version from the purging node', () => {
+  it('rule 28: a resurrected value may be a sibling of a later write by the node that purged its tombstone', () => {
     const config = { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted', clockLimit: 100 } as const;
     expect(runSeed(941, { operations: 120, config }).findings).toEqual([]);
   });
@@ -61,10 +61,10 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
   });
 
   it.each([
-    [3971, 'rule 33: a claimant that nearby voters have promised does not outbid itself'],
-    [4823, 'rule 33: a claimant that nearby voters have promised does not outbid itself'],
+    [3971, 'rule 33: a candidate does not restart its election while waiting for distant voters'],
+    [4823, 'rule 33: a candidate does not restart its election while waiting for distant voters'],
     [4049, 'rule 33: candidates in different datacenters back off until one wins'],
-    [8162, 'rule 33: voters take over from a candidate that has been replaced'],
+    [8162, 'rule 33: voters start a new election if their candidate has been replaced'],
   ])('seed %i with datacenters and quorums, %s', (seed) => {
     expect(runSeed(seed, { operations: 300, quorums: true }).findings).toEqual([]);
   });

@@ -10,7 +10,7 @@ import { settingsFrom } from '../protocol/settings';
 import { generatePlan, type PlanOptions } from './generate-plan';
 import { playPlan } from './testing/play-plan';
 
-/** Small clusters, in which nodes join, leave or are replaced. */
+/** Seeds that generate small clusters in which nodes join, leave or are replaced. */
 const SEEDS = [29, 82, 99];
 const OPERATIONS = 40;
 const CLUSTER = { nodes: 4, n: 3, r: 2, w: 2, placement: 'virtual-nodes', tokensPerNode: 16 } as const;

@@ -8,7 +8,7 @@ import type { ScenarioName } from '../scenarios';
 
 export interface Mutation {
   readonly name: string;
-  /** Relative to src. */
+  /** The file to mutate, relative to src. */
   readonly file: string;
   /** The text to replace. Must occur exactly once in the file. */
   readonly from: string;
@@ -20,7 +20,7 @@ export interface Mutation {
   readonly quorums?: boolean;
   readonly scenario?: ScenarioName;
   readonly operations?: number;
-  /** A seed known to detect the bug. The search starts there and tries others if it no longer does. */
+  /** A seed known to detect the bug. The search starts there, and tries other seeds if that one stops detecting it. */
   readonly firstSeed?: number;
 }
 
