@@ -57,8 +57,8 @@ export interface BootSpec extends RingBootSpec {
    */
   readonly incarnation: number;
   /**
-   * True if an earlier start wrote to disk, so that an empty disk means data loss. A start on a full disk does not
-   * count.
+   * True if an earlier start wrote to disk, so an empty disk now means data loss. A start on a full disk writes
+   * nothing.
    */
   readonly hasStored: boolean;
   /** Every record that the engine recovered; empty on a fresh disk. */
@@ -70,7 +70,7 @@ export interface BootSpec extends RingBootSpec {
   readonly limits?: Partial<Limits> | undefined;
   /** The compiled `settings.mergeFunction`. */
   readonly ownMerge?: CustomMerge | undefined;
-  /** Connects `settings.customFunction` to the node. */
+  /** Builds the overrides through which `settings.customFunction` replaces a decision of this node. */
   readonly overridesOf?: ((core: Core) => Core['overrides']) | undefined;
 }
 
@@ -148,9 +148,9 @@ interface RecoveredState {
 }
 
 // An actor ID stays valid as long as the disk has every counter issued under it (rule 15). A crash is safe, because it
-// loses only writes that no other node has seen. A disk without an ID (new, wiped or imported) gets one from the
-// incarnation, which never repeats. So does a disk with a truncated log, which may have lost published counters or a
-// newer ID. Losing a single key changes the ID at run time (unreadable-records.ts, ownership-handoff.ts).
+// loses only writes that no other node has seen. If the disk has no ID (new, wiped or imported), the node derives one
+// from its incarnation, which never repeats. It does the same if the log was truncated, because published counters or a
+// newer ID may be lost. Losing a single key changes the ID at run time (unreadable-records.ts, ownership-handoff.ts).
 function chooseIdentity({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
   if (!logWasCut) return stored;
   probe('identity-after-cut-log');

@@ -66,8 +66,8 @@ export interface Core {
   /** The node's actor ID in vector clocks. It changes after data loss, so that no counter is reused (rule 15). */
   identity: string;
   /**
-   * The highest own counter dropped by clock truncation or a tombstone purge. New counters are above it (rules 15, 28).
-   * Persisted in the batch that drops it.
+   * The highest of this node's counters that clock truncation or a tombstone purge has dropped. New counters exceed it
+   * (rules 15, 28). It is persisted in the batch that drops the counter.
    */
   counterFloor: number;
   /** The number of fallback actors used so far. Persisted with each actor's first write (local-replica.ts). */
@@ -75,8 +75,8 @@ export interface Core {
   /** Set while the disk is full. Only the deferred writes are attempted then (full-disk.ts). */
   fullDisk: FullDisk | undefined;
   /**
-   * Membership: incremented to refute a suspicion, and persisted before it is gossiped. If the disk is full, the lab
-   * remembers it and supplies a higher one at the next start.
+   * Membership: incremented to refute a suspicion, and persisted before it is gossiped. If a full disk prevents that,
+   * the lab records the incarnation and supplies a higher one at the next start.
    */
   incarnation: number;
   heartbeat: number;
@@ -84,9 +84,7 @@ export interface Core {
   readonly members: Members;
   /** Membership: status changes to gossip in a large cluster. */
   readonly gossipUpdates: GossipUpdates;
-  /**
-   * Membership: when the last message arrived, and since when messages have arrived without a gap of `suspectAfterMs`.
-   */
+  /** Membership: when the last message arrived, and when the last silence of `suspectAfterMs` or more ended. */
   lastHeardAt: LabTime;
   hearingSince: LabTime;
   isIsolated: boolean;
@@ -118,10 +116,7 @@ export interface Core {
 
   /** Unreadable records: disk damage already reported since the node started. */
   readonly knownDamage: Set<string>;
-  /**
-   * Keys reported as unreadable and not yet rewritten. A cache may still return them, but they are not durable.
-   * Bounded.
-   */
+  /** Keys reported as unreadable and not yet rewritten (bounded). A cache may still serve them, but the disk cannot. */
   readonly unreadableKeys: Set<string>;
 
   /** Key lock: a key is present while a read-merge-write of it runs. */

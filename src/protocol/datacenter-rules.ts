@@ -4,7 +4,7 @@ import { type Reason, reasonFor } from '../base/reasons';
 type ReplicasPerDc = Readonly<Record<string, number>> | undefined;
 type Members = readonly { readonly id: string; readonly dc?: string | undefined }[];
 
-/** Every host receives a list of its links to other datacenters, so the cost is quadratic in the number of nodes. */
+/** Limits cluster size: each host gets a list of its links to other datacenters, so the cost is quadratic in nodes. */
 const MAX_DATACENTER_NODES = 128;
 
 /** Returns a reason if a node's `dc` does not match `replicasPerDc`, or if there are too many nodes. */

@@ -1,5 +1,5 @@
-// Steps through a node with a full disk. It rejects writes or leaves them to be retried, and attempts only its deferred
-// metadata writes.
+// Steps through a node with a full disk. The node rejects writes or leaves their senders to retry, and attempts only
+// its deferred metadata writes.
 
 import { describe, expect, it } from 'vitest';
 import { type LabTime, labTime, nodeId, requestId, usFromMs } from '../base/ids';
@@ -131,7 +131,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(full.disk.has(dataKey(KEY))).toBe(true);
   });
 
-  it('rule 26: deletes no hint, even one delivered before the restart', () => {
+  it('rule 26: keeps every hint, even one that it delivered before restarting', () => {
     const full = new FullNode('n2');
     const hint = hintKey(nodeId('n4'), KEY);
     full.disk.set(hint, encodeHint({ storedAtMs: 0, set: tombstone(1) }));
@@ -155,7 +155,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(tick).toMatchObject([{ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick' } }]);
   });
 
-  it('rule 37: writes no new actor ID for an unreadable replica, and in cp defers recording the loss', () => {
+  it('rule 37: keeps its actor ID when a replica is unreadable, and in cp records the loss later', () => {
     const full = new FullNode('n3', { consistency: 'cp', antiEntropy: false }, { [KEY]: tombstone(1) });
     full.isDamaged = true;
     expect(kindsSent(full.take({ ...put(), ring: undefined } as Message))).toEqual(['RefuseWrite']);
@@ -319,7 +319,7 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
     expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual(['PromiseRing']);
   });
 
-  it('does not adopt a newer ring, and acknowledges it as a non-voter', () => {
+  it('does not adopt a newer ring, and replies as a non-voter', () => {
     const full = new FullNode('n3');
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toEqual([
       { kind: 'AcknowledgeRing', ring: { term: 0, epoch: 1 }, voting: false },
@@ -363,8 +363,8 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
   });
 });
 
-describe('a full disk', () => {
-  it('is retried once per gossip interval, unless an attempt is in progress', () => {
+describe('a node waiting for disk space', () => {
+  it('retries its deferred writes once per gossip interval, unless an attempt is in progress', () => {
     const full = new FullNode('n3');
     expect(eventsOf(full.started)).toContain('DiskFull');
     for (let i = 1; i <= 5; i++) {
@@ -379,7 +379,7 @@ describe('a full disk', () => {
     expect(ticks.filter(({ kind }) => kind === 'Write')).toHaveLength(1);
   });
 
-  it('receives the deferred writes first once it has space, then all others', () => {
+  it('stores its deferred writes first once there is space, then accepts other writes', () => {
     const full = new FullNode('n3');
     full.tick();
     full.hasRoom = true;
@@ -397,7 +397,7 @@ describe('a full disk', () => {
     expect(full.tick().some(({ kind }) => kind === 'Write')).toBe(false);
   });
 
-  it('rule 24: stores the incarnation of a refutation as soon as it has space', () => {
+  it('rule 24: persists the incarnation with which it refuted a suspicion as soon as there is space', () => {
     const full = new FullNode('n3');
     const doubt: Message = {
       kind: 'Gossip',

@@ -27,9 +27,8 @@ export type Input =
 export type ClientRequest<Context = Clock | undefined> = {
   readonly request: RequestId;
   readonly key: string;
-  /** The client's name, if it has one. */
   readonly client?: string | undefined;
-  /** The request's own quorum; absent if it uses the cluster's R or W. */
+  /** The per-request quorum; absent if the request uses the cluster's R or W. */
   readonly quorum?: QuorumOptions | undefined;
 } & (
   | {

@@ -5,8 +5,7 @@ export interface KeyLock {
   /** Work queued behind the current holder. */
   readonly waiting: (() => void)[];
   /**
-   * Operations rejected by a full queue since the key was last free. Traced at the first rejection and when the queue
-   * drains.
+   * Operations rejected by a full queue since the key was last free. Traced at the first rejection and at the drain.
    */
   refused: number;
 }

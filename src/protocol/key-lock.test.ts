@@ -86,7 +86,7 @@ it('rule 12: traces the number of rejections when the queue drains', () => {
 it.each<[what: string, hintFor: string | undefined, found: Uint8Array | undefined, answer: Message['kind']]>([
   ['that changes nothing', undefined, encodeSet(EMPTY_SET), 'AcknowledgePut'],
   ['that is refused', 'n1', undefined, 'RefuseHint'],
-])('rule 12: a put %s frees the key for the next one', (_, hintFor, found, answer) => {
+])('rule 12: a put %s releases the key’s lock for the next put', (_, hintFor, found, answer) => {
   const hint = { key: hintKey(nodeId('n1'), 'other'), value: encodeHint({ storedAtMs: 0, set: EMPTY_SET }) };
   const node = freshNode('n3', { settings: settingsFrom({ hintLimit: 1 }), recovered: [hint] });
   node.start(labTime(0));

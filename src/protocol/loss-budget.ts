@@ -5,8 +5,8 @@ import type { Settings } from './settings';
  * Returns how many nodes may lose their disks, any number of times each, without breaking a guarantee.
  *
  * `ap`, `ca`: an acknowledged write is on W distinct nodes (home replicas or their fallbacks), so it survives W − 1
- * losses. Ring changes need a majority that remembers the ring, so then only a minority of N, the smallest possible
- * cluster, may lose disks.
+ * losses. Ring changes need a majority that remembers the ring. If the ring changes, only a minority of N (the smallest
+ * possible cluster) may lose disks.
  *
  * `cp`: a node that has lost data serves no reads until it has rebuilt from the other home replicas (rebuilding.ts), so
  * a write acknowledged by a quorum of Q survives Q − 1 losses. The same limit on ring changes applies.

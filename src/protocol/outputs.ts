@@ -40,7 +40,7 @@ export type StorageCommand =
       readonly release: readonly Output[];
     };
 
-/** An undefined value deletes. */
+/** A record to write. An undefined value deletes the record. */
 export interface WriteEntry {
   readonly key: string;
   readonly value: Uint8Array | undefined;
@@ -59,6 +59,6 @@ export interface ClientReply {
   readonly merged?: MergedResponse | undefined;
   /** Covers all siblings; empty when nothing is known of the key. */
   readonly context: Clock;
-  /** True once no replica is pending. `outcome` and `siblings` repeat the first response. */
+  /** True once no replica is pending. In that closing reply, `outcome` and `siblings` repeat the first response. */
   readonly closed: boolean;
 }

@@ -5,6 +5,7 @@ import type { Settings } from './settings';
 export const isSloppy = (settings: Settings): boolean => settings.consistency === 'ap' && settings.hintedHandoff;
 
 /**
- * True if only home replicas count towards a quorum. They then reject coordinators with an older ring (rules 18, 19).
+ * True if only home replicas count towards a quorum. Replicas then reject requests with an older ring (rules 18,
+ * 19).
  */
 export const isStrict = (settings: Settings): boolean => settings.consistency !== 'ap';

@@ -27,8 +27,8 @@ type RequestKind = 'get' | 'put' | 'delete';
 const OPTIONS = { get: ['r', 'pr'], put: ['w', 'pw'], delete: ['w', 'pw'], load: ['r', 'w', 'pr', 'pw'] } as const;
 
 /**
- * Returns the `quorum` field of a request, load plan or event: the options that apply, in a fixed order. The field is
- * absent if there are none, because the trace hash covers it.
+ * Returns the `quorum` field of a request, load plan or event: the options that apply, in a fixed order. If none apply,
+ * the field is omitted, so that it does not change the trace hash.
  */
 export function quorumField(
   kind: RequestKind | 'load',
@@ -87,7 +87,7 @@ export function resolveQuorum(
   return { needed: Math.max(totalNeeded(any), totalNeeded(home)), conditions: [...any, ...home] };
 }
 
-/** Returns the request's own R or W if it has one, else the cluster's. */
+/** Returns the per-request R or W if one is given, else the cluster's. */
 export const quorumSizeFor = (settings: Settings, op: RequestKind, quorum: RequestQuorum | undefined): number =>
   quorum?.needed ?? (op === 'get' ? settings.r : settings.w);
 

@@ -25,7 +25,7 @@ export const REBUILDING_KEY = 'm/rebuilding';
 const scratch = new ByteWriter();
 /**
  * Attaches the decoded version set to its encoded bytes. The memtable returns the same array, so recent writes need no
- * decoding. A separate map would cost as much as encoding.
+ * decoding. A separate cache map would cost as much as encoding.
  */
 const DECODED_SET = Symbol('version set');
 type SetRecord = Uint8Array & { [DECODED_SET]?: VersionSet };

@@ -183,7 +183,7 @@ const totalReplicas = (replicasPerDc: Readonly<Record<string, number>>): number 
 function withDatacenterDefaults(parsed: z.output<typeof settingsSchema>, given: unknown): typeof parsed {
   if (parsed.replicasPerDc === undefined) return parsed;
   const { n = totalReplicas(parsed.replicasPerDc) } = given as SettingsInput;
-  // Reinserted last, because the trace hash depends on the field order and a saved run is parsed again.
+  // Put this field last: the trace hash depends on field order, which must not change when a saved run is reparsed.
   const { interDcLink = interDcLinkSchema.parse({}), ...rest } = parsed;
   return { ...rest, n, interDcLink };
 }
@@ -227,7 +227,7 @@ function flattenUnionIssues(issue: Issue): readonly Issue[] {
   return meant.map((inner) => (inner === issue ? issue : { ...inner, path: [...issue.path, ...inner.path] }));
 }
 
-// Keeps the last issue per setting. Earlier ones come from the generic bounds of its type.
+// Keeps the last issue per setting, because earlier ones only report the generic bounds of the setting's type.
 const lastIssuePerPath = (issues: readonly Issue[]): readonly Issue[] => [
   ...new Map(issues.map((issue) => [issue.path.join('.'), issue])).values(),
 ];

@@ -204,6 +204,6 @@ function describeType(given: unknown): string {
   return `of type ${typeof given === 'object' ? (made?.name ?? 'object') : typeof given}`;
 }
 
-// String.prototype.isWellFormed is not in every engine that runs the lab yet.
+// Replaces String.prototype.isWellFormed, which some supported JavaScript engines lack.
 const isWellFormed = (text: string): boolean =>
   !/[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/.test(text);

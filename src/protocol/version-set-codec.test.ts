@@ -42,7 +42,7 @@ describe('the version set codec', () => {
   });
 
   it('reads format 2 with superseded versions and negative timestamps', () => {
-    // Format 2: a tombstone n1:2, written at −3 ms with the context n1:1, and n1:1 = "v" that it replaced.
+    // Format 2: a tombstone n1:2, written at −3 ms with the context n1:1, and the version it replaced, n1:1 = "v".
     const tombstone = '0201026e31020701000205000101026e3101070801027232';
     const replaced = '01026e3101884003dee9beda41c6b7fa01760100010000';
     const { siblings, superseded } = decodeSet(bytesOf(tombstone + replaced));

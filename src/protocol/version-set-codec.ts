@@ -11,8 +11,8 @@ import type { Clock, ClockPair } from './versions/clock';
 import type { Lineage, Sibling, VersionSet } from './versions/version-set';
 
 /**
- * The unit of write timestamps in µs, by format: 1 has none, 2 uses ms and 3 uses µs. All formats are read and the
- * newest is written (docs/formats.md).
+ * The timestamp unit in µs, by format: format 1 has no timestamps, format 2 uses ms and format 3 uses µs. All formats
+ * are read and the newest is written (docs/formats.md).
  */
 const TIME_UNIT_US: Readonly<Record<number, number | undefined>> = { 1: 0, 2: 1000, 3: 1 };
 const RECORD_FORMAT = 3;

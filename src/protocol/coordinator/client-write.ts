@@ -10,9 +10,9 @@ export interface ClientWrite {
   readonly key: string;
   readonly value: Value | undefined;
   readonly context: Clock;
-  /** The write's own quorum; undefined if it uses the cluster's W. */
+  /** The per-request quorum; undefined if the write uses the cluster's W. */
   readonly quorum: RequestQuorum | undefined;
-  /** Nodes that the write was forwarded to earlier without a response. One of them may have stored it. */
+  /** Earlier forwarding targets that never responded. One of them may have stored the write. */
   readonly mayBeAt: readonly NodeId[];
   /** The node that forwarded the write; undefined if the client contacted this node. */
   readonly origin: NodeId | undefined;

@@ -35,9 +35,9 @@ export interface CoordinatedRequest {
   readonly op: Operation;
   readonly key: string;
   readonly openedAt: LabTime;
-  /** The quorum size, W or R. */
+  /** The quorum size: W for a write, R for a read. */
   readonly needed: number;
-  /** The conditions of the request's own quorum, if it has one. */
+  /** The conditions of the per-request quorum, if the client specified one. */
   readonly conditions: readonly KeyCondition[] | undefined;
   readonly preference: readonly NodeId[];
   /**
@@ -49,7 +49,7 @@ export interface CoordinatedRequest {
   readonly newOwners: readonly NodeId[];
   /** `cp`, `ca`: the ring version used throughout the request. */
   readonly ring: RequestRing | undefined;
-  /** The ring version of a replica that rejected the request for using an older ring, if any. */
+  /** If a replica rejected the request's ring as outdated: that replica's newer ring version. */
   outdatedBy: string | undefined;
   /** The extended preference list, from which fallbacks are chosen, each at most once. */
   readonly extendedPreference: readonly NodeId[];
@@ -86,7 +86,7 @@ export const homeReplicaOfTarget = ({ node, standsInFor }: Target): NodeId => st
 /**
  * Counts the home replicas that have a slot matching `counts`; with two quorum lists, returns the lower count. A home
  * replica and its fallback count once, because their data ends up on the same disk. The count stays below `needed`
- * while a condition of the request's own quorum is unmet.
+ * while a condition of the per-request quorum is unmet.
  */
 export function countTowardsQuorum(
   { quorums, slots, needed, conditions }: CoordinatedRequest,
@@ -122,8 +122,8 @@ export const replicaStates = (request: CoordinatedRequest): ReplicaState[] => [
 ];
 
 /**
- * True if the request is past its timeout, as after a node pause. Its data may have been deleted and purged since (rule
- * 28), so it must not be propagated.
+ * True if the request is past its timeout, for example after a node pause. Its data may have been deleted and purged
+ * since (rule 28), so that data must not be sent to replicas.
  */
 export const isPastTimeout = (
   { now, settings }: { readonly now: LabTime; readonly settings: Settings },
@@ -176,7 +176,7 @@ const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => n
 const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
-// A request with its own quorum can fail while it waits for nodes that cannot help, such as a fallback under PW. They
-// may have only just been contacted, so they are not reported as timed out.
+// A per-request quorum can fail while nodes that cannot help are still pending, such as a fallback under PW. Those
+// nodes may have only just been contacted, so they are not reported as timed out.
 const unresponsiveSlots = ({ slots, conditions }: CoordinatedRequest): ReplicaSlot[] =>
   slots.filter((slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined));

@@ -46,18 +46,18 @@ const outcomes = (outputs: readonly Output[]): string[] =>
   outputs.flatMap((output) => (output.kind === 'Reply' ? [output.reply.outcome] : []));
 
 describe('rules 7 and 17: a forwarded write', () => {
-  it('goes to the next node in the extended preference list if it is not accepted', () => {
+  it('goes to the next node in the extended preference list if the first does not accept it', () => {
     expect(sentTo(play([put, silence('n1'), silence('n3')]))).toEqual(['n1', 'n3', 'n4']);
   });
 
-  it('stays with a node that accepted it', () => {
+  it('is not forwarded again if the node that accepted it times out', () => {
     const accepted: Input = { kind: 'Message', from: nodeId('n1'), message: { kind: 'AcceptWrite', request } };
     expect(sentTo(play([put, accepted, silence('n1')]))).toEqual(['n1']);
   });
 });
 
 describe('rule 17: the response to a forwarded write', () => {
-  it('counts a home replica and its fallback once', () => {
+  it('counts a home replica and its fallback as one acknowledgement', () => {
     const copy = (node: string, standsInFor?: string) => ({
       node: nodeId(node),
       role: standsInFor === undefined ? ('primary' as const) : ('fallback' as const),
@@ -75,7 +75,7 @@ describe('rule 17: the response to a forwarded write', () => {
   });
 });
 
-describe('rule 16: failed guarantees that nothing was stored', () => {
+describe('rule 16: the outcome "failed" guarantees that nothing was stored', () => {
   it('reports failed if the only node that received the write rejected it', () => {
     expect(outcomes(play([put, report('n1', 'failed')]))).toEqual(['failed']);
   });

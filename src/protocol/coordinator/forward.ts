@@ -59,7 +59,7 @@ export function onCoordinateWrite(
   { request, key, value, context, quorum }: CoordinateWrite,
 ): void {
   if (isDiskFull(core) && !core.seenForwards.has(request)) {
-    rememberForward(core, request); // a duplicate must not execute the rejected write once space is free
+    rememberForward(core, request); // so that a duplicate message cannot run the rejected write later
     send(core, from, { kind: 'RefuseWrite', request });
     return;
   }
@@ -141,7 +141,7 @@ const nodesThatMayHaveStored = ({ forwardedTo, rejectedBy }: ForwardedWrite): re
   forwardedTo.filter((node) => !rejectedBy.includes(node));
 
 /**
- * Handles a coordinator whose disk is full. Re-forwards the write if no node can have stored it or duplicates are
+ * Handles a coordinator's full-disk rejection. Re-forwards if no node can have stored the write or duplicates are
  * allowed.
  */
 export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeId): void {
@@ -164,17 +164,14 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
   respond(core, write, emptyReply(request, from, qualifyFailure({ outcome: 'failed', reason: because }, mayBeAt)));
 }
 
-/**
- * The first report produces the client's response and the final one closes the request. A timed-out coordinator may
- * still report.
- */
+/** The first report answers the client; the final one closes the request. A timed-out coordinator may still report. */
 export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): void {
   const write = core.forwarded.get(report.request);
   if (write === undefined) {
     probe('report-after-close');
     return;
   }
-  // Accept a success from an earlier coordinator, but ignore its failure, because the current one may still succeed.
+  // Accept a success from an earlier coordinator, but not a failure: the current coordinator may still succeed.
   if (write.forwardedTo.at(-1) !== from) {
     probe(report.outcome === 'ok' ? 'completed-after-timeout' : 'rejected-after-timeout');
     if (report.outcome !== 'ok') return;

@@ -1,10 +1,10 @@
 // The local state from which a coordinator creates a version: its replica or, on a fallback, its hint.
 //
 // A clock entry covers all of an actor's writes up to its counter, so a node may only write as an actor whose earlier
-// writes it has all seen. A home replica has, as long as its disk survives (rule 15). A fallback may not have, because
-// hints are deleted after delivery. It therefore uses a separate actor, `n2+1`, and moves on to `n2+2` whenever its
-// hint lacks the last counter it issued. The record a/<key> stores that actor and counter, and is deleted with the
-// key's last hint. Fallback actors are numbered across all keys, so none is reused.
+// writes it has all seen. A home replica has seen them, as long as its disk survives (rule 15). A fallback may not
+// have, because hints are deleted after delivery. It therefore uses a separate actor, `n2+1`, and moves on to `n2+2`
+// whenever its hint lacks the last counter it issued. The record a/<key> stores that actor and counter, and is deleted
+// with the key's last hint. Fallback actors are numbered across all keys, so none is reused.
 
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
@@ -124,7 +124,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
   };
   lock.read([hintKey(owner, key), actorKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      // The node now has a new actor ID, so every fallback actor derived from it is unused.
+      // Discarding gives the node a new actor ID, so the numbering of the key's fallback actor can start again.
       discardUnreadable(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }

@@ -53,13 +53,13 @@ export function planForAll({ ring, settings }: Core, key: string): RequestPlan {
 export const conditionsFor = (core: Core, plan: RequestPlan, { conditions }: RequestQuorum): KeyCondition[] =>
   conditions.map((condition) => {
     const { option, dc } = condition;
-    // The quorum list of an `all` read includes fallbacks.
+    // The quorum list of an `all` read includes fallbacks, so PR uses the preference list instead.
     const lists = plan.all && countsOnlyHomeReplicas(option) ? [plan.preference] : plan.quorums;
     const eligible = lists.map((list) => list.filter((node) => dc === undefined || datacenterOf(core, node) === dc));
     return { ...condition, eligible };
   });
 
-/** Returns a reason if the request has its own quorum and the plan's nodes cannot satisfy it. */
+/** Returns why the plan's nodes cannot satisfy the per-request quorum; undefined if they can or there is none. */
 export function unreachableQuorumReason(
   core: Core,
   plan: RequestPlan,
@@ -70,7 +70,7 @@ export function unreachableQuorumReason(
   return unmet.length === 0 ? undefined : reasonFor('unavailable-quorum', unmet);
 }
 
-/** False if the node is in another datacenter and the write must not wait for one (rule 44). */
+/** False if the node is in another datacenter and the write's quorum must not depend on a remote one (rule 44). */
 export const mayCoordinate = (core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean =>
   quorum === undefined ||
   isLocal(core, node) ||

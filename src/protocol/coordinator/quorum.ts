@@ -175,7 +175,7 @@ export function markOutdated(core: Core, request: CoordinatedRequest, replica: N
   return true;
 }
 
-/** Excludes a replica that has lost data from the quorum. Returns true if the slot changed. */
+/** Stops counting a replica towards the quorum because it has lost data. Returns true if the slot changed. */
 export function markAmnesiac(core: Core, request: CoordinatedRequest, replica: NodeId): boolean {
   const slot = request.slots.find((one) => one.node === replica);
   if (slot === undefined || (slot.state !== 'waiting' && slot.state !== 'timed-out')) return false;
@@ -325,7 +325,7 @@ export function closeRequest(core: Core, request: CoordinatedRequest): void {
 
 function reportOutcome(core: Core, open: CoordinatedRequest, closed: boolean): void {
   const { request, outcome, reason, merged, context, origin } = open;
-  // Metrics-only requests need neither a closing reply nor the replica list.
+  // A metrics-only request is not traced, so it needs neither a closing reply nor the replica list.
   if (closed && origin === undefined && isMetricsOnly(request)) return;
   const replicas = isMetricsOnly(request) ? [] : replicaStates(open);
   const siblings = open.result?.siblings;

@@ -77,7 +77,7 @@ export function onRequestTimeout(core: Core, id: RequestId): void {
   }
   const request = core.coordinated.get(id);
   if (request === undefined) return;
-  // Ignore the earlier timer of a write that this node first forwarded and then coordinated itself.
+  // If this node forwarded the write and then coordinated it itself, ignore the timer from the forwarding.
   if (core.now - request.openedAt < usFromMs(core.settings.requestTimeoutMs)) {
     probe('timer-of-forwarding');
     return;

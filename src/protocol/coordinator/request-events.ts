@@ -19,11 +19,10 @@ export type RequestEvent =
       readonly token: string;
       readonly value: ValueSummary | undefined;
       readonly context: Clock | undefined;
-      /** The client's name, if it has one. */
       readonly client?: string | undefined;
       /** Set for a get that waits for all reachable nodes. */
       readonly all?: true;
-      /** The request's own quorum; absent if it uses the cluster's R or W. */
+      /** The per-request quorum; absent if the request uses the cluster's R or W. */
       readonly quorum?: QuorumOptions;
     }
   | { readonly kind: 'RequestForwarded'; readonly request: RequestId; readonly key: string; readonly to: NodeId }

@@ -31,7 +31,7 @@ export interface CoordinateWrite {
   readonly value: Value | undefined;
   /** The causal context; empty for a blind write. */
   readonly context: Clock;
-  /** The request's own quorum, as resolved by the node that the client contacted. */
+  /** The per-request quorum, as resolved by the node that the client contacted. */
   readonly quorum?: RequestQuorum | undefined;
 }
 
@@ -47,10 +47,7 @@ export interface ReportWrite {
   readonly request: RequestId;
   readonly outcome: Outcome;
   readonly reason: Reason | undefined;
-  /**
-   * The coordinator's siblings after the write. They are returned so that the client sees everything the context
-   * covers.
-   */
+  /** The coordinator's siblings after the write, so that the client sees every version that its new context covers. */
   readonly siblings: readonly Sibling[] | undefined;
   /** The merged value returned instead of the siblings. */
   readonly merged?: MergedResponse | undefined;
@@ -58,7 +55,7 @@ export interface ReportWrite {
   readonly replicas: readonly ReplicaState[];
   /** True in the final report, when no replica is pending. */
   readonly closed: boolean;
-  /** The progress towards the request's own quorum, if it has one. */
+  /** The progress towards the per-request quorum, if the client specified one. */
   readonly answered?: number | undefined;
 }
 

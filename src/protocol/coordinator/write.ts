@@ -138,7 +138,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
 
 /** Step 3: counts the coordinator's own write and sends the version to the other replicas. */
 function replicate(core: Core, { open, others }: OpenWrite, set: VersionSet): void {
-  // Replicate the untruncated clock: a dropped entry may be the only one that covers a replica's old version.
+  // Replicate the untruncated clock: a truncated one may no longer cover the old version that a replica holds.
   open.result = set;
   open.context = set.clock;
   if (!core.coordinated.has(open.request)) {
@@ -166,8 +166,8 @@ function rejectWrite(
   closeRequest(core, open);
 }
 
-// The write was forwarded here although this node sees enough healthy replicas. It stores a hint for the first home
-// replica of its datacenter.
+// Handles a write forwarded here although this node's own plan does not include it. The node acts as a fallback and
+// stores a hint for the first home replica in its datacenter.
 function selfAsFallback(core: Core, plan: RequestPlan): Target {
   probe('unexpected-fallback-coordinator');
   return { node: core.self, standsInFor: plan.preference.find((node) => isLocal(core, node)) ?? plan.preference[0] };

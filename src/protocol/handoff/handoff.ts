@@ -53,7 +53,7 @@ function deliverHint(core: Core, hint: HeldHint): void {
   });
 }
 
-/** The delivery was not acknowledged in time: the next round sends it again, which is harmless. */
+/** Handles an unacknowledged delivery. The next round resends the hint; a duplicate is harmless. */
 export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   const hint = core.hints.get(owner, key);
   if (hint === undefined) return;
@@ -61,7 +61,7 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   endReplication(core, hint);
 }
 
-/** Deletes the hint that the owner acknowledged. A hint that has gained versions since is kept and sent again. */
+/** Deletes the hint that the owner acknowledged, unless it gained versions after delivery; then it is sent again. */
 export function onAcknowledgeHint(core: Core, from: NodeId, { key, clock }: AcknowledgeHint): void {
   if (isDiskFull(core)) return; // the hint is resent when there is space to delete it
   if (core.hints.get(from, key) !== undefined) deleteDeliveredHint(core, from, key, clock);

@@ -8,7 +8,7 @@ export type HandoffEvent =
       readonly key: string;
       readonly owner: NodeId;
       readonly siblings: readonly SiblingSummary[];
-      /** Hints this node now holds. */
+      /** The number of hints that this node now holds. */
       readonly held: number;
     }
   | { readonly kind: 'HintSent'; readonly key: string; readonly owner: NodeId; readonly attempt: number }
@@ -57,8 +57,8 @@ export interface RecoveredHint {
   readonly owner: NodeId;
   readonly storedAtMs: number;
   /**
-   * The hint's versions, which may include an untraced write that became durable just before a crash. Undefined after
-   * the first 2,000 hints.
+   * The hint's versions, which may include an untraced write that became durable just before a crash. Only the first
+   * 2,000 hints report them.
    */
   readonly siblings: readonly SiblingSummary[] | undefined;
 }

@@ -1,6 +1,6 @@
 // Expires hints that are older than the hint window (rule 26). Age alone never drops a hint, because it may be the only
 // copy of an acknowledged write. The hint is sent to the reachable home replicas and dropped once W of them have stored
-// it or a newer version. Otherwise it is kept, which is traced and blocks purging the key's tombstone
+// it or a newer version. Until then the hint is kept (HintKept), and the key's tombstone cannot be purged
 // (tombstone-purge.ts).
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';

@@ -75,8 +75,8 @@ export class HintIndex {
   }
 
   /**
-   * Adds or replaces the hint for an owner and key. REQUIRES: `storedAt` is not before that of any existing hint,
-   * unless it is unchanged from the replaced one.
+   * Adds or replaces the hint for an owner and key. REQUIRES: `storedAt` equals that of the replaced hint, or is at
+   * least as late as that of every existing hint.
    */
   put(owner: NodeId, key: string, storedAt: LabTime): void {
     const known = this.get(owner, key);

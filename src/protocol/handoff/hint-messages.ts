@@ -13,6 +13,6 @@ export interface DeliverHint {
 export interface AcknowledgeHint {
   readonly kind: 'AcknowledgeHint';
   readonly key: string;
-  /** The owner's clock after storing the hint, before truncation. The holder keeps a hint that this does not cover. */
+  /** The owner's untruncated clock after storing the hint. The fallback keeps a hint that this does not cover. */
   readonly clock: Clock;
 }

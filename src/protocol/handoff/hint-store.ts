@@ -22,7 +22,7 @@ export function traceHintRejected(core: Core, owner: NodeId, key: string): void 
   trace(core, { kind: 'HintRefused', key, owner, because: 'full', held, limit: core.settings.hintLimit });
 }
 
-/** Indexes a hint that replaces `held`, and returns its record and event. The caller passes both to one write. */
+/** Indexes a hint that replaces `held`, and returns its record and trace event for the caller to write together. */
 export function hintToStore(
   core: Core,
   owner: NodeId,
@@ -66,8 +66,8 @@ export function dropUnreadableHint(core: Core, { owner, key, storedAt }: HeldHin
 }
 
 /**
- * Deletes a hint and, with the key's last hint, its fallback actor record. Outputs of `emit` are held until the
- * deletion is durable.
+ * Deletes a hint and, if it is the key's last, the fallback actor record. Outputs of `emit` are held until the deletion
+ * is durable.
  */
 export function deleteHint(lock: LockedKey, owner: NodeId, emit: () => void): void {
   const { core, key } = lock;

@@ -24,8 +24,8 @@ export const lacksMajority = (core: Core): boolean =>
   core.nextRing !== undefined && !hasLiveMajority(core, core.nextRing);
 
 /**
- * Returns a queue that starts with the removal of a dead node, followed by the change in progress, or undefined if that
- * is unsafe or would not help. `pending` lists the new owners that have not received their ranges.
+ * Returns a queue in which a dead node's removal precedes the change in progress, or undefined if that reordering is
+ * unsafe or would not help. `pending` lists the new owners that have not received their ranges.
  */
 export function queueAfterSuspension(
   core: Core,
@@ -54,7 +54,7 @@ function canFinish(core: Core, change: RingChange): boolean {
   const { settings, ring, ringState } = core;
   const next = sharedRing(settings, [...ringState.configuration.changes, change]);
   const newOwners = [...movesBetween(ring, next, settings.n).gains.keys()];
-  // Without a majority, suspending is the only way forward. A dead new owner can then be skipped.
+  // Without a live majority the change must be suspended. With one, it can complete by skipping a dead new owner.
   return hasLiveMajority(core, next) && (lacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
 }
 

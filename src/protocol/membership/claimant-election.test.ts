@@ -39,7 +39,7 @@ function answersTo(claims: readonly Asked[]): boolean[] {
 }
 
 describe('rule 33: no term is won twice', () => {
-  it('repeats its promise when the candidate retries', () => {
+  it('a voter repeats its promise when the same candidate retries', () => {
     expect(
       answersTo([
         { term: 1, incarnation: 1 },
@@ -48,7 +48,7 @@ describe('rule 33: no term is won twice', () => {
     ).toEqual([true, true]);
   });
 
-  it('ignores a duplicate claim until the promise is durable', () => {
+  it('a voter ignores a duplicate claim until its promise is durable', () => {
     const node = startedNode();
     const outputs = [1, 2].flatMap((ms) => {
       const message = { kind: 'ClaimRing' as const, term: 1, incarnation: 1 };
@@ -57,7 +57,7 @@ describe('rule 33: no term is won twice', () => {
     expect(outputs.map(({ kind }) => kind)).toEqual(['Write']);
   });
 
-  it('denies a node that lost its disk its previous term, in which it may have written epochs', () => {
+  it('a wiped candidate is denied its previous term, in which it may have written epochs', () => {
     expect(
       answersTo([
         { term: 1, incarnation: 1 },
@@ -67,7 +67,7 @@ describe('rule 33: no term is won twice', () => {
     ).toEqual([true, false, true]);
   });
 
-  it('lets a non-voter adopt a ring from a lower term than the one it claims (swarm seed 148)', () => {
+  it('a non-voter that is running for claimant still adopts a ring from a lower term (swarm seed 148)', () => {
     const node = freshNode('n3', { incarnation: 2 }); // restarted with an empty disk
     const stored = (outputs: readonly Output[], now: LabTime): Output[] =>
       outputs.flatMap((output) =>
@@ -94,7 +94,7 @@ describe('rule 33: no term is won twice', () => {
       const ticked = node.step({ kind: 'Timer', timer: { kind: 'GossipTick' } }, labTime(1000 * ms), ms);
       return kinds(stored(ticked, labTime(1000 * ms))).includes('ClaimantSought');
     };
-    expect([1000, 2000, 3000, 4000, 5000].some(startsElectionAt)).toBe(true); // the node now claims term 2
+    expect([1000, 2000, 3000, 4000, 5000].some(startsElectionAt)).toBe(true); // the node now runs in term 2
     const ring = { ...initialConfiguration(settingsFrom({})), term: 1, epoch: 1, claimant: nodeId('n2') };
     const followed = node.step(
       { kind: 'Message', from: nodeId('n2'), message: { kind: 'AdoptRing', ring } },

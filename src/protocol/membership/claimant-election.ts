@@ -36,7 +36,7 @@ export function tickElection(core: Core): void {
   else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
 }
 
-// Competing candidates wait for a random time. It has to grow beyond a round trip, or they outbid each other forever.
+// Competing candidates wait for a random time, which must grow beyond a round trip or they outbid each other forever.
 function backoffIntervals({ ringState: { claimCount } }: Core): number {
   if (claimCount > 1) probe('election-backed-off');
   return Math.min(2 ** Math.max(1, claimCount), MAX_BACKOFF_INTERVALS);
@@ -46,7 +46,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringState } = core;
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
-  if (!voting) return true; // a non-voter runs immediately, before a majority also lose their votes
+  if (!voting) return true; // a non-voter runs at once, before further disk losses leave too few voters
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
@@ -60,7 +60,7 @@ function shouldBeCandidate(core: Core): boolean {
   return [...ring.nodes, ...otherMembers(core)].find((node) => canLead(core, node)) === self;
 }
 
-// True if a promise keeps this node from adopting a newer ring, and its candidate is down or removed from that ring.
+// True if this node cannot adopt a newer ring because of its promise to a candidate that is down or not in that ring.
 // The node cannot defer to the first live member, because the two rings may disagree on which member that is.
 function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo } = core.ringState;
@@ -166,7 +166,7 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   }
   if (!granted) {
     if (term < claim.term) return;
-    // Nearby voters reject the old configuration as soon as they have promised this claim, before distant ones respond.
+    // A voter that has promised this claim rejects the old configuration. That is not a lost election, so keep waiting.
     if (promise.rejectsRing === true) {
       probe('election-outlasted-rejection');
       return;
@@ -182,7 +182,8 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
 }
 
 // Discards promises from outdated incarnations, which may have been lost with a disk. A node that lost its disk cannot
-// vote or write epochs until a majority knows its new incarnation, so any majority of promises reveals it.
+// vote or write epochs until a majority knows its new incarnation, so every majority of promises reports that
+// incarnation.
 function dropStalePromises({ ringState }: Core, { promises }: Claim): void {
   const known = [ringState.incarnations, ...[...promises.values()].map(({ incarnations }) => incarnations)];
   for (const [node, { incarnation }] of promises) {
@@ -222,7 +223,7 @@ function hasMajority(core: Core, nodes: readonly NodeId[], promises: Claim['prom
   return voters.length === 0 || votes.length > voters.length / 2;
 }
 
-// Abandons the election because this node was removed from the ring. Its promise to itself can be withdrawn safely.
+// Abandons the election because this node was removed from the ring. It can safely withdraw the vote it gave itself.
 function abandonElection(core: Core, newest: RingConfiguration): void {
   const { ringState } = core;
   ringState.claim = undefined;

@@ -50,10 +50,7 @@ import { pendingProposals } from './ring-state';
 /** The maximum number of members to which the configuration is resent per gossip interval. */
 const MAX_RESENDS_PER_ROUND = 64;
 
-/**
- * Limits the map of changes that are being rejected. When it is full it is cleared, and the rejections are verified
- * again.
- */
+/** Limits the map of changes awaiting rejection. A full map is cleared, and each change is then verified again. */
 const MAX_PENDING_REJECTIONS = 64;
 
 export const isClaimant = ({ self, ringState: { configuration, promised, voting } }: Core): boolean =>
@@ -107,7 +104,7 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
   return queue.length === now.queue.length && !isUnsure ? undefined : { ...now, epoch, queue };
 }
 
-// A change that leaves no live majority is never committed. Suspending it needs only a majority of the current members.
+// A change that leaves no live majority can never commit, so it is suspended. That needs only the current majority.
 function withoutStalledChange(core: Core): RingConfiguration | undefined {
   if (!lacksMajority(core)) return undefined;
   const { configuration: now } = core.ringState;
@@ -137,9 +134,9 @@ export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 
   if (!isAmended(ringState.configuration, amendment)) ringState.amendment = amendment;
 }
 
-// Adds valid proposals to the queue. An invalid one is rejected only after `mayReject` confirms it; until then
-// `isUnsure` forces a no-op epoch. A change waits if it needs another that may be pending on some other node, as a
-// removal that would leave fewer than N nodes does.
+// Adds valid proposals to the queue. An invalid one is rejected only when `mayReject` allows it; until then `isUnsure`
+// forces a no-op epoch. A change waits if it depends on one that may still be pending on another node. For example, a
+// removal that would leave fewer than N nodes waits for a join.
 function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]; readonly isUnsure: boolean } {
   const { settings, ringState } = core;
   const { configuration: now } = ringState;
@@ -163,8 +160,8 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
   return { queue, isUnsure };
 }
 
-// A claimant may have been replaced without knowing it. It can be sure that its view is current only after committing
-// an epoch that it wrote after receiving the proposal.
+// A claimant may have been replaced without knowing it. It therefore rejects a proposal only after committing an epoch
+// written after that proposal arrived, which proves that its view is current.
 function mayReject({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
   const name = JSON.stringify(change);
   const since = pendingRejections.get(name);
@@ -207,7 +204,7 @@ function traceMoves(core: Core, change: RingChange): void {
 export function resendRing(core: Core): void {
   const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
-  // A non-member receives no gossip, so its membership view is stale.
+  // A non-member receives no gossip, so it cannot trust its own view of which nodes are down.
   const mayBeReachable = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
   const late = otherMembers(core).filter((node) => isUnacknowledged(core, node) && mayBeReachable(node));
   for (const node of late.slice(0, MAX_RESENDS_PER_ROUND)) send(core, node, { kind: 'AdoptRing', ring });
@@ -255,7 +252,7 @@ function reasonForWaiting(core: Core): Reason | undefined {
   return missing.length === 0 ? undefined : reasonFor('awaiting-transfer', missing);
 }
 
-// A joining node knows only its seed, until it falls back to other contacts (proposal-delivery.ts).
+// Reports a silent seed, the only node that a joining node knows until it tries other contacts (proposal-delivery.ts).
 function unresponsiveSeedReason({ self, now, lastHeardAt, ringState, settings }: Core): Reason | undefined {
   const { seed, configuration, isMember: isIn } = ringState;
   if (seed === undefined || isIn || !isInitialRing(configuration)) return undefined;

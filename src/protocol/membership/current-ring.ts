@@ -61,7 +61,7 @@ const knownElectorates = new WeakMap<RingConfiguration, readonly (readonly NodeI
 
 /**
  * Returns the member lists that each need a majority to commit the configuration: two during a change, else one.
- * REQUIRES: a configuration is always passed with the same `settings`.
+ * REQUIRES: each configuration is always passed with the same `settings`.
  */
 export function electorates(settings: Settings, ring: RingConfiguration): readonly (readonly NodeId[])[] {
   const known = knownElectorates.get(ring);
@@ -81,7 +81,10 @@ export const abandonedTerm = ({ ringState }: Core): number =>
 export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
   nodes.filter(supports).length > nodes.length / 2 || nodes.every((node) => supports(node) || isAbandoned(core, node));
 
-/** True if the configuration is durable on a quorum, so that no other of the same or a lower term can replace it. */
+/**
+ * True if the configuration is durable on a quorum, so that no configuration of the same or a lower term can replace
+ * it.
+ */
 export function isRingCommitted(core: Core): boolean {
   const { configuration, followers, durable } = core.ringState;
   if (isInitialRing(configuration)) return true;
@@ -95,7 +98,7 @@ export function isRingCommitted(core: Core): boolean {
 export const isOutdated = ({ ringState }: Core, ring: RequestRing | undefined): boolean =>
   ring !== undefined && supersedesRequestRing(ringState.configuration, ring);
 
-/** Like `isOutdated`, but also rejects rings that this node may have rejected before it lost data. */
+/** Like `isOutdated`, but also true for a ring older than one this node may have known before losing data. */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
   if (isOutdated(core, ring)) return true;
   if (ring === undefined || !isBehind(ring, core.ringState.fence)) return false;

@@ -4,7 +4,7 @@ import type { Core } from '../core';
 import type { Gossip, GossipRow } from './gossip-messages';
 import type { MembershipRow } from './membership-row';
 
-/** Picks `fanout` random members that are not marked down, and one that is. */
+/** Picks `fanout` random members that are not marked down, plus one member that is marked down. */
 export function selectGossipTargets(core: Core): readonly NodeId[] {
   const { members, random, settings } = core;
   if (members.isLarge) return selectLargeClusterTargets(core);
@@ -14,16 +14,14 @@ export function selectGossipTargets(core: Core): readonly NodeId[] {
   return [...random.sample(reachable, settings.fanout), ...random.sample(down, 1)].map(({ node }) => node);
 }
 
-// Always includes this node's watchers. Adds `fanout` random partners while there are recent updates, else one.
+// Picks the nodes that watch this one, plus `fanout` random partners if there are recent updates, else one partner.
 function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, settings }: Core): readonly NodeId[] {
   const others = members.gossipPartners(random, gossipUpdates.hasRecent(now) ? settings.fanout : 1);
   const down = members.watchedRows(now).filter(({ status }) => status === 'down');
   return [...new Set([...members.watchersOf(self), ...others, ...random.sample(down, 1).map(({ node }) => node)])];
 }
 
-/**
- * Builds a gossip message with all rows (small cluster) or the status updates (large cluster). Always includes `about`.
- */
+/** Builds a gossip message: all rows (small cluster) or status updates (large cluster), and always the row `about`. */
 export function buildGossip(core: Core, about?: MembershipRow): Gossip {
   const { self, incarnation, heartbeat, members, ringState } = core;
   const table: GossipRow[] = [{ node: self, incarnation, heartbeat, down: false }];

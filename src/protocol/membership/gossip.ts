@@ -45,7 +45,7 @@ export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): voi
   }
   if (rose.length > 0) trace(core, { kind: 'MembershipMerged', from, rose });
   for (const node of recovered) deliverHintsTo(core, node);
-  // If the sender is marked down, notify it so that it can refute that.
+  // If the sender is marked down, notify it so that it can refute the status.
   const sender = core.members.get(from);
   if (sender?.status !== 'down') return;
   probe('gossip-while-marked-down');
@@ -59,8 +59,8 @@ function rowToUpdate({ members, now }: Core, { node, down }: GossipRow, from: No
 }
 
 /**
- * Records a peer's incarnation in a large cluster, where its heartbeats may not reach this node. A new incarnation may
- * have lost what the old one acknowledged.
+ * Records a peer's incarnation in a large cluster, where its heartbeats may not reach this node. This matters because a
+ * restarted peer may have lost data that it acknowledged earlier.
  */
 export function recordIncarnation(core: Core, node: NodeId, incarnation: number): void {
   const row = core.members.isLarge ? core.members.getOrCreate(node, core.now) : undefined;
@@ -101,7 +101,7 @@ export function setStatus(core: Core, row: MembershipRow, status: MembershipRow[
   row.confirmers.clear();
 }
 
-// Accepts a gossiped down status, unless this node has seen a newer heartbeat than the one it was based on.
+// Accepts a gossiped down status, unless this node has seen a newer heartbeat than the status refers to.
 function applyDownStatus(core: Core, row: MembershipRow, theirs: GossipRow, from: NodeId): void {
   if (row.status === 'down' ? theirs.incarnation <= row.incarnation : isNewer(row, theirs)) {
     if (row.status !== 'down') probe('stale-down-verdict');

@@ -4,7 +4,7 @@ import type { Core } from '../core';
 
 export const isHealthy = (core: Core, node: NodeId): boolean => node === core.self || core.members.isUp(node);
 
-/** An abandoned node needs no confirmation, because the last live node has no peer that could give one. */
+/** An abandoned node counts as down without confirmation, because the last live node has no peer to confirm it. */
 export const isDown = (core: Core, node: NodeId): boolean =>
   core.members.get(node)?.status === 'down' || (isAbandoned(core, node) && !isHealthy(core, node));
 

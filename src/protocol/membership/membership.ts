@@ -7,14 +7,14 @@ export interface Membership {
   /** The members in ring order, followed by joining nodes. */
   readonly nodes: readonly NodeId[];
   /**
-   * The members sorted by name hash; `places` has their indexes. In a large cluster each is watched by its successors
-   * (rule 22).
+   * The members sorted by name hash; `places` has their indexes. In a large cluster, a member's successors on this
+   * circle monitor its heartbeats (rule 22).
    */
   readonly circle: readonly NodeId[];
   readonly places: ReadonlyMap<NodeId, number>;
   /**
-   * The offsets on the circle of a node's gossip partners in a large cluster. There are few, to limit the links in use,
-   * and all nodes use the same ones, so that each has equally many senders.
+   * The offsets on the circle from a node to its gossip partners in a large cluster. Using few offsets limits the links
+   * in use. All nodes use the same offsets, so every node hears from equally many others.
    */
   readonly strides: readonly number[];
 }

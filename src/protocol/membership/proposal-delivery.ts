@@ -1,6 +1,6 @@
 // Gets proposed ring changes to the claimant, even if the node that first received them never returns (rule 32). A
 // joining node falls back from its contact to the other members. For removals, every member is told what the user
-// requested, and one of them proposes it if it does not appear in the ring.
+// requested, and one member proposes the removal if it does not appear in the ring.
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -19,10 +19,10 @@ import { hasQuorum, isMember } from './current-ring';
 import { canLead, isDown, isHealthy } from './health';
 import { pendingProposals, type RingRequest } from './ring-state';
 
-/** How many `suspectAfterMs` periods to wait before falling back. They leave time to elect a new claimant. */
+/** How many `suspectAfterMs` periods to wait before trying other nodes: long enough to elect a new claimant. */
 const FALLBACK_AFTER_PERIODS = 3;
 const CONTACTS_PER_ROUND = 3;
-/** Only the first members act as backups, which keeps the cost in a large cluster linear. */
+/** Only this many members re-propose a lost change, which keeps the cost in a large cluster linear. */
 const MAX_BACKUPS = 64;
 
 const fallbackAfterMs = ({ settings }: Core): number => FALLBACK_AFTER_PERIODS * settings.suspectAfterMs;
@@ -51,7 +51,7 @@ function likelySuccessor(core: Core): NodeId | undefined {
     : undefined;
 }
 
-// Repeats the join even if this node's configuration has queued it, because that configuration may never be committed.
+// Resends the join even if this node's configuration has queued it, because that configuration may never be committed.
 function tryOtherContacts(core: Core): void {
   const { self, ringState } = core;
   if (isMember(core) || core.now - core.lastHeardAt < usFromMs(fallbackAfterMs(core))) return;
@@ -62,7 +62,7 @@ function tryOtherContacts(core: Core): void {
     send(core, node, { kind: 'ProposeRingChange', change });
 }
 
-/** Asks the future members for the ring if all nodes that this one knows are leaving, since they may be gone already. */
+/** Asks the future members for the ring if every node that this node knows is leaving and may already be gone. */
 export function requestRingIfOutdated(core: Core): void {
   const { self, members, ringState, settings } = core;
   const { finalMembers } = ringState;
@@ -106,7 +106,8 @@ export function tickRingRequests(core: Core): void {
   }
 }
 
-// Returns the healthy members that stay in the ring, or none if this node is not a backup or cannot reach a quorum.
+// Returns the healthy, staying members that may re-propose a change; none if this node is not a backup or has no
+// quorum.
 function backupReceiversFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];

@@ -40,7 +40,7 @@ const proposedTo = (outputs: readonly Output[]): string[] =>
     output.kind === 'Send' && output.message.kind === 'ProposeRingChange' ? [output.to] : [],
   );
 
-it('rule 32: proposes a change again if the ring that included it is superseded by one that does not', () => {
+it('rule 32: proposes a change again if a newer ring omits it after an earlier ring included it', () => {
   const step = joiningNode();
   const adopt = (from: string, configuration: RingConfiguration): void => {
     step({ kind: 'Message', from: nodeId(from), message: { kind: 'AdoptRing', ring: configuration } });

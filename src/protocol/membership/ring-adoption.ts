@@ -33,8 +33,8 @@ export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: Node
 
 /**
  * Persists a configuration created by this node, then adopts and broadcasts it. Persisting first ensures that a crash
- * cannot lead to two different configurations with one version. If it is adopted, `beforeBroadcast` and
- * `afterBroadcast` are called.
+ * cannot lead to two different configurations with one version. `beforeBroadcast` and `afterBroadcast` run only if the
+ * configuration is adopted.
  */
 export function writeRing(
   core: Core,
@@ -117,7 +117,7 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
   }
   if (isNewerRing(ring, configuration) && voting && ring.term < promised) {
     core.ringState.rejectedRing = ring;
-    // The candidate for the promised term may never win, so notify the claimant that it needs a higher term.
+    // The candidate that this node promised to follow may never win, so tell the claimant to win a higher term.
     if (ring.claimant !== core.self) {
       const { incarnations } = core.ringState;
       const rejection = {

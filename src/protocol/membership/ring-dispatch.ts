@@ -151,9 +151,7 @@ function requestRingFromContact(core: Core): void {
   if (contact !== undefined) send(core, contact, { kind: 'AskRing' });
 }
 
-/**
- * Drops data sent by a removed node that has expired, and notifies that node. Returns true if the message was dropped.
- */
+/** If the sender is a removed node marked as expired, drops its data and notifies it. Returns true if dropped. */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
   const { configuration: ring } = core.ringState;
   if (!isExpired(ring, from) || ELECTION_MESSAGES.has(kind)) return false;

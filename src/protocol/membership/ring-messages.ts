@@ -57,8 +57,8 @@ export interface ClaimRing {
   readonly kind: 'ClaimRing';
   readonly term: number;
   /**
-   * The sender's incarnation when the election began. A promise is valid for one incarnation, because a later one may
-   * have lost its state.
+   * The sender's incarnation when the election began. A promise applies only to that incarnation, because the sender
+   * may lose its state in a restart.
    */
   readonly incarnation: number;
 }
@@ -72,14 +72,13 @@ export interface PromiseRing {
   readonly term: number;
   /** True if the promise was made to the receiver. */
   readonly granted: boolean;
-  /** True if this rejects the receiver's configuration and is not a response to its claim. */
+  /** True if this message rejects a configuration that the receiver sent, instead of answering its election request. */
   readonly rejectsRing?: boolean;
   /** True if the sender has lost its disk. Its promise then counts only in a unanimous election. */
   readonly voteless?: boolean;
-  /** The sender's incarnation. A later one may have lost the promise with its disk. */
+  /** The sender's incarnation. If the sender restarts, it may have lost this promise with its disk. */
   readonly incarnation: number;
-  /** The incarnations in which other nodes requested promises from the sender. */
+  /** For each node that has requested a promise from the sender, that node's incarnation at the time. */
   readonly incarnations: Incarnations;
-  /** The sender's current configuration. */
   readonly ring: RingConfiguration;
 }

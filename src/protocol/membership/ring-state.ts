@@ -38,7 +38,7 @@ export interface NodeRingState {
   configuration: RingConfiguration;
   /** The ring version that is persisted on disk. */
   durable: RingVersion;
-  /** Claimant: the next epoch while it is being persisted. No node uses it before then, not even this one. */
+  /** Claimant: the next epoch while it is being persisted. No node, including this one, uses it until it is durable. */
   writing: RingConfiguration | undefined;
   /** The number of pending writes of this state. */
   saves: number;
@@ -71,11 +71,11 @@ export interface NodeRingState {
   /** The nodes that a joining node tries if its seed does not respond. */
   readonly otherContacts: readonly NodeId[];
   /**
-   * `cp`, after data loss: the newest ring when this node started. It may have forgotten that ring, so it must reject
-   * coordinators with older ones.
+   * `cp`, after data loss: the cluster's newest ring when this node started. The node may have known that ring before
+   * the loss, so it must reject coordinators with older ones.
    */
   readonly fence: RingOutline | undefined;
-  /** Incomplete changes that the user has requested, with the time for which each has been missing from the ring. */
+  /** Incomplete changes that the user has requested, each with how long it has been missing from the ring. */
   requests: readonly (RingRequest & { missingMs: number })[];
   /** The members once all requested changes are complete. */
   finalMembers: readonly NodeId[];
@@ -90,9 +90,7 @@ export interface NodeRingState {
   isNew: boolean;
   /** The voters that have acknowledged the configuration to this node. */
   readonly followers: Set<NodeId>;
-  /**
-   * Nodes that acknowledged as non-voters (lost or full disk). They need no resend and do not count towards a majority.
-   */
+  /** Nodes that acknowledged as non-voters (lost or full disk). They get no resend and count towards no majority. */
   readonly voteless: Set<NodeId>;
   /** Claimant: the new owners that have received their ranges, with the incarnation that reported it. */
   readonly received: Map<NodeId, number>;
@@ -113,14 +111,14 @@ export interface RingRequest {
   readonly change: RingChange;
   /** The leaving node, if the user has abandoned it, accepting the loss of its data and its vote. */
   readonly abandons?: NodeId | undefined;
-  /** With `abandons`: the highest term that any node has used, which the remaining members may not have seen. */
+  /** Set with `abandons`: the highest term that any node has used, which the remaining members may not have seen. */
   readonly highestTerm?: number;
 }
 
 /** Limits a node's pending proposals. Beyond it, user requests are rejected and peers have to retry. */
 export const MAX_PROPOSALS = 32;
 
-/** The JSON of the record m/ring, whose field names cannot change. */
+/** The JSON stored in the record m/ring. Existing disks depend on these field names, so do not rename them. */
 interface StoredRingState {
   readonly configuration: RingConfiguration;
   readonly promised: number;
@@ -143,7 +141,7 @@ export interface RingBootSpec {
   readonly joining: JoinSpec | undefined;
   /** For an added node: the other nodes through which it may join. */
   readonly otherContacts?: readonly NodeId[];
-  /** For a removed node: a member to ask for the current ring, in case all members known to it have left. */
+  /** For a removed node: a member to ask for the current ring, in case all the members that it knows have left. */
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
   readonly ringRequests?: readonly RingRequest[];

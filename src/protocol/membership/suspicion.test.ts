@@ -88,7 +88,7 @@ const nodeWithSuspicion = (): TestNode => {
 };
 
 describe('rule 23: suspicion and confirmation', () => {
-  it('marks a silent node down after two confirmations and gossips it', () => {
+  it('marks a silent node down after two confirmations and gossips that status', () => {
     const seen = nodeWithSuspicion();
     expect(seen.events('NodeSuspected').map(({ of }) => of)).toEqual(['n5']);
     seen.receive(7, 'n2', confirm(10));
@@ -124,7 +124,7 @@ describe('rule 23: suspicion and confirmation', () => {
     for (const atS of [8, 9, 10, 11, 12, 13, 14]) seen.othersLive(atS);
     seen.ticks(14);
     expect(seen.events('NodeSuspected')).toHaveLength(2);
-    // Delayed responses to the request at 7 s, when the latest heartbeat was 10.
+    // Delayed responses to the confirmation request sent at 7 s, when n5's latest heartbeat was 10.
     seen.receive(14, 'n2', confirm(10)).receive(14, 'n3', confirm(10));
     expect(seen.events('NodeDeclaredDown')).toEqual([]);
     seen.receive(14, 'n2', confirm(11)).receive(14, 'n3', confirm(11));
@@ -156,7 +156,7 @@ describe('rule 24: refutation', () => {
 });
 
 describe('rules 23 and 24: a down status for a later incarnation of a node already marked down', () => {
-  it('replaces the earlier status, and only a still higher incarnation clears it', () => {
+  it('replaces the earlier status, and is cleared only by an even higher incarnation', () => {
     const verdict = (incarnation: number) => ({ ...row('n5', 3, incarnation), down: true });
     const seen = new TestNode()
       .receive(1, 'n2', gossipOf([verdict(1)]))

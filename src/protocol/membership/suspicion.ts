@@ -9,7 +9,7 @@ import { applyHeartbeat, gossip, refuteSuspicion, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
-/** After this many `suspectAfterMs` periods of one suspicion, stale and repeated confirmations count too. */
+/** Once a suspicion has lasted this many `suspectAfterMs` periods, stale and repeated confirmations count too. */
 const LONG_SUSPICION_PERIODS = 3;
 
 /** Called for every incoming message, which proves that this node is not isolated. */
@@ -100,9 +100,9 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     return;
   }
   const isLong = core.now - row.statusSince >= LONG_SUSPICION_PERIODS * usFromMs(core.settings.suspectAfterMs);
-  // The request carried this node's latest heartbeat, so a response with an older one belongs to an earlier suspicion,
-  // or comes from a node that marked the suspect down earlier and has ignored its heartbeats since. The latter must
-  // count eventually, or a dead node would stay suspected forever.
+  // The request carried the suspect's latest heartbeat known here. A response with an older heartbeat belongs to an
+  // earlier suspicion, or comes from a node that marked the suspect down and has ignored its heartbeats since. The
+  // latter must count eventually, or a dead node would stay suspected forever.
   if (isNewer(row, response)) {
     if (!isLong) return;
     probe('stale-confirmation-counted');
@@ -110,7 +110,7 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
   const needed = Math.max(1, Math.min(core.settings.confirmations, witnessesFor(core, row.node).length));
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
-    // Since the first confirmation, another witness may have failed, or this node's isolation may have ended.
+    // A repeat can now suffice: another witness may have failed since, or this node's isolation may have ended.
     const isEnoughNow = isLong && row.confirmers.size >= needed && hasReliableView(core);
     if (!isEnoughNow) return;
   }

@@ -19,9 +19,7 @@ export const isAmnesiac = (core: Core): boolean => core.rebuilding !== undefined
 export const isUnfilled = ({ settings, ringState }: Core, node: NodeId): boolean =>
   ringState.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
 
-/**
- * True if this node's ranges in the current ring are not rebuilt yet, so that it is not a complete source for others.
- */
+/** True if this node has not yet rebuilt its ranges in the current ring, so others cannot rely on it as a source. */
 export const hasIncompleteRanges = (core: Core): boolean =>
   core.rebuilding?.hasOwned === false || isUnfilled(core, core.self);
 

@@ -84,7 +84,7 @@ const ownRanges = ({ ring, settings, self }: Core): readonly KeyRange[] => range
 const cycleLength = (ranges: readonly KeyRange[]): number =>
   ranges.length * ((ranges[0]?.homeReplicas.length ?? 1) - 1);
 
-/** Visits every range once before repeating any with another peer, so that a wiped node recovers in the first pass. */
+/** Orders pairs so that each range is visited once before any repeats. A wiped node thus recovers in the first pass. */
 function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
   const range = ranges[place % ranges.length] as KeyRange;
   const distance = 1 + Math.floor(place / ranges.length);

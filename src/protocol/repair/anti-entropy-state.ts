@@ -27,7 +27,7 @@ export interface Round extends RangePeerPair {
   attempts: number;
   /** The Merkle tree nodes being compared. */
   nodes: readonly MerkleNode[];
-  /** Differing buckets that remain to be listed. The first has been listed up to the key `after`. */
+  /** Differing buckets whose keys remain to be listed. The first bucket has been listed up to the key `after`. */
   buckets: readonly number[];
   after: string;
   /** The key after which the next listing starts; undefined at the end of the bucket. */

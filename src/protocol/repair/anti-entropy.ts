@@ -28,7 +28,7 @@ const MAX_KEYS_PER_EXCHANGE = 32;
 /** How often a request is sent before the round is abandoned. */
 const MAX_ATTEMPTS = 3;
 
-/** Begins a round with the next pair of the cycle whose peer is healthy; without one, waits for the next tick. */
+/** Begins a round with the next (range, peer) pair whose peer is healthy. If there is none, waits for the next tick. */
 export function onAntiEntropyTick(core: Core, number: number): void {
   const { merkleIndex, antiEntropy } = core;
   if (merkleIndex === undefined || number !== antiEntropy.tick || antiEntropy.round !== undefined) return;

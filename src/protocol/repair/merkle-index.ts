@@ -14,11 +14,11 @@ interface RangeTree {
 }
 
 interface Entry {
-  /** Updated in place on each write, and shared with the key's tree. */
+  /** The key's digest. Updated in place on each write, and shared with the key's tree. */
   readonly digest: Uint8Array;
   /** The encoded size of the key and its versions. */
   sizeBytes: number;
-  /** The key's tree and bucket, once trees exist. Cached because finding them costs as much as the digest. */
+  /** The key's tree and bucket, once trees exist. Cached because finding them costs as much as computing the digest. */
   place: { readonly rangeTree: RangeTree; readonly bucket: number } | undefined;
 }
 

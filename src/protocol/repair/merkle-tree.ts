@@ -41,7 +41,6 @@ export const sameHash = (a: Hash, b: Hash): boolean =>
 export const hashText = (hash: Hash): string => (hash === undefined ? '' : hexOf(hash.subarray(0, 8)));
 
 interface Bucket {
-  /** The digest of each key. */
   readonly digests: Map<string, Uint8Array>;
   /** The XOR of the keys' digests. */
   readonly sum: Uint8Array;
@@ -82,7 +81,7 @@ export class MerkleTree {
     if (known === undefined) {
       at.digests.set(key, digest);
       this.#keys++;
-    } else known.set(digest); // retaining a new array would cost as much as hashing
+    } else known.set(digest); // copy, because keeping each new array would cost as much as hashing
     this.#invalidate(bucket);
   }
 

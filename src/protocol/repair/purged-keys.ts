@@ -40,7 +40,7 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
   return preventsResurrection(core.settings) ? writes : [];
 }
 
-/** Returns the index of the first change whose leaving node may still return with the deleted value, or -1. */
+/** Returns the index of the first ring change whose removed node may still return with the deleted value, or -1. */
 function firstRemovalBefore({ settings, ringState }: Core, purge: PurgedKey): number {
   const { changes, expired = 0 } = ringState.configuration;
   if (!preventsResurrection(settings)) return -1;
@@ -54,10 +54,7 @@ export function expiryNeededToPurge(core: Core): number | undefined {
   return oldest !== undefined && firstRemovalBefore(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
-/**
- * Returns the purge records that new owners must inherit, because the current change removes the last owner that has
- * them.
- */
+/** Returns the purge records that new owners must inherit, because the current change removes their last holder. */
 export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
   const { settings, ringState, nextRing } = core;
   const { changes } = ringState.configuration;
@@ -90,7 +87,7 @@ export function recoverPurged(
   return new Map(found.map(({ key, atMs, tombstone }) => [key, { tombstone, at: labTime(atMs * 1000), changes }]));
 }
 
-/** Emits KeyResurrected, once, if the set has values that a purged tombstone had deleted. */
+/** Emits KeyResurrected, once, if the version set has values that a purged tombstone had deleted. */
 export function traceResurrection(core: Core, key: string, { siblings }: VersionSet): void {
   const purged = core.purgedKeys.get(key);
   if (purged === undefined) return;
@@ -114,8 +111,8 @@ export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): Ve
   preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined;
 
 /**
- * Removes the versions that a purged tombstone had deleted, and merges in its clock. If none remain, restores the
- * tombstone, unless `existing` holds other versions of the key, which have replaced it.
+ * Removes the versions that a purged tombstone had deleted, and merges in its clock. If no version remains, restores
+ * the tombstone, unless `existing` holds other versions of the key that have replaced the tombstone.
  */
 export function withoutDeletedSiblings(
   core: Core,
@@ -131,7 +128,7 @@ export function withoutDeletedSiblings(
   return { ...set, clock: mergeClocks(set.clock, tombstone.clock), siblings };
 }
 
-// Decides by merging, because a truncated clock covers less than the tombstone replaced (rule 14). Under
+// Tests by merging, because a tombstone's truncated clock may not cover every version that it replaced (rule 14). Under
 // last-write-wins, clock skew can give a later write an earlier timestamp, so a version that the tombstone does not
 // cover is kept.
 function isDeletedBy({ versioning, settings }: Core, tombstone: VersionSet, sibling: Sibling): boolean {

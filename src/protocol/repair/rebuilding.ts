@@ -1,9 +1,10 @@
 // Rebuilds a `cp` node that has lost data (amnesia.ts) from the other home replicas.
 //
 // A completed write is on at least Q = min(R, W) nodes, so any N − Q + 1 other intact replicas together have every
-// version that this node acknowledged. So do all other replicas together, intact or not, if at most Q − 1 nodes lose
-// their disks. The rebuild first waits until every request that may have counted a lost acknowledgement has ended.
-// (Viewstamped Replication Revisited, 2012, section 4.3, recovers a replica from a majority for the same reason.)
+// version that this node acknowledged. All other replicas together, intact or not, also have them if at most Q − 1
+// nodes lose their disks. The rebuild first waits until every request that may have counted a lost acknowledgement has
+// ended. (Viewstamped Replication Revisited, 2012, section 4.3, recovers a replica from a majority for the same
+// reason.)
 
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
@@ -104,7 +105,7 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
   });
 }
 
-// A node that may not know the current ring cannot tell which ranges it has lost.
+// True if this node may have an outdated ring, and so cannot tell which ranges it has lost.
 function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
   if (isBehind(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
@@ -130,7 +131,7 @@ function hasEnoughSources(
   return ended.length === others.length || intact.length >= n - Math.min(r, w) + 1;
 }
 
-/** The stateless source side: sends one batch, if the requester has the same members. */
+/** The stateless source side of a rebuild: sends one batch, if the requester's ring has the same members. */
 export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, changes, after }: StreamCopies): void {
   const hasSameRing = (): boolean => changes === core.ringState.configuration.changes.length;
   if (!hasSameRing()) {

@@ -30,9 +30,8 @@ export type RepairEvent =
       readonly peer: NodeId;
       readonly range: string;
       readonly buckets: readonly number[];
-      /** Keys that were listed with their digests, by both sides together. */
+      /** The number of keys that the two sides together listed with their digests. */
       readonly keys: number;
-      /** The listed keys that differ. */
       readonly differing: readonly DifferingKey[];
     }
   | {

@@ -81,7 +81,7 @@ export interface ReplicaEntry {
   readonly set: VersionSet | undefined;
 }
 
-/** The responder's durable versions of the keys that still differ from what it received. */
+/** The responder's durable versions of each key for which they differ from the versions that the initiator sent. */
 export interface ReturnCopies extends RoundStep {
   readonly kind: 'ReturnCopies';
   readonly entries: readonly ReplicaEntry[];
@@ -97,7 +97,7 @@ export interface StreamCopies {
   /** The ID of the rebuild. Responses to an earlier rebuild are ignored. */
   readonly rebuilding: string;
   readonly ring: RingVersion;
-  /** The number of completed ring changes. Equal numbers mean equal membership. */
+  /** The number of completed ring changes. Two nodes with the same number have the same membership. */
   readonly changes: number;
   readonly after: string;
 }
@@ -134,7 +134,7 @@ export interface AnswerTombstone {
   readonly key: string;
   readonly number: number;
   /**
-   * From a home replica: it has held exactly this tombstone for long enough. From another node: it has no data for the
+   * For a home replica: true if it has held exactly this tombstone long enough. For other nodes: true if they lack the
    * key.
    */
   readonly ready: boolean;

@@ -2,7 +2,6 @@
 import type { NodeId } from '../../base/ids';
 import type { VersionSet } from '../versions/version-set';
 
-/** One purge in progress. */
 export interface Purge {
   readonly key: string;
   readonly number: number;

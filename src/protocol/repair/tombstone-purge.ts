@@ -56,7 +56,7 @@ export function purgeTombstones(core: Core): void {
   }
 }
 
-// A new owner may have streamed the value and missed the delete, so a tombstone that is moving stays until its handoff.
+// A tombstone that is moving to a new owner stays until its handoff, because that owner may have missed the delete.
 function purgeUnconfirmed(core: Core, key: string): void {
   if (mustHandOff(core, key)) {
     probe('purge-awaits-handoff');
@@ -163,8 +163,8 @@ export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layo
 const holdsHintFor = ({ hints }: Core, key: string): boolean => hints.ownersOf(key).length > 0;
 
 /**
- * Returns a fingerprint of the key's range and the membership. The number of completed changes identifies the
- * membership. It includes `expired`, so that a node evicts an entry only when all members ignore the expired nodes.
+ * Returns a fingerprint of the key's range and the membership, which the number of completed changes identifies. It
+ * includes `expired`, so that a purge record is evicted only when all members ignore the expired nodes.
  */
 function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string {
   const { changes, expired = 0 } = ringState.configuration;

@@ -20,15 +20,12 @@ import { beginRebuilding, mustRebuild } from './amnesia';
 /** Limits the set of reported damage. When it is full it is cleared, so damage may be reported again. */
 const MAX_KNOWN_DAMAGE = 256;
 
-/**
- * Limits the set of unreadable keys; the oldest are evicted. They are tracked because a cache may still serve them for
- * a while.
- */
+/** Limits the set of unreadable keys (oldest evicted first). The set exists because a cache may still serve them. */
 const MAX_UNREADABLE_KEYS = 4096;
 
 /**
  * Reports an unreadable record and takes a new actor ID. REQUIRES: except in `cp` mode, the caller then rewrites the
- * record, so that the ID changes only once.
+ * record, so that the same damage does not change the ID again.
  */
 export function discardUnreadable(
   lock: LockedKey,
@@ -89,7 +86,7 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
 }
 
 // In `cp` mode, each newly found damaged block triggers one full rebuild, because it may have held acknowledged writes.
-// The rebuilt records then shadow it. Returns the record to write.
+// The rebuilt records then take precedence over that block. Returns the record to write.
 function recordDataLoss(core: Core, damage: readonly Reason[]): readonly WriteEntry[] {
   const { knownDamage, settings } = core;
   const found = damage.map(hashedText).filter((name) => !knownDamage.has(name));

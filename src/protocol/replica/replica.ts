@@ -55,8 +55,7 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
   });
 }
 
-// Checked just before responding or writing, so that an outdated coordinator is rejected even if the ring changed
-// during a disk read.
+// Call just before responding or writing, so that a ring change during the disk read still rejects the coordinator.
 function rejectIfOutdated(outdated: boolean, core: Core, from: NodeId, request: RequestId): boolean {
   if (!outdated) return false;
   send(core, from, { kind: 'RefuseOutdated', request, ring: core.ringState.configuration });

@@ -42,8 +42,7 @@ export interface RingConfiguration extends RingVersion {
   /** Nodes whose data the user has accepted as lost, so that no transfer or rebuild waits for them. */
   readonly abandoned?: readonly NodeId[];
   /**
-   * The number of initial changes that have expired: the nodes that they removed may no longer hand off data
-   * (purged-keys.ts).
+   * How many of the oldest changes have expired. Nodes that they removed may no longer hand off data (purged-keys.ts).
    */
   readonly expired?: number;
 }
@@ -71,7 +70,7 @@ export const initialConfiguration = (settings: Settings): RingConfiguration => (
 
 /** The ring version carried by a `cp` or `ca` request. */
 export interface RequestRing extends RingVersion {
-  /** A fingerprint of the current and pending membership. Epochs that change neither have the same one. */
+  /** A fingerprint of the current and pending membership. It stays the same across epochs that change neither. */
   readonly layout: string;
 }
 
@@ -93,7 +92,7 @@ export interface RingOutline extends RingVersion {
   readonly isChanging: boolean;
 }
 
-/** True if the outlined ring is newer and may give a key different home replicas. */
+/** True if `outline` is newer than the request's ring and may give a key different home replicas. */
 export const isBehind = (ring: RequestRing, outline: RingOutline | undefined): boolean =>
   outline !== undefined && isNewerRing(outline, ring) && (outline.isChanging || ring.layout !== `${outline.changes} `);
 
@@ -108,7 +107,6 @@ export const isInitialRing = ({ term, epoch }: RingVersion): boolean => term ===
 
 export const isSameRing = (a: RingVersion, b: RingVersion): boolean => a.term === b.term && a.epoch === b.epoch;
 
-/** Extracts the version from a configuration. */
 export const versionOf = ({ term, epoch }: RingVersion): RingVersion => ({ term, epoch });
 
 export const versionText = ({ term, epoch }: RingVersion): string => `${term}.${epoch}`;
@@ -198,8 +196,8 @@ const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
 ]);
 
 /**
- * True if the change is invalid only because it arrived before one that it depends on: a removal that makes room for
- * it, or the join of the node that it removes.
+ * True if the change is invalid only because a change that it depends on has not arrived yet. That is either a removal
+ * that makes room for it, or the join of the node that it removes.
  */
 export function isPremature(settings: Settings, known: readonly RingChange[], change: RingChange): boolean {
   const leavingNode = leavingNodeOf(change);
@@ -214,7 +212,9 @@ const usedNodeNames = (settings: Settings, known: readonly RingChange[]): readon
 
 export const queueIsFull = (ring: RingConfiguration): boolean => ring.queue.length >= MAX_QUEUED_CHANGES;
 
-/** Limits the slots of a `modulo` ring that changes, because computing the data movement of more is too expensive. */
+/**
+ * Limits the slots of a `modulo` ring that may change, because computing the data movement for more is too expensive.
+ */
 const MAX_MODULO_SLOTS = 1024;
 
 function placementError(settings: Settings, members: readonly RingMember[]): Reason | undefined {

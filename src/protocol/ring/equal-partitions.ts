@@ -33,7 +33,7 @@ interface Assignment {
   readonly units: Unit[];
   /** For each partition, the index of the unit that owns it. */
   readonly owners: number[];
-  /** One shuffled order shared by all units, so that a fixed stride creates no pattern on the ring. */
+  /** One shuffled partition order shared by all units, so that their fixed strides create no pattern on the ring. */
   readonly shuffled: readonly number[];
 }
 
@@ -82,10 +82,7 @@ function replaceUnits(assignment: Assignment, old: NodeId, { id, capacity }: Nod
   addUnits(assignment, id, id, kept.length, capacity);
 }
 
-/**
- * Adds a unit. It takes partitions first from units above the fair share rounded up, then from those above it rounded
- * down.
- */
+/** Adds a unit. It takes partitions first from units that own more than ⌈fair share⌉, then more than ⌊fair share⌋. */
 function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
   const { start, stride } = partitionOrderFor(name, owners.length);
   const newUnit = units.length;

@@ -87,7 +87,7 @@ describe('rule 5: data moves only to a joining node or from a leaving node', () 
 });
 
 describe('rule 6: equal partitions stay equal', () => {
-  it('across joins, removals and replacements with different capacities', () => {
+  it('after joins, removals and replacements of nodes with different capacities', () => {
     const settings = settingsFrom({ nodes: 4, placement: 'equal-partitions', partitions: 128 });
     const changes = [add('a', 2), remove('n2'), replace('n3', 'b', 3), add('c'), remove('a'), replace('b', 'd')];
     changes.forEach((_, i) => {

@@ -18,7 +18,7 @@ export interface Moves {
   readonly ownedShare: number;
   /** Share of the token space whose preference list has a new node. */
   readonly share: number;
-  /** The most new owners that any one range gets. */
+  /** The largest number of new owners that any one range gets. */
   readonly maxNewOwners: number;
   /** What each node gains, in the order of the new ring. */
   readonly gains: ReadonlyMap<NodeId, Gain>;

@@ -2,8 +2,7 @@
 // one way, kept on purpose: the tail bytes are sign-extended. Source: Appleby's MurmurHash3.cpp, and the
 // `MurmurHash.hash3_x64_128` that Cassandra's Murmur3Partitioner calls.
 //
-// 64-bit numbers are two halves of 32 bits here, which takes a fifth of the time that BigInts take: a large ring has 160,000
-// tokens to hash.
+// 64-bit numbers are pairs of 32-bit halves, five times faster than BigInt, because a large ring hashes 160,000 tokens.
 
 interface Word {
   high: number;

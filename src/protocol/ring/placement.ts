@@ -32,6 +32,6 @@ const LOWEST_TOKEN = -(1n << 63n);
 export const equalRangeStart = (index: number, count: number): bigint =>
   LOWEST_TOKEN + (BigInt(index) * ALL_TOKENS) / BigInt(count);
 
-/** Equal ranges, one for each owner, in order. */
+/** Splits the token space into equal ranges, one for each owner, in order. */
 export const equalRanges = (owners: readonly NodeId[]): readonly RingToken[] =>
   owners.map((node, i) => ({ token: equalRangeStart(i + 1, owners.length) - 1n, node }));

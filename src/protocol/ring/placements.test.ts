@@ -39,7 +39,7 @@ describe.each(PLACEMENTS)('%s', (placement) => {
     expect(ringOf({ nodes: 1, n: 1, r: 1, w: 1, placement }).walk(5n)).toEqual(['n1']);
   });
 
-  it('is the same for the same settings', () => {
+  it('produces the same ring for the same settings', () => {
     expect(ringOf({ nodes: 7, placement }).tokens).toEqual(ring.tokens);
   });
 
@@ -59,7 +59,7 @@ describe('rule 5: what moves when a node is added', () => {
     for (const key of keys) expect([ownerOf(before, key), 'n11']).toContain(ownerOf(after, key));
   });
 
-  it.each(MOVING_RANGES)('%s: about 1/nodes of the keys', (placement) => {
+  it.each(MOVING_RANGES)('%s: about 1/nodes of the keys move', (placement) => {
     const moved = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((name) => {
       const before = ringOf({ nodes: nodesWithPrefix(name, 10), placement });
       const after = ringOf({ nodes: nodesWithPrefix(name, 11), placement });
@@ -70,7 +70,7 @@ describe('rule 5: what moves when a node is added', () => {
     expect(mean).toBeLessThan(1.6 / 11);
   });
 
-  it('modulo: almost all keys', () => {
+  it('modulo: almost all keys move', () => {
     const before = ringOf({ nodes: 10, placement: 'modulo' });
     const after = ringOf({ nodes: 11, placement: 'modulo' });
     expect(fraction((key) => ownerOf(before, key) !== ownerOf(after, key))).toBeGreaterThan(0.85);
@@ -94,7 +94,7 @@ describe('rule 6: a node of capacity 2 owns about twice the range', () => {
     }
   });
 
-  it('equal-partitions: numbers of partitions differ by one at most for each unit of capacity', () => {
+  it('equal-partitions: each unit of capacity owns the same number of partitions, give or take one', () => {
     for (const count of [1, 2, 3, 5, 8, 13]) {
       for (const partitions of [64, 100, 257]) {
         const uneven = nodesWithPrefix('u', count, (i) => 1 + (i % 4));
@@ -118,7 +118,7 @@ describe('rule 6: a node of capacity 2 owns about twice the range', () => {
 });
 
 describe('modulo', () => {
-  it('sends token t to node t mod nodes, the token read as an unsigned number', () => {
+  it('assigns token t, read as an unsigned number, to node t mod nodes', () => {
     const ring = ringOf({ nodes: 5, placement: 'modulo' });
     for (const token of [0n, 1n, 7n, -1n, -(1n << 63n), (1n << 63n) - 1n]) {
       expect(ring.walk(token)[0]).toBe(`n${Number(BigInt.asUintN(64, token) % 5n) + 1}`);

@@ -55,7 +55,7 @@ export function planTargets(
   return { preference, targets, newOwners, quorums, skipped };
 }
 
-/** Caches the common case by preference list. A ring has one list object per range. */
+/** Caches all-healthy plans. The key is the preference list object, which a ring shares across a whole range. */
 const allHealthyPlans = new WeakMap<readonly NodeId[], RequestPlan>();
 
 /** Returns the plan for when all home replicas are healthy and no ring change is pending. */

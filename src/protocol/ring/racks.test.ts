@@ -5,7 +5,7 @@ import { createRing } from './ring';
 const PLACEMENTS = ['modulo', 'consistent-hash', 'virtual-nodes', 'equal-partitions'] as const;
 const TOKENS = Array.from({ length: 500 }, (_, i) => BigInt.asIntN(64, BigInt(i) * 0x9e3779b97f4a7c15n));
 
-/** Nodes n1, n2, … in the given racks; '-' is none. */
+/** Creates nodes n1, n2, … in the given racks; '-' means no rack. */
 const inRacks = (racks: string) =>
   racks.split(' ').map((rack, i) => ({ id: `n${i + 1}`, ...(rack === '-' ? {} : { rack }) }));
 const ringFor = (settings: SettingsInput) => createRing(settingsFrom(settings));

@@ -30,7 +30,7 @@ describe('rule 29: the key ranges that nodes share', () => {
     }
   });
 
-  it('are at most ten for five nodes and N = 3, however many tokens the nodes have', () => {
+  it('number at most ten for five nodes and N = 3, however many tokens the nodes have', () => {
     const { ranges, ring } = ringOf({ nodes: 5, tokensPerNode: 64 });
     const all = new Set(ring.nodes.flatMap((node) => ranges.ofNode(node).map(({ name }) => name)));
     expect(all.size).toBeLessThanOrEqual(10);
@@ -48,7 +48,7 @@ describe('rule 29: the key ranges that nodes share', () => {
     for (const count of counts) expect(Math.abs(count - 250)).toBeLessThan(75);
   });
 
-  it('have a different layout in a different ring, even with the same name', () => {
+  it('have a different layout hash in a different ring, even if their home replicas are the same', () => {
     const name = 'n1,n2,n3';
     const layouts = [5, 6].map((nodes) => {
       const { ranges } = ringOf({ nodes });

@@ -9,12 +9,12 @@ const ids = (names: string): NodeId[] => names.split(' ').filter((name) => name 
 describe('rules 2 and 3: tokens and the clockwise walk', () => {
   const ring = createRing(settingsFrom({}));
 
-  it('takes a hash literal as the token itself', () => {
+  it('uses a key written as a hex token as that token, without hashing it', () => {
     expect(tokenOf('0xffffffffffffffff')).toBe(-1n);
     expect(tokenOf('0x2f9a000000000000')).toBe(0x2f9a000000000000n);
   });
 
-  it('gives a key to the first token at or after its own, and wraps', () => {
+  it('assigns a key to the first ring token at or after the key’s token, wrapping around', () => {
     const first = ring.tokens[0];
     const last = ring.tokens.at(-1);
     if (first === undefined || last === undefined) throw new Error('the ring is empty');
@@ -35,7 +35,7 @@ describe('rule 4: the preference list', () => {
     expect(again[0]).not.toBe(first[0]); // the ring was evicted from the cache
   });
 
-  it('lists distinct nodes and extends to every fallback', () => {
+  it('lists each node once, with all fallbacks after the home replicas', () => {
     const ring = createRing(settingsFrom({ nodes: 7 }));
     for (let i = 0; i < 200; i++) {
       const walk = ring.walk(tokenOf(`key ${i}`));

@@ -42,12 +42,12 @@ const TOKEN_CACHE_KEYS = 4096;
 /** Limits the total entries in cached extended preference lists: enough for a few hundred nodes, and at most 32 MB. */
 const WALK_CACHE_NODES = 4_000_000;
 
-/** A key of `0x` and 16 hex digits is parsed as a two's complement token (rule 2). Any other key is hashed. */
+/** A key made of `0x` and 16 hex digits is parsed as a two's complement token (rule 2). Any other key is hashed. */
 export function tokenOf(key: string): bigint {
   return HASH_LITERAL.test(key) ? BigInt.asIntN(64, BigInt(key)) : murmur3Token(utf8(key));
 }
 
-/** Builds the ring of the configured nodes after these changes. */
+/** Builds the ring that results from applying `changes` to the configured nodes. */
 export function createRing(settings: RingSettings, changes: readonly RingChange[] = []): Ring {
   const members = membersAfter(settings.nodes, changes);
   const placement = placementOf(settings, members, changes);

@@ -2,7 +2,7 @@
 // tokens, which is then binary-searched. Tokens are stored as 32-bit halves, because BigInt comparisons are slower.
 import type { RingToken } from './placement';
 
-/** There is about one segment per token, up to this many bits. A larger table would not fit in the CPU cache. */
+/** Limits the table to what fits in the CPU cache. Below this limit, there is about one segment per token. */
 const MAX_PREFIX_BITS = 18;
 
 export class TokenIndex {

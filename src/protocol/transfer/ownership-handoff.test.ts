@@ -33,7 +33,7 @@ it('deletes an unowned key once all owners have acknowledged it', () => {
   expect(isDeleted(node)).toBe(true);
 });
 
-it('keeps and resends the key if an owner has a new incarnation', () => {
+it('keeps and resends an unowned key if an owner restarts after acknowledging it', () => {
   const node = leavingNode();
   for (const ms of [500, 1000]) node.tick(ms);
   const [first, wiped, last] = OWNERS as [NodeId, NodeId, NodeId];
@@ -50,7 +50,7 @@ it('keeps and resends the key if an owner has a new incarnation', () => {
   expect(sentTo(node).filter((to) => to !== wiped)).toHaveLength(2);
 });
 
-it('rule 32: hands off more keys than its table holds, then leaves', () => {
+it('rule 32: a leaving node hands off all keys even if they overflow its table of unowned keys', () => {
   const disk = new Map(
     Array.from({ length: 600 }, (_, i): [string, Uint8Array] => [dataKey(String(1000 + i)), copy.value]),
   );

@@ -1,5 +1,5 @@
 // Hands off keys that this node does not own. Each is sent to all its owners and deleted here once all have stored it.
-// Both sides must have the same ring with no change in progress; otherwise two nodes could each take the other for the
+// Sender and receiver must have the same ring with no change in progress; otherwise each could treat the other as the
 // owner and both delete the key. An owner that later loses ownership hands the key off in turn.
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
@@ -95,7 +95,7 @@ function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): 
 const recordKeyOf = ({ key, hintFor }: UnownedKey): string =>
   hintFor === undefined ? dataKey(key) : hintKey(hintFor, key);
 
-// Decodes a read result. An unreadable record is abandoned, which is reported when the node leaves.
+// Decodes a read result. An unreadable record is skipped, and the loss is reported when the node leaves.
 function decodeUnowned(core: Core, { key, hintFor }: UnownedKey, result: StorageResult): VersionSet | undefined {
   if (result.kind === 'Failed') {
     core.unownedKeys.unreadable = result.reason;
@@ -129,8 +129,8 @@ export function onAcknowledgeHandOff(core: Core, from: NodeId, message: Acknowle
   recordAcknowledgement(core, from, message);
 }
 
-// An acknowledgement counts only for the owner's latest known incarnation. A disk loss that gossip has not yet revealed
-// cannot be detected.
+// An acknowledgement counts only if it came from the owner's latest known incarnation, because a restarted owner may
+// have lost its disk. A restart that gossip has not yet revealed cannot be detected.
 function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId, set: VersionSet): boolean {
   const acknowledgement = acknowledged.get(owner);
   const incarnation = core.members.get(owner)?.incarnation ?? 0;

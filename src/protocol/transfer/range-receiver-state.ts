@@ -10,7 +10,7 @@ export interface RangeStream {
   after: string;
   keys: number;
   bytes: number;
-  /** True once the last batch has arrived. `state` becomes `complete` when that is persisted. */
+  /** True once the last batch has arrived. `state` becomes `complete` when that batch is persisted. */
   ended: boolean;
   /** The disk error that prevented the source from sending some keys. */
   damage: Reason | undefined;
@@ -24,7 +24,7 @@ export interface RangeTransfer {
   /** Identifies the ring change by the version at which it began. */
   readonly since: string;
   readonly gain: Gain;
-  /** When the transfer began. One that began before this node lost data (amnesia.ts) must restart. */
+  /** When the transfer began. It must restart if this node has lost data since then (amnesia.ts). */
   readonly begunAt: LabTime;
   readonly streams: ReadonlyMap<NodeId, RangeStream>;
   /** True once this node has enough data for the ring change to complete. */

@@ -28,15 +28,13 @@ interface StoredTransfer {
 }
 
 interface StoredStream extends Pick<RangeStream, 'source' | 'after' | 'keys' | 'bytes' | 'ended'> {
-  /**
-   * The stored value must not depend on the wording of messages, because the trace includes the size of every record.
-   */
+  /** Must not depend on the wording of error messages, because the trace includes the size of every stored record. */
   readonly damage: string | undefined;
 }
 
 /**
- * Starts or resumes the transfer for the current change, and discards that of any other. Called at start-up and for
- * each new configuration.
+ * Starts or resumes the transfer for the current change, and discards any other change's transfer. Called at start-up
+ * and for each new configuration.
  */
 export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
   const { ring, nextRing, settings, self } = core;
@@ -188,10 +186,10 @@ function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
 }
 
 /**
- * True if the completed streams must include every acknowledged write. In `ap` and `ca`, a dead node that is being
- * removed is not awaited, so data that only it held is lost. In `cp` the streams must overlap every write quorum, unless
- * the user has abandoned the missing source. A source with disk damage counts only when no other source is left. (In
- * `cp` with N > 1 such a source rebuilds first; see amnesia.ts.)
+ * True if the completed streams are certain to include every acknowledged write. In `ap` and `ca`, a dead node that is
+ * being removed is not awaited, so data that only it held is lost. In `cp` the streams must overlap every write quorum,
+ * unless the user has abandoned the missing source. A source with disk damage counts only when no other source is left.
+ * (In `cp` with N > 1 such a source rebuilds first; see amnesia.ts.)
  */
 function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: readonly RangeStream[]): boolean {
   const { settings, ringState } = core;
@@ -223,7 +221,7 @@ const overlapsEveryQuorum = ({ n, r, w }: Settings, sources: number): boolean =>
 const isDeadAndLeaving = (core: Core, node: NodeId): boolean =>
   isDown(core, node) && knownChanges(core.ringState.configuration).some((change) => leavingNodeOf(change) === node);
 
-/** `cp`: returns the dead, leaving sources without which some range cannot be transferred. */
+/** `cp`: returns the sources that are dead and being removed, and without which some range cannot be transferred. */
 function indispensableSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
   const { settings, ringState } = core;
   if (settings.consistency !== 'cp') return [];

@@ -1,5 +1,6 @@
 // The stateless sender side of a range transfer. It sends a batch only while it has the same ring change as the
-// receiver. By then it rejects coordinators that use the previous ring (rule 18), so the new owner cannot miss a write.
+// receiver. At that point the sender rejects coordinators that use the previous ring (rule 18), so the new owner cannot
+// miss a write.
 
 import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
@@ -29,7 +30,7 @@ export function onStreamRange(core: Core, from: NodeId, { since, after }: Stream
       if (!hasSameChange()) return;
       const { counterFloor } = core;
       const unreadable = hasIncompleteRanges(core);
-      // In `cp` mode, rebuilt records shadow the damaged ones, so nothing is missing.
+      // In `cp` mode the damaged records have been rebuilt, so nothing is missing and no damage is reported.
       const damage = mustRebuild(core.settings) ? undefined : batch.damage;
       const sent = { ...(unreadable ? { records: [], bytes: 0, next: undefined } : batch), damage };
       const purges =

@@ -29,7 +29,7 @@ export interface SendRange {
   readonly unreadable: boolean;
   /** The error message if part of the scanned interval was unreadable. */
   readonly damage: Reason | undefined;
-  /** In the last batch: purge records that no remaining owner may have. */
+  /** In the last batch: purge records that would otherwise be lost with their last owner. */
   readonly purges?: readonly (readonly [key: string, purge: PurgedKey])[];
   /** The sender's counter floor (counter-floor.ts). */
   readonly counterFloor: number;
@@ -38,7 +38,7 @@ export interface SendRange {
 /** Notifies the claimant that the sender has received its ranges from enough previous owners. */
 export interface ReportRangesReceived {
   readonly kind: 'ReportRangesReceived';
-  /** The sender's incarnation. A later one may have lost its disk and must report again. */
+  /** The sender's incarnation. If the sender restarts, it may have lost its disk and must report again. */
   readonly incarnation: number;
   readonly since: string;
 }
@@ -57,6 +57,6 @@ export interface AcknowledgeHandOff {
   readonly key: string;
   /** The clock of the handed-off versions, which are now durable on the owner. */
   readonly clock: Clock;
-  /** The sender's incarnation. A later one may have lost the key with its disk. */
+  /** The sender's incarnation. If the sender restarts, it may have lost the key with its disk. */
   readonly incarnation: number;
 }

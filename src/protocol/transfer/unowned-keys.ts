@@ -1,6 +1,6 @@
 // Finds data that a node must hand off: keys that moved in a ring change, writes routed by an outdated ring, hints for
-// removed nodes and, on a leaving node, everything. They are found on write and by a disk scan after each change. The
-// table is bounded, and an overflow triggers another scan.
+// removed nodes and, on a leaving node, everything. Such keys are found on write and by a disk scan after each change.
+// The table that tracks them is bounded, and an overflow triggers another scan.
 import type { NodeId } from '../../base/ids';
 import { type Core, scan } from '../core';
 import { dataKey, keyOfDataRecord } from '../records';

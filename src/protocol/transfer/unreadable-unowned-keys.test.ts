@@ -9,7 +9,7 @@ import { EMPTY_SET } from '../versions/version-set';
 
 const DAMAGE = reasonFor('block-checksum');
 
-it('reports an unreadable hint and leaves', () => {
+it('a leaving node reports an unreadable hint and still leaves', () => {
   const hint = { key: hintKey(nodeId('n2'), 'k'), value: encodeHint({ storedAtMs: 0, set: EMPTY_SET }) };
   const { outputs, tick } = createLeavingNode([hint], ({ kind }) =>
     kind === 'Scan'

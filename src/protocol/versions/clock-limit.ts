@@ -1,6 +1,6 @@
 // Vector clock truncation (rule 14, Dynamo §4.4). The oldest entries are dropped, in the same order on all replicas. A
 // version covered only by a dropped entry can return as a false sibling of its own descendant. No data is lost, but a
-// client has to resolve it again.
+// client has to resolve the conflict again.
 import type { Clock, ClockPair } from './clock';
 import type { VersionSet } from './version-set';
 

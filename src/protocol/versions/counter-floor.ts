@@ -1,6 +1,6 @@
-// Prevents counter reuse (rules 14, 15, 28). A replica loses its node's counter when its clock is truncated or its
-// tombstone is purged. One record per node stores the highest such counter, and new counters start above it. Counters
-// may then be skipped, but no per-key state is needed.
+// Prevents counter reuse (rules 14, 15, 28). A node forgets its own counter for a key when the key's clock is truncated
+// or its tombstone is purged. One record per node stores the highest such counter, and new counters start above it.
+// Counters may then be skipped, but no per-key state is needed.
 import type { Core } from '../core';
 import type { WriteEntry } from '../outputs';
 import { encodeNumber, FLOOR_KEY } from '../records';

@@ -65,7 +65,7 @@ function play(
         copies[step.to] = mergeSets(copy(step.to), copy(step.from));
         return;
       case 'forget': {
-        // Only lose a replica whose data also exists elsewhere. No store survives the loss of the only copy.
+        // Lose a replica only if its data also exists elsewhere, because no store survives the loss of the only copy.
         const others = copies.filter((_, at) => at !== step.at).reduce(mergeSets, EMPTY_SET);
         if (!sameSets(mergeSets(others, copy(step.at)), others)) return;
         copies[step.at] = EMPTY_SET;
@@ -90,7 +90,7 @@ describe('rule 15: counters are not reused after a replica is lost', () => {
     );
   });
 
-  it('loses a write without a new actor ID: kv679_dataloss', () => {
+  it('a write is lost if the node keeps its actor ID: kv679_dataloss', () => {
     const put = (at: number, replica: number, from?: number): Step => ({ kind: 'put', at, replica, from });
     // After three writes the coordinator loses the key. Its next blind write reuses a low counter that other replicas
     // already cover.
@@ -120,7 +120,7 @@ describe('rule 15: counters are not reused after a replica is lost', () => {
     expect(mergeSets(written, tombstone).siblings.map(({ dot }) => dotText(dot))).toEqual([survivor]);
   });
 
-  it('also needs a new actor ID if a stale fallback repairs the coordinator first: kv679_dataloss_fb', () => {
+  it('a new actor ID is needed even if a stale fallback repairs the coordinator first: kv679_dataloss_fb', () => {
     const put = (at: number, replica: number, from?: number): Step => ({ kind: 'put', at, replica, from });
     const dataloss: Step[] = [
       put(0, 3), // to the fallback

@@ -16,7 +16,7 @@ const isLater = (a: Sibling, b: Sibling): boolean =>
     (a.dot.actor > b.dot.actor || (a.dot.actor === b.dot.actor && a.dot.counter > b.dot.counter)));
 
 describe('last-write-wins', () => {
-  it('keeps the write with the later timestamp, and reports a descendant that loses', () => {
+  it('keeps the write with the later timestamp, and reports the loser even if it is causally newer', () => {
     const first = put(EMPTY_SET, 'a', 100).set;
     const { set, dropped, overruled } = put(first, 'b', 50, first.clock);
     expect([winnerOf(set), dropped]).toEqual(['a:1', []]);
@@ -36,7 +36,7 @@ describe('last-write-wins', () => {
     expect(overruledBetween(first, set)).toBeUndefined();
   });
 
-  it('reports a discarded concurrent write once, when it first meets the winner', () => {
+  it('reports a discarded concurrent write once, at its first merge with the winner', () => {
     const [a, b] = [put(EMPTY_SET, 'a', 100).set, put(EMPTY_SET, 'b', 150).set];
     expect(overruledBetween(a, b)).toMatchObject({
       winner: { dot: { actor: 'b' } },

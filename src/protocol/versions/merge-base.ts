@@ -9,7 +9,7 @@ import { type Lineage, type Sibling, sortVersions } from './version-set';
 /** The causal history of a version or a merge of versions, including the versions themselves. */
 export interface Ancestry {
   readonly clock: Clock;
-  /** Versions in addition to those that the clock covers. */
+  /** Further versions in the history that `clock` does not cover. */
   readonly dots: readonly Dot[];
 }
 
@@ -18,7 +18,7 @@ export interface VersionWithLineage extends Sibling {
   readonly lineage: Lineage;
 }
 
-/** A re-forwarded write may have created two versions. A history that includes one of them includes both. */
+/** Returns a version's history. If that includes one duplicate of a re-forwarded write, the other is included too. */
 export function ancestryOf({ dot, lineage }: VersionWithLineage, kept: readonly VersionWithLineage[]): Ancestry {
   const seen: Ancestry = { clock: lineage.past, dots: [dot] };
   const duplicates = kept.filter((one) =>

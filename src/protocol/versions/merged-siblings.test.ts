@@ -39,7 +39,7 @@ describe('conflicts: merge', () => {
     expect([ancestorsOf(found), valueIn(found)]).toEqual(['a:2', { n: 8 }]);
   });
 
-  it('uses the point of divergence, however far one side has advanced', () => {
+  it('uses the point of divergence as the base, however far one side has advanced', () => {
     const base = put(EMPTY_SET, 'a', { n: 1, who: 'x' });
     const left = put(base, 'b', { n: 11, who: 'x' }, base.clock);
     let right = base;
@@ -112,7 +112,7 @@ describe('conflicts: merge', () => {
     expect(valueIn(merge(put(base, 'a', 'text', base.clock), put(base, 'b', bytes(2), base.clock)))).toBe('conflict');
   });
 
-  it('counts the increment of a re-forwarded write once, even if a client built on one duplicate', () => {
+  it('counts the increment of a re-forwarded write once, even if a later put descends from only one duplicate', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
     const [one, other] = [put(base, 'b', { n: 11 }, base.clock, 'r2'), put(base, 'c', { n: 11 }, base.clock, 'r2')];
     expect(valueIn(merge(one, other))).toEqual({ n: 11 });
@@ -148,17 +148,17 @@ describe('superseded versions', () => {
     expect(valueIn(merge(left, right))).toEqual({ n: 19 });
     right = put(right, 'a', { n: 100 }, right.clock);
     const beyond = mergeWithAncestors(left, right);
-    // Replica b still had the ancestor, but a's newer versions push it to 17th place.
+    // Replica b still had the ancestor, but replica a's newer versions push it out of the 16 that are retained.
     expect([beyond.superseded?.length, valueIn(mergeSiblings(beyond, LIMIT))]).toEqual([16, 'no-ancestor']);
   });
 
-  it('are not kept above 4 KiB', () => {
+  it('are not kept if their value exceeds 4 KiB', () => {
     const base = put(EMPTY_SET, 'a', { text: 'x'.repeat(5000), n: 1 });
     const [left, right] = [put(base, 'a', { n: 2 }, base.clock), put(base, 'b', { n: 3 }, base.clock)];
     expect([left.superseded, valueIn(merge(left, right))]).toEqual([[], 'no-ancestor']);
   });
 
-  it('are not used if a clock may have been truncated (rule 14)', () => {
+  it('are not used as ancestors if a clock may have been truncated (rule 14)', () => {
     const base = put(EMPTY_SET, 'a', { n: 1 });
     const both = mergeWithAncestors(put(base, 'a', { n: 2 }, base.clock), put(base, 'b', { n: 3 }, base.clock));
     expect(mergeSiblings(both, 2)).toMatchObject({ outcome: 'merged' });

@@ -1,6 +1,6 @@
 // `conflicts: merge` combines siblings into one value where that is unambiguous. The merge is a pure function of the
-// stored versions, so all nodes agree. It is not written back, which would create a version on every read coordinator;
-// the siblings stay until a put covers them.
+// stored versions, so all nodes agree. The result is not stored, because every read coordinator would then create a
+// version. The siblings stay until a put covers them.
 //
 // Several best common ancestors are first merged into a virtual one, as in git's recursive strategy.
 import { messageFields, reasonFor } from '../../base/reasons';
@@ -60,7 +60,7 @@ const ABSENT: Content = { kind: 'json', part: undefined };
 /**
  * Returns undefined if there are fewer than two siblings. A context with `clockLimit` entries may have been truncated
  * (rule 14), so its ancestry counts as unknown. `customMerge` replaces the built-in merge. It gets two siblings at a
- * time, because each pair has its own ancestor and an older one would count increments twice.
+ * time: each pair has its own ancestor, and an older ancestor would count increments twice.
  */
 export function mergeSiblings(
   { siblings, superseded = [] }: VersionSet,

@@ -1,6 +1,6 @@
 // `conflicts: merge` retains superseded versions as common ancestors for future merges. Their number and size are
-// limited per key. Replicas keep the newest of the union, so the result is independent of merge order. Siblings whose
-// ancestor was evicted are not merged.
+// limited per key. Merging two replicas keeps the newest versions from both, so the result is independent of merge
+// order. Siblings whose ancestor was evicted are not merged.
 import { encodeParts } from '../value';
 import { counterOf, mergeClocks, sameDot } from './clock';
 import {

@@ -70,7 +70,7 @@ describe('three-way merge', () => {
     }
   });
 
-  it('reports a conflict for an item that one side changed and the other removed or created differently', () => {
+  it('reports a conflict if one side changed an item and the other removed it, or both created it differently', () => {
     const cart = (qty: number): Json => [{ sku: 'pen', qty, colour: `${qty}` }];
     expect(conflicts({ cart: cart(1) }, { cart: cart(2) }, { cart: [] })).toEqual(['cart[sku=pen]']);
     expect(conflicts({}, { cart: cart(2) }, { cart: cart(3) })).toEqual(['cart[sku=pen].colour', 'cart[sku=pen].qty']);

@@ -38,7 +38,7 @@ function mergePart(
   if (equalParts(base, ours)) return theirs;
   if (equalParts(base, theirs)) return ours;
   if (typeof base === 'number' && typeof ours === 'number' && typeof theirs === 'number') {
-    const sum = ours + theirs - base; // applies both increments; this order rounds symmetrically
+    const sum = ours + theirs - base; // applies both increments; swapping the sides gives the same rounding
     if (Number.isFinite(sum)) return sum;
   }
   // Recurse even if both sides are equal, because they may contain equal increments.
@@ -116,8 +116,8 @@ function mergeById(
 }
 
 /**
- * True if both sides dropped an object without an ID and one added a new object. That may be two edits of one object,
- * which a set merge would turn into two objects.
+ * True if both sides dropped an object without an ID and one side added a new object. Both may have edited the same
+ * object, and a set merge would turn those edits into two objects.
  */
 function mayHideAnEdit(base: Items, ours: Items, theirs: Items): boolean {
   const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));

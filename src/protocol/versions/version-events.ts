@@ -51,7 +51,7 @@ export type VersionEvent =
       readonly key: string;
       readonly dot: Dot;
       /**
-       * Covers exactly the version's ancestors. It is the client's context or, in `cp` mode, everything the coordinator
+       * Covers exactly the version's ancestors: the client's context or, in `cp` mode, all versions the coordinator
        * knew.
        */
       readonly context: Clock;
@@ -110,14 +110,17 @@ export type VersionEvent =
       readonly request: RequestId;
       readonly key: string;
       readonly to: NodeId;
-      /** Undefined if a custom function chose a node that is not a stale home replica. */
+      /**
+       * What the replica held before the repair. Undefined if a custom function chose a node that is no stale home
+       * replica.
+       */
       readonly had: 'nothing' | 'older' | undefined;
     }
   | {
       readonly kind: 'RecordUnreadable';
       readonly key: string;
       /**
-       * `copy`: the key's replica. `hint`: a hint for it. `copy-behind`: an unknown record that sorts after the key.
+       * `copy`: the key's replica. `hint`: a hint for the key. `copy-behind`: an unknown record that sorts after it.
        */
       readonly what: UnreadableRecord;
       readonly reason: string;

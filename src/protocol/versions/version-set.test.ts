@@ -34,7 +34,7 @@ describe('rule 13: ancestors and siblings', () => {
     expect(compareClocks(clock(a), clock(b))).toBe(order);
   });
 
-  it('keeps both values when two equal clocks carry different ones', () => {
+  it('keeps both values when their clocks are equal but the values differ', () => {
     const one = put(EMPTY_SET, 'a', 'x');
     const other = put(EMPTY_SET, 'a', 'y');
     expect(mergeSets(one, other).siblings).toHaveLength(2);
@@ -65,7 +65,7 @@ describe('rules 9 and 10: creating a version', () => {
 });
 
 describe('rule 15: the counter floor', () => {
-  it('puts new counters above the floor, even if the clock has a lower one', () => {
+  it('puts new counters above the floor, even if the clock’s counter is lower', () => {
     const write = { context: EMPTY_CLOCK, value: valueFrom('v'), actor: 'a', above: 7, timeMs: 0, writtenUs: 0 };
     expect(formatSet(createVersion(EMPTY_SET, write).set)).toBe('[a:8] a:8=v');
     expect(formatSet(createRegisterVersion(put(EMPTY_SET, 'b', 'old'), write).set)).toBe('[a:8 b:1] a:8=v');
@@ -128,7 +128,7 @@ describe('plain vector clocks, shared by all siblings', () => {
     { maxLength: 12 },
   );
 
-  it('has a commutative and idempotent merge', () => {
+  it('merge commutatively and idempotently', () => {
     fc.assert(
       fc.property(steps, (history) => {
         const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];

@@ -32,9 +32,9 @@ export interface Lineage {
   readonly past: Clock;
   /** The lab time at which the version was created. */
   readonly timeMs: number;
-  /** The actor's previous counter for this key. Counters in between were skipped (rule 15). */
+  /** The actor's previous counter for this key. Any counters between it and the dot were skipped (rule 15). */
   readonly previous: number;
-  /** Identifies the duplicate versions of a re-forwarded write. */
+  /** The request that created the version. Duplicates from a re-forwarded write share it. */
   readonly request: RequestId | undefined;
 }
 
@@ -198,7 +198,6 @@ export const summariseSiblings = (siblings: readonly Sibling[]): SiblingSummary[
     value: value === undefined ? undefined : summarise(value, digest),
   }));
 
-/** Sorts versions by dot, then by digest. */
 export function sortVersions<Version extends Sibling>(versions: readonly Version[]): readonly Version[] {
   if (versions.length < 2) return versions;
   return [...versions].sort((a, b) => {
