@@ -27,7 +27,7 @@ export class CachedLayer {
   #deps: readonly unknown[] = [];
   #isCached = false;
 
-  /** Draws the layer, caching it once `deps` are the same twice in a row. `size` is in CSS px. */
+  /** Draws the layer, and caches it if `deps` have not changed since the previous call. `size` is in CSS px. */
   drawOn(
     context: CanvasRenderingContext2D,
     size: { readonly width: number; readonly height: number },

@@ -90,7 +90,7 @@ function snapshot(): ResolvedTheme {
   return current;
 }
 
-/** Sets a minimum `scale` for the diagrams inside it, which applies where they have spare room. */
+/** Sets a minimum `scale` for descendant diagrams. They use it only if they have spare room. */
 export const LabelScale = createContext(0);
 
 export function useTheme(): ResolvedTheme {

@@ -1,20 +1,17 @@
-// The frame that Versions, Gossip, Merkle and Storage share on the stage, in the side panel and on a phone.
+// The frame shared by the Versions, Gossip, Merkle and Storage views.
 import { createContext, type ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
 import { useIsExercise } from '../../state/exercise-state';
 import type { Stage } from '../../state/ui-store';
 
-/**
- * The parts that a lesson step hides, for views that give their room to the other parts. Undefined outside a lesson's
- * stage.
- */
+/** The parts that the lesson step hides, so that a view can enlarge the rest. Undefined outside a lesson's stage. */
 export const HiddenParts = createContext<readonly string[] | undefined>(undefined);
 
 interface ViewFrameProps {
   /** Identifies the view for image export. */
   readonly name: Stage;
-  /** One sentence that is true at the playhead. */
+  /** One sentence that describes the state at the playhead. */
   readonly headline: ReactNode;
   /** A second, quieter line: the reason, or how to read the picture. */
   readonly detail?: ReactNode;
@@ -29,7 +26,7 @@ interface ViewFrameProps {
 /** The frame is a query container, and scrolls if the picture needs more height than there is. */
 export function ViewFrame({ name, headline, detail, controls, action, children }: ViewFrameProps) {
   const canAct = useCanAct();
-  const isExercise = useIsExercise(); // in an exercise, the button could reach the goal for the student
+  const isExercise = useIsExercise(); // in an exercise, the button could complete the student's goal
   return (
     <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
       <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">

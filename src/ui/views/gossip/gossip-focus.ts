@@ -29,7 +29,7 @@ export const MAX_FULLY_MONITORED = 64;
 /** A suspicion that has ended stays in focus for this many suspicion timeouts. */
 const RECENT_TIMEOUTS = 2;
 
-/** Returns the entries that running peers have for `subject`, without those of peers that do not monitor it. */
+/** Returns the running peers' membership entries for `subject`, omitting peers that do not monitor it. */
 export function beliefsAbout({ view, at, nodes, settings }: GossipState, subject: NodeId): readonly Belief[] {
   const overdueUs = usFromMs(settings.suspectAfterMs + settings.gossipIntervalMs);
   return nodes.flatMap((observer) => {
@@ -67,8 +67,8 @@ function doubtedSince({ view, nodes }: GossipState): Map<NodeId, number> {
 }
 
 /**
- * Prefers a node that is failed or suspected to one that merely has a cut link or has recovered, and then the latest
- * fault. No rank depends on the length of a silence, so the choice does not flicker during playback.
+ * Prefers a failed or suspected node to one that only has a cut link or has recovered, then the latest fault. The rank
+ * ignores how long a node has been silent, so the choice does not flicker during playback.
  */
 function pickSubject(state: GossipState): NodeId | undefined {
   const { view, nodes } = state;
@@ -96,7 +96,7 @@ function pickSubject(state: GossipState): NodeId | undefined {
 export const lastSuspicion = ({ view }: GossipState, { subject, observer }: Focus): SuspicionView | undefined =>
   view.suspicions.suspicions.findLast((each) => each.subject === subject && each.believer === observer);
 
-/** Prefers the peer that marked the subject down itself, then the most advanced suspicion. */
+/** Prefers the peer whose own suspicion marked the subject down, then the peer closest to doing so. */
 function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   const { view, nodes } = state;
   const hasFailed = !isResponsive(view, subject);
@@ -239,7 +239,7 @@ function recoveryText(state: GossipState, focus: Focus): Sentences | undefined {
   };
 }
 
-/** Why the subject of an ended suspicion was seen up again. */
+/** Explains why a suspected node was considered up again. */
 export function recoveryOf({ view }: GossipState, suspicion: SuspicionView): 'refuted' | 'restarted' | 'heard' {
   const { subject, since, lastRoseAt, verdict, ended } = suspicion;
   const from = lastRoseAt ?? since;

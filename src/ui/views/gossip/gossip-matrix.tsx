@@ -7,7 +7,7 @@ import { beliefsAbout, type Focus, type GossipState, MAX_FULLY_MONITORED } from 
 import type { Exchange } from './heartbeat-history';
 import { ageText, CELL_SHAPES, type CellState, cellState, describeMembership } from './membership-text';
 
-/** The first three are matrix cells of decreasing size. A `column` lists only the observers of one node, by name. */
+/** The first three are matrix cells of decreasing size. `column` replaces the matrix with one node's observers. */
 export type MatrixDetail = 'words' | 'numbers' | 'symbols' | 'column';
 
 const MAX_MATRIX_NODES = 12;
@@ -135,7 +135,7 @@ function columnRows(state: GossipState, { subject }: Focus, width: number): read
   const observers =
     state.nodes.length > MAX_FULLY_MONITORED
       ? beliefsAbout(state, subject)
-          .toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)) // list its monitors first
+          .toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)) // list the subject's monitors first
           .map(({ observer }) => observer)
       : state.nodes.filter((node) => node !== subject);
   const pairs = observers.slice(0, MAX_FULLY_MONITORED).map((observer): Pair => [observer, subject]);

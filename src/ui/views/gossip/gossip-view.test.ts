@@ -32,7 +32,7 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
 }
 
 describe('the headline and the suspicion timeline', () => {
-  it('follow a crash from silence to the restart', async () => {
+  it('describe each stage of a crash, from the first silence to the restart', async () => {
     const lab = await started();
     expect(shown(lab)).toMatchObject({ headline: 'All 5 nodes are running, and none is suspected', isQuiet: true });
     await lab.kill('n3');
@@ -53,7 +53,7 @@ describe('the headline and the suspicion timeline', () => {
     await lab.close();
   });
 
-  it('distinguish a node that is only believed to be down, until it refutes that', async () => {
+  it('show that a partitioned node is running although marked down, until it refutes the suspicion', async () => {
     const lab = await started();
     await lab.partition([['n1', 'n2']]);
     expect(shown(lab).headline).toBe('n1 is cut off from n3, n4 and n5, but no peer suspects it yet');
@@ -82,7 +82,7 @@ describe('the headline and the suspicion timeline', () => {
   });
 });
 
-it('plots the counters and exchanges of the membership tables, when moving forwards or backwards', async () => {
+it('the plotted heartbeats and gossip exchanges match the membership tables, seeking forwards or backwards', async () => {
   const lab = await started();
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(7000);

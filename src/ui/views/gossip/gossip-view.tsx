@@ -44,7 +44,7 @@ export function GossipView() {
   return <GossipPicture shown={shown} index={index} subject={selectedNode} observer={observer} onChoose={setChosen} />;
 }
 
-/** Returns the displayed view, but only a few times a second while the live cluster is playing. */
+/** Returns the displayed cluster view, updated only a few times a second during live playback. */
 function useThrottledView(): ShownView {
   const shown = useView();
   const isPlaying = useStatus().transport === 'playing' && shown.live;

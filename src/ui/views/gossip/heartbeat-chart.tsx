@@ -30,7 +30,7 @@ const LINE_HEIGHT = 15;
 const CHARACTER_WIDTH = 7.3;
 /** Space under the lowest line for the label of a suspicion. */
 const FLOOR = 28;
-/** With more lines, only those of the subject and the observer are coloured. */
+/** In a chart with more lines than this, only the subject's and the observer's are coloured. */
 const MAX_COLOURED = 8;
 /** The time range in suspicion timeouts. It grows to keep the start of a fault in view. */
 const SPAN = { min: 2, max: 12 };
@@ -49,7 +49,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const bottom = height - MARGIN.bottom;
   const x = scaleLinear([from, to], [left, right]).clamp(true);
   const y = scaleLinear([low, high], [bottom - FLOOR, MARGIN.top]);
-  // Lines with equal values are offset, by less than a step in total, so that all of them stay visible.
+  // Offset lines with equal values so that all stay visible. The offsets total less than one heartbeat.
   const gap = Math.min(2.5, (0.4 * (y(0) - y(1))) / series.length);
   const yOf = (node: NodeId, heartbeat: number) => y(heartbeat) + gap * series.findIndex((one) => one.node === node);
   const groups = groupByValue(series);
@@ -209,7 +209,7 @@ function groupByValue(series: readonly Series[]) {
   return [...groups].map(([heartbeat, nodes]) => ({ heartbeat, nodes })).sort((a, b) => b.heartbeat - a.heartbeat);
 }
 
-/** Moves ascending label positions at least a line apart. Drops those for which there is no room above `bottom`. */
+/** Moves ascending label positions at least a line apart. Drops labels that do not fit above `bottom`. */
 function spreadLabels(wanted: readonly number[], bottom: number): readonly number[] {
   const fitting = wanted.slice(0, Math.floor((bottom - MARGIN.top) / LINE_HEIGHT));
   let previous = Number.NEGATIVE_INFINITY;

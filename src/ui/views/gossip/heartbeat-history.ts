@@ -15,7 +15,7 @@ export interface FaultPeriod {
   to: number | undefined;
 }
 
-/** No search of the trace reads more events than this. Under a heavy load the chart therefore covers less time. */
+/** The most events that one search of the trace reads. Under heavy load, the chart therefore covers less time. */
 const MAX_EVENTS_READ = 100_000;
 const MAX_SAMPLES = 256;
 const MAX_PERIODS = 32;
@@ -109,7 +109,7 @@ export class HeartbeatHistory {
 
 export interface ExchangeChange {
   readonly node: NodeId;
-  /** Undefined if the receiver had no heartbeat of this node, or received it too long ago. */
+  /** Undefined if the receiver had no earlier heartbeat of this node, or received it too long ago. */
   readonly before: number | undefined;
   /** The new heartbeat, or `down` if the receiver adopted the sender's down status. */
   readonly after: number | 'down';

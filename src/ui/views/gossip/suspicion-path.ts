@@ -15,7 +15,7 @@ export interface PathStep {
   readonly at?: LabTime | undefined;
 }
 
-/** Follows the observer's open or last suspicion. If the subject has failed again since, the path starts afresh. */
+/** Follows the observer's open or latest suspicion. An ended one is ignored if the subject is unreachable again. */
 export function suspicionPath(state: GossipState, focus: Focus, isUnreachable: boolean): readonly PathStep[] {
   const { view, at, nodes, settings } = state;
   const last = lastSuspicion(state, focus);

@@ -11,7 +11,7 @@ const STATE_WORDS = { done: 'done', active: 'in progress', skipped: 'skipped', a
 
 interface SuspicionStepsProps {
   readonly steps: readonly PathStep[];
-  /** `large` fills the stage. */
+  /** `large` is a list that fills the stage. */
   readonly look: 'row' | 'list' | 'large';
 }
 

@@ -12,7 +12,7 @@ const SAMPLE_KEYS = 12;
 const MAX_TRIED_KEYS = 2000;
 const sampleValue = (key: string, stock: number) => ({ stock, about: `Description of ${key}. `.repeat(20).trim() });
 
-/** Writes keys to one range, cuts off all but one of its replicas, and updates one key on their side. */
+/** Writes keys to one range, isolates its last replica from the others, and updates one key through the others. */
 export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): Promise<void> {
   const { changes } = lab.view('ring');
   const replicasOf = (key: string): NodeId[] => [...preferenceListOf(lab.config, key, changes)].sort();
@@ -29,7 +29,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
   if (lab.status().transport === 'paused') await lab.play();
   await Promise.all(keys.map(write));
   const options = await contextOf(key);
-  // With no fallback on their side, the writers cannot leave a hint that would repair the key before anti-entropy does.
+  // The writers' side has no fallback node, so no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   useUiStore.getState().select({ selectedKey: key });
@@ -64,7 +64,7 @@ export async function runUntilRepaired(
 const SECONDS_PER_LEVEL = 0.9;
 const EXCHANGE_SECONDS = 2.5;
 
-/** Plays the past from the start of a finished round to its end, at a steady pace for each level. */
+/** Replays a finished round from start to end, at a steady pace for each tree level. */
 export function replayRound(
   lab: ObservableLab,
   { round, node, levels, startedAt: from, endedAt: to = from }: MerkleRoundView,

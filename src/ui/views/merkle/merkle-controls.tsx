@@ -8,7 +8,7 @@ import { rangeText, replicasOf, roundLabel } from './merkle-text';
 
 /** Omitted fields are chosen automatically. */
 export interface MerkleChoice {
-  /** A round's id, or NOW to follow no round. */
+  /** A round's id, or NOW to show the replicas' current state. */
   readonly round?: string;
   readonly range?: string;
   readonly pair?: readonly [NodeId, NodeId];
@@ -20,7 +20,7 @@ const MAX_ROUNDS = 8;
 
 type Option = readonly [value: string, label: string];
 
-/** The latest rounds of any outcome, and the latest that found differences. */
+/** Lists the latest rounds, plus the latest rounds that found differences. */
 function roundOptions({ merkle }: ClusterView, shown: MerkleRoundView | undefined): Option[] {
   const rounds = [merkle.latest, merkle.differed].flatMap((all) => [...all.values()].slice(-MAX_ROUNDS));
   return [...new Map([...rounds, ...(shown ? [shown] : [])].map((round) => [round.round, round])).values()]

@@ -1,11 +1,11 @@
-// The cost of anti-entropy beside that of copying the whole range.
+// Compares the cost of anti-entropy with the cost of copying the whole range.
 import type { ReactNode } from 'react';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
 import { hashesCompared, sumUnder, type TreeScene } from './merkle-scene';
 import { hashesText } from './merkle-text';
 
-/** A finished round in bytes; a running one in keys so far. */
+/** Shows a finished round's cost in bytes, or a running round's cost so far in keys. */
 export function RoundCost({
   round,
   title,
@@ -38,7 +38,7 @@ export function RoundCost({
   );
 }
 
-/** The cost of a round that started now. Lessons hide it, because they ask for this number. */
+/** The cost of a round if it started now. Lessons hide it, because they ask the student for this number. */
 export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
   const [differing, all] = [

@@ -5,7 +5,7 @@ import { layoutTree } from './merkle-layout';
 import { bucketsUnder, hashesCompared, type TreeScene } from './merkle-scene';
 import { describeNode, shortHashes } from './merkle-text';
 
-/** Every bucket holds `keys` keys, of which one differs in the given buckets. */
+/** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
 function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeScene {
   const depth = Math.log2(buckets);
   const hashes = new Map<number, readonly [string, string]>();
@@ -23,7 +23,7 @@ function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeS
 const STAGE = { width: 620, height: 380 };
 
 describe('the Merkle layout', () => {
-  it('can withhold how many keys differ', () => {
+  it('omits the number of differing keys when asked for totals only', () => {
     expect(describeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
       'bucket 3: n1 has aaaa, n2 has bbbb; 3 keys',
     );
@@ -46,7 +46,7 @@ describe('the Merkle layout', () => {
     expect(nodes.map(({ state }) => state)).toEqual(['matches', ...Array.from({ length: 6 }, () => 'unvisited')]);
   });
 
-  it('always reaches the chosen bucket, covers every bucket once, and keeps boxes apart and inside', () => {
+  it('always reaches the chosen bucket, covers every bucket once, and keeps boxes apart and in bounds', () => {
     const random = randomStream(1, 'merkle layout');
     for (let trial = 0; trial < 150; trial++) {
       const buckets = 2 ** random.integer(2, 10);

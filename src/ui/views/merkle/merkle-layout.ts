@@ -1,5 +1,5 @@
-// Lays out a Merkle tree level by level. Matching subtrees are collapsed, and so are differing ones that do not fit, so
-// the work and the picture are bounded by the available width, whatever the number of buckets.
+// Lays out a Merkle tree level by level. Matching subtrees are collapsed, as are differing subtrees that do not fit.
+// The work and the drawing are therefore bounded by the available width, not by the number of buckets.
 import { bucketsUnder, differsAt, isEmptyAt, levelOf, type NodeState, stateOf, type TreeScene } from './merkle-scene';
 import { inlineCaption } from './merkle-text';
 
@@ -38,7 +38,7 @@ const COMPACT_BOX = { width: 94, empty: 52, height: 22 } as const;
 /** A generous average for 12 px text. */
 const CHARACTER_WIDTH = 6.3;
 const GAP = 5;
-/** How far children sit from their parent. It is constant, so that a deep path stays near the centre. */
+/** The horizontal offset of a child from its parent. It is constant, so that a deep path stays near the centre. */
 const COMPACT_OFFSET = 92;
 /** When the roots match, this many levels below the root are still drawn. */
 const PREVIEW_LEVELS = 2;
@@ -55,7 +55,7 @@ export interface TreeSpace {
   readonly height: number;
 }
 
-/** The path to `focus` is expanded first, and with `isOpened` also through matching nodes. */
+/** Expands the path to the `focus` bucket first. With `isOpened`, that path also expands matching nodes. */
 export function layoutTree(
   scene: TreeScene,
   space: TreeSpace,

@@ -1,4 +1,4 @@
-// One node of the drawn Merkle tree: both replicas' hashes and, if it is collapsed, what lies below it.
+// Draws one Merkle tree node: both replicas' hashes and, if it is collapsed, a summary of its subtree.
 import { useLab } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { nodeTextColour } from '../../format/node-colours';
@@ -14,7 +14,7 @@ export const STATE_COLOURS: Readonly<Record<NodeState, string>> = {
   pending: 'var(--accent)',
 };
 
-/** Drawn rather than typed, because the bundled fonts lack ≠. */
+/** Draws the sign as a path, because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
 const SIGNS: Readonly<Record<NodeState, string>> = {
   differs: `${EQUALS}M2.5 -5.5l-5 11`,

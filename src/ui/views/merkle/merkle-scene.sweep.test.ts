@@ -49,7 +49,7 @@ it.each(SEEDS)('seed %i: the displayed hashes are those that the nodes exchange'
   const twin = await runWithFaults(seed, async () => undefined);
   expect(await lab.traceHash()).toBe(await twin.traceHash());
 
-  // The initiator reads its hashes when it sends a level, and the peer when the request, or a retry, arrives.
+  // The initiator reads its hashes when it sends a level. The peer reads its own when the request or a retry arrives.
   const events = lab.events();
   const checks = events.flatMap((event, index) => {
     if (event.kind !== 'MerkleLevelCompared') return [];
@@ -80,7 +80,7 @@ it.each(SEEDS)('seed %i: the displayed hashes are those that the nodes exchange'
   for (const [check, { event }] of checks.entries()) {
     const [atSending = [], ...atArrival] = shown[check] ?? [];
     if (atSending[0] === undefined && event.nodes.some(({ mine }) => mine !== '')) {
-      // Only a peer whose corrupt disk cannot be read leaves the view without a tree.
+      // The view lacks a tree only if the peer's disk is corrupt and unreadable.
       expect(lab.events({ kind: 'BitFlipped', to: event.at })).not.toEqual([]);
       continue;
     }

@@ -13,7 +13,7 @@ export interface TreeScene {
   /** The nodes whose comparison is in flight. */
   readonly pending: ReadonlySet<number>;
   readonly counts: MerkleComparison['counts'];
-  /** Captions give the number of keys, but not how many of them differ. */
+  /** If set, captions give the number of keys but not how many of them differ. */
   readonly onlyTotals?: boolean;
 }
 
@@ -71,7 +71,7 @@ export function hashesCompared(scene: TreeScene, id = 1): number {
   return 1 + hashesCompared(scene, 2 * id) + hashesCompared(scene, 2 * id + 1);
 }
 
-/** The bucket that selecting a node leads to: the first that differs, or else the first with keys. */
+/** Returns the bucket to open when a node is selected: its first differing bucket, or else its first with keys. */
 export function bucketToSelect(scene: TreeScene, id: number): number {
   if (levelOf(id) === scene.depth) return id - 2 ** scene.depth;
   const children = [2 * id, 2 * id + 1];
@@ -84,8 +84,8 @@ export function bucketToSelect(scene: TreeScene, id: number): number {
 const LINGER_US = 2_000_000;
 
 /**
- * Returns the round to show by default: one that is descending the tree, or one that has just ended if nothing has
- * happened since. Under load nearly every round finds differences, so none is shown.
+ * Returns the round to show by default: one that is descending the tree, or one that has just ended with no activity
+ * since. Under load, returns no round, because nearly every round then finds differences.
  */
 export function roundInFocus(view: ClusterView, at: LabTime): MerkleRoundView | undefined {
   if ([...view.loads.all.values()].some(({ endedAt }) => endedAt === undefined)) return undefined;

@@ -14,7 +14,7 @@ export const replicasOf = (range: string): string[] =>
 
 export const rangeText = (range: string): string => replicasOf(range).join(' ');
 
-/** Four digits of each hash: the first four, unless those hide that the hashes differ. */
+/** Abbreviates two hashes to four digits each: the first four, unless those would hide a difference. */
 export function shortHashes([a, b]: readonly [string, string]): readonly [string, string] {
   const first = Math.max(
     0,
@@ -30,7 +30,7 @@ export function comparisonHeadline({ pair: [a, b], hashes, keys, counts }: Merkl
   return `${a} and ${b} differ in ${numberText(sumUnder(counts.differing, 1, levelOf(counts.keys.length)))} of ${countText(keys, 'key')}`;
 }
 
-/** Why two replicas cannot run a round, if they cannot. */
+/** Returns the reason, if any, why two replicas cannot run a round. */
 export function obstacleBetween({ nodes, links }: ClusterView, [a, b]: readonly [NodeId, NodeId]): string | undefined {
   for (const node of [a, b]) {
     if (nodes.get(node)?.state !== 'live') return `${node} is down, so its tree is built from its disk.`;
@@ -92,7 +92,7 @@ export function nodeName(id: number, depth: number): string {
   return end - first === 1 ? `bucket ${first}` : `buckets ${first}–${end - 1}`;
 }
 
-/** What lies under a collapsed node or bucket, and what happens to it: `6 keys`, `skipped`. */
+/** The contents and outcome of a collapsed node or bucket, e.g. `6 keys` and `skipped`. */
 export function captionOf(scene: TreeScene, id: number): readonly [what: string, verb: string] {
   const { counts, depth } = scene;
   const state = stateOf(scene, id);
@@ -106,7 +106,7 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   return [what, keys === 1 ? 'differs' : 'differ'];
 }
 
-/** The caption on one line, in two lengths. */
+/** Returns a long and a short one-line form of the caption. */
 export function inlineCaption(scene: TreeScene, id: number): { readonly long: string; readonly short: string } {
   const [what, verb] = captionOf(scene, id);
   const long = `${what} ${verb}`.trim();

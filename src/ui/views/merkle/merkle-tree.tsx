@@ -19,7 +19,7 @@ interface MerkleTreeProps {
   readonly scene: TreeScene;
   /** The bucket whose keys are listed first. */
   readonly focus: number | undefined;
-  /** Whether the user chose it. */
+  /** Whether the user chose that bucket. */
   readonly isOpened: boolean;
   readonly onOpen: (bucket: number) => void;
 }
@@ -133,11 +133,11 @@ interface BucketStripProps {
   readonly scene: TreeScene;
   readonly layout: TreeLayout;
   readonly width: number;
-  /** The height of the tree above it. */
+  /** The height of the tree above the strip. */
   readonly height: number;
 }
 
-/** The whole range from left to right: what is ruled out, and where the differences are. */
+/** Draws all buckets of the range as a strip that shows which are ruled out and which differ. */
 function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
   const buckets = 2 ** scene.depth;
   const [top, bar] = [height + 16, 12];

@@ -1,4 +1,4 @@
-// The Merkle view: two replicas of a range compared as they are at the playhead, or a real anti-entropy round.
+// The Merkle view: compares two replicas of a range at the playhead, or shows a real anti-entropy round.
 import { type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
@@ -127,7 +127,7 @@ function useTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) 
 function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): string {
   const { config } = useLab();
   const live = useViewSelector((shown) => shown.live);
-  const isLesson = useContext(HiddenParts) !== undefined; // it has no controls to choose another pair
+  const isLesson = useContext(HiddenParts) !== undefined; // a lesson has no controls to choose another pair
   const obstacle = useViewSelector(({ view }) => scene && obstacleBetween(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
@@ -167,7 +167,7 @@ interface SidebarProps extends Pick<ShownMerkle, 'comparison' | 'round'> {
   readonly children: ReactNode;
 }
 
-/** Beside the tree, the list takes the height that the tree leaves it; below the tree, a fixed number of lines. */
+/** Beside the tree, the key list fills the available height. Below the tree, it has a fixed number of lines. */
 function Sidebar({ comparison, round, controls, children }: SidebarProps) {
   const [ref, size] = useSize<HTMLDivElement>();
   const lineHeight = ref.current === null ? 1 : Number.parseFloat(getComputedStyle(ref.current).lineHeight);
@@ -234,7 +234,7 @@ interface NextRoundProps extends Pick<RoundSummaryProps, 'onChoose'> {
   readonly run: (task: () => Promise<void>) => void;
 }
 
-/** For differing replicas, the cost of repairing them; for matching ones, that of their range's last repair. */
+/** Shows the cost of repairing the replicas if they differ, or else the cost of their range's last repair. */
 function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps) {
   const [lab, actions] = [useLab(), useActions()];
   const isDisabled = !useCanAct() || isBusy;

@@ -21,7 +21,7 @@ export interface Callout {
   readonly onBox: Point;
 }
 
-/** Each cost is in px: a callout moves up to that much farther from its node to avoid the position. */
+/** Each cost is in px: how much farther from its node a callout will move to avoid that kind of position. */
 export interface CalloutStyle {
   readonly gaps: readonly number[];
   readonly overBandCost: number;
@@ -55,7 +55,7 @@ export class AnnotationPlacer {
   ) {
     const nodes = [...points.values()];
     const { centre, nodeRadius, orbit, size } = layout;
-    // The smallest nodes have their names outside.
+    // The smallest nodes have their names outside their circles.
     const names = size === 'dot' ? nodes.map((at) => interpolatePoint(centre, at, 1 + (nodeRadius + 14) / orbit)) : [];
     this.obstacles = {
       boxes: [...occupied, ...names.map((at) => boxAround(at, 26, 14))],
@@ -64,7 +64,7 @@ export class AnnotationPlacer {
     };
   }
 
-  /** Takes exactly this box, or returns undefined if it is not free. */
+  /** Reserves exactly this box, or returns undefined if it is not free. */
   claim(box: Box): Box | undefined {
     if (!this.isFree(box)) return undefined;
     this.obstacles.boxes.push(box);
@@ -163,8 +163,8 @@ export class AnnotationPlacer {
     const line = alongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
     const crossedLabels = this.obstacles.boxes.filter((other) => line.some((piece) => boxesOverlap(piece, other)));
-    // Omit the label rather than draw its line through text. With the smallest nodes, every line passes close to a
-    // name.
+    // Omit the label rather than draw its line through text. The smallest nodes are exempt, because every line then
+    // passes close to a name.
     if (this.layout.size !== 'dot' && (crossesNode || crossedLabels.length > 1)) return Number.POSITIVE_INFINITY;
     const isOnOtherSide = this.regions.some(
       ({ group, outline }) => !group.nodes.includes(node) && samples.some((at) => isInsidePolygon(at, outline)),

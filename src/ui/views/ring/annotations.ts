@@ -25,7 +25,7 @@ export interface HintAnnotation {
   readonly node: NodeId;
   readonly owners: readonly NodeId[];
   readonly count: number;
-  /** All of them have outlived the hint window. */
+  /** Whether all of these hints are being kept past the hint window. */
   readonly areKept: boolean;
 }
 
@@ -96,7 +96,7 @@ function clientOf(request: RequestView, partitionedAt: number): ClientAnnotation
   if (via === 'lab') return undefined;
   const written = op === 'put' ? ` = ${summaryText(request.value)}` : '';
   const client = { name: clientName(request), node: via, request: `${op} ${key}`, written };
-  // An old success must not suggest that this side is available.
+  // A success from before the partition must not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
   const { text, tone } = verdictOf(request);

@@ -12,7 +12,7 @@ interface ClientLabelProps {
 
 const WIDTH = { narrow: 124, min: 144, max: 190 };
 
-/** Depends only on the request, so that the label stays in place when the response arrives. */
+/** The width depends only on the request, so that the label stays in place when the response arrives. */
 export const clientSize = ({ request, written }: ClientAnnotation, isWide: boolean) => ({
   width: isWide ? clamp(Math.ceil(textWidth(request + written)) + 13, WIDTH.min, WIDTH.max) : WIDTH.narrow,
   height: 49,
@@ -26,7 +26,7 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   outdated: 'var(--ink-2)',
 };
 
-/** Drops the quorum's name before it truncates, so that `unknown · 1 ack (W=2)` keeps its numbers. */
+/** Drops the quorum's name before truncating, so that `unknown · 1 ack (W=2)` keeps its numbers. */
 const fitResponse = (response: string, room: number): string =>
   fitText(
     textWidth(response) > room

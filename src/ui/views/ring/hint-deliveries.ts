@@ -6,7 +6,7 @@ import { type MessagePaths, pointOnPath } from './message-paths';
 import type { MessageSprite } from './message-sprites';
 import { interpolatePoint } from './ring-geometry';
 
-/** With deliveries on more links, labels would hide the ring. */
+/** If more links than this carry deliveries, none is highlighted, because the labels would hide the ring. */
 const MAX_LABELS = 8;
 
 /** Draws one delivery per link. */
@@ -30,7 +30,7 @@ export function drawHintDeliveries(
     context.lineTo(head.x, head.y);
     context.stroke();
     drawShape(context, 'diamond', head.x, head.y, 6 * scale, ink, stage);
-    // Not "for": an expired hint is sent to all home replicas, not only to its owner.
+    // The label says "to", not "for", because an expired hint goes to all home replicas, not only to its owner.
     const text = `hint to ${truncateMiddle(flight.to, 10)}`;
     context.font = `500 ${12 * scale}px ${sans}`;
     const width = context.measureText(text).width + 12 * scale;

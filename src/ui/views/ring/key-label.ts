@@ -6,7 +6,7 @@ export interface KeyLabel {
   readonly box: Box;
   readonly anchor: 'start' | 'end';
   readonly characters: number;
-  /** A small ring has room only for the name. */
+  /** False on a small ring, which has room only for the key's name. */
   readonly hasToken: boolean;
   /** A line from the dot to the label, if they are far apart. */
   readonly leader: { readonly from: Point; readonly to: Point } | undefined;
@@ -85,7 +85,7 @@ function boxesOutside(dot: Point, outwards: number, distance: number, width: num
   });
 }
 
-/** Fallback boxes in the empty corners around the ring and of the diagram, nearest to the dot first. */
+/** Fallback boxes in the corners of the ring's bounding square and of the diagram, nearest to the dot first. */
 function cornerBoxes(layout: RingLayout, dot: Point, width: number, height: number): readonly Box[] {
   const { centre } = layout;
   const reach = layout.outer + GAPS.badge + BADGE_RADIUS;

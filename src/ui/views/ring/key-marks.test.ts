@@ -38,7 +38,7 @@ describe('the clockwise walk from a key', () => {
     ]);
   });
 
-  it('wraps clockwise', () => {
+  it('wraps around the end of the token space', () => {
     const walk = walkOf(tokens, 10n << 59n, [b, a, c]);
     expect(walk.stops.every(({ angle }) => angle >= walk.start && angle < walk.start + TURN)).toBe(true);
     expect(walk.stops[0]?.node).toBe(b);
@@ -54,7 +54,7 @@ describe('spreading badges', () => {
     expect(spread[1]).toBeCloseTo(1.01);
   });
 
-  it('keeps the minimum gap from the key', () => {
+  it('keeps every badge at least the minimum gap from the key', () => {
     expect(spreadAfter(1, [1, 1, 1], 0.1).map((angle) => Number(angle.toFixed(3)))).toEqual([1.1, 1.2, 1.3]);
   });
 });
@@ -90,7 +90,7 @@ describe("the selected key's label", () => {
     }
   });
 
-  it('shortens a name in its middle and shows the ends of a token', () => {
+  it('truncates a long name in the middle and abbreviates a token to its first and last digits', () => {
     expect(truncateMiddle('cart:alice', 26)).toBe('cart:alice');
     expect(truncateMiddle('abcdefghijklmnop', 8)).toBe('abcde…op');
     expect(truncateMiddle('👩‍👩‍👧🙂🙂🙂🙂🙂🙂🇫🇷', 4)).toBe('👩‍👩‍👧🙂…🇫🇷');

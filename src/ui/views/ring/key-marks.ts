@@ -24,7 +24,7 @@ export interface KeyMarks {
   readonly label: KeyLabel | undefined;
 }
 
-/** Gives each stop a badge and draws the arc up to the last one. The label avoids the `occupied` boxes. */
+/** Gives each node on the walk a badge and draws the arc up to the last one. The label avoids the `occupied` boxes. */
 export function keyMarks(
   layout: RingLayout,
   walk: KeyWalk,

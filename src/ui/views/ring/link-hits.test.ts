@@ -27,7 +27,7 @@ describe('the link under a pointer', () => {
     expect(directionOf({ line: flat, along: 0.4 }, true)).toBe('back');
   });
 
-  it('previews the action of a click', () => {
+  it('offers to cut or heal, depending on its state and the pointer’s position', () => {
     expect(linkIntent({ line: flat, along: 0.5 }, 'no', false)).toMatchObject({ act: 'cut', tooltip: 'Cut n1 ↔ n2' });
     expect(linkIntent({ line: flat, along: 0.05 }, 'no', false)).toMatchObject({
       act: 'cut-one-way',

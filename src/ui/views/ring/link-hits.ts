@@ -60,7 +60,6 @@ const orientation = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y
 const segmentsCross = (p: Point, q: Point, a: Point, b: Point): boolean =>
   orientation(p, q, a) * orientation(p, q, b) < 0 && orientation(a, b, p) * orientation(a, b, q) < 0;
 
-/** The links that a drawn line crosses. */
 export function linksCrossed(path: readonly Point[], lines: readonly LinkLine[]): readonly LinkLine[] {
   return lines.filter((line) =>
     path.some((point, i) => {
@@ -80,7 +79,6 @@ export function isInsidePolygon(point: Point, polygon: readonly Point[]): boolea
   return inside;
 }
 
-/** The nodes inside a drawn loop. */
 export const nodesInside = (path: readonly Point[], points: ReadonlyMap<NodeId, Point>): readonly NodeId[] =>
   [...points].filter(([, point]) => isInsidePolygon(point, path)).map(([node]) => node);
 

@@ -9,7 +9,7 @@ import { interpolatePoint, linkSegment, MAX_NODES_WITH_LINKS, type Point, type R
 export interface ShownLink extends LinkLine {
   readonly id: string;
   readonly cut: 'no' | 'both' | 'forth' | 'back';
-  /** The link joins two sides of a partition, whose divide replaces its cut marker. */
+  /** Whether the link joins two sides of a partition. The dividing line then replaces its cut marker. */
   readonly crossesPartition: boolean;
   /** Latency, loss and duplication, if the link's defaults were overridden. */
   readonly label: string | undefined;
@@ -21,8 +21,8 @@ export interface ShownLink extends LinkLine {
 }
 
 /**
- * Small clusters show all links. Larger ones show only cut or modified links and those of `focus`; the heat map shows
- * only those of `focus`.
+ * Small clusters show all links. Larger clusters show only the `focus` node's links and any cut or modified links. The
+ * heat map shows only the `focus` node's links.
  */
 export function linksToShow(
   layout: RingLayout,
@@ -58,9 +58,9 @@ export function linksToShow(
   return placeMarkersAndLabels(kept, layout, [...points.values()]);
 }
 
-/** With more links between the sides, only those of the focused node are drawn. */
+/** If more links than this cross the partition, only the focused node's are drawn. */
 const MAX_LINKS_ACROSS_PARTITION = 10;
-/** Beyond this, even one node's links would fill the whole circle. */
+/** With more nodes than this, even one node's links would fill the whole circle. */
 const MAX_NODES_FOR_FOCUS_LINKS = 1000;
 const NO_LINKS: LinksView = { cut: new Map(), changed: new Map() };
 

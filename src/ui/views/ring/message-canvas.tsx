@@ -21,12 +21,12 @@ interface MessageCanvasProps {
   readonly lingerUs: number;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
-  /** When the lesson step began, unless it is playing. */
+  /** When the lesson step began. Undefined while the step is playing. */
   readonly stepStart: number | undefined;
 }
 
 const TRAIL = 0.3;
-/** A flight of less wall time than two frames cannot be seen to move. It appears as a fading trail. */
+/** A flight shorter than two frames of wall time is too fast to animate, so it appears as a fading trail. */
 const MIN_ANIMATED_FLIGHT_US = 33_000;
 
 export function MessageCanvas(props: MessageCanvasProps) {

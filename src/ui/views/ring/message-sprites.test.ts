@@ -33,7 +33,7 @@ describe('a message on the ring', () => {
     });
   });
 
-  it('stays in the still picture of a lesson step only if it travels or delivered a hint in that step', () => {
+  it('is shown in a paused lesson step only if that step sent it and it is in flight or a delivered hint', () => {
     const still = (message: MessageView, time: number, stepStart = 0) =>
       spritesAt({ inFlight: new Map(), ended: [message] }, { ...at(time), stepStart }).map(({ phase }) => phase);
     const put = ended(11_000, 'delivered');
@@ -42,7 +42,7 @@ describe('a message on the ring', () => {
     expect(still({ ...put, type: 'DeliverHint' }, 9_000_000)).toEqual(['arrived']);
   });
 
-  it('needs frames only from its departure to its arrival, and none if it is too fast to see', () => {
+  it('needs animation frames only while in flight, and none if it is too fast to see', () => {
     const messages = { inFlight: new Map(), ended: [ended(11_000, 'delivered')] };
     expect([0, 6000, 11_000].map((time) => nextMotion(messages, time, 0))).toEqual([1000, 6000, Infinity]);
     expect(nextMotion(messages, 6000, 33_000)).toBe(Infinity);
@@ -53,7 +53,7 @@ describe('a message on the ring', () => {
     expect(spriteOf(ended(11_000, 'delivered'), at(15_000))).toBeUndefined();
   });
 
-  it('stops at the cut marker, or at its position when the link was cut', () => {
+  it('stops at the cut marker, or where it was at the time of the cut if already past the marker', () => {
     expect(spriteOf(flight(), at(10_000, 500))?.along).toBeCloseTo(0.45);
     expect(spriteOf(flight(), at(10_000, 8000))?.along).toBeCloseTo(0.7);
     expect(spriteOf(ended(11_000, 'cut'), at(12_000, 8000))).toMatchObject({ phase: 'lost', along: 0.7 });
@@ -65,11 +65,11 @@ describe('a message on the ring', () => {
     expect(spriteOf(ended(1000, 'loss'), at(8000))).toMatchObject({ phase: 'lost', along: 0.6 });
   });
 
-  it('is lost at its position when the receiver died', () => {
+  it('is shown as lost at the point it had reached when the receiver died', () => {
     expect(spriteOf(ended(3000, 'dead'), at(3000))).toMatchObject({ phase: 'lost', along: 0.2, strength: 1 });
   });
 
-  it('takes three steps with reduced motion', () => {
+  it('jumps between the start, middle and end of the link when motion is reduced', () => {
     const shown = [1500, 3000, 5000, 7000, 9000, 10_900].map(
       (time) => spriteOf(flight(), { ...at(time), steps: true })?.along,
     );

@@ -54,7 +54,7 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
   return sprites.length > THINNING_THRESHOLD ? removeOverlaps(sprites, options.selected) : sprites;
 }
 
-/** The step's delivered hints and its messages that are still travelling, without gossip and fading trails. */
+/** Returns the lesson step's delivered hints and in-flight messages, without gossip or fading trails. */
 function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions, stepStart: number): MessageSprite[] {
   const sprites = [...inFlight.values(), ...ended].flatMap((flight): MessageSprite[] => {
     const { type, sentAt, end } = flight;
@@ -68,8 +68,8 @@ function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions,
 }
 
 /**
- * The earliest time from `at` at which a message is travelling, or Infinity. It can be later than `at`, because the
- * display lags behind the trace. Flights shorter than `minFlightUs` are ignored.
+ * Returns the earliest time at or after `at` when a message is in flight, or Infinity. The trace can already hold later
+ * messages, because the display lags behind it. Flights shorter than `minFlightUs` are ignored.
  */
 export function nextMotion({ inFlight, ended }: MessagesView, at: number, minFlightUs: number): number {
   let next = Number.POSITIVE_INFINITY;

@@ -26,7 +26,7 @@ describe('rule 5: ranges moved by a ring change', () => {
     expect(movesBetween([], before)).toEqual([]);
   });
 
-  it('moves ranges only to the new node, in proportion to the keys moved', () => {
+  it('gives ranges only to an added node, and their share of the ring matches the share of keys moved', () => {
     const [before, after] = [ringOf(settings), ringOf(settings, [add])];
     const moves = movingArcs(before, after);
     expect(new Set(moves.map(({ to }) => to))).toEqual(new Set(['n6']));
@@ -36,7 +36,7 @@ describe('rule 5: ranges moved by a ring change', () => {
     expect(movedShare(before, after)).toBeCloseTo(share, 1);
   });
 
-  it('compares the moved share with modulo placement', () => {
+  it('reports the share of keys that move, and the share that modulo placement would move', () => {
     expect(describeKeyMovement(settings, [], add)).toMatch(
       /^(1|2)\d\s% of the keys change owner; modulo would move [78]\d\s%\.$/,
     );

@@ -1,5 +1,4 @@
-// Draws groups of nodes: the sides of a partition as tinted regions behind a divide, and datacenters and quorums as
-// outlines.
+// Draws groups of nodes: partition sides as tinted regions with a dividing line, datacenters and quorums as outlines.
 import { memo } from 'react';
 import { arcPath } from './band-path';
 import type { Quorum } from './node-status';
@@ -30,7 +29,7 @@ export const NodeRegions = memo(function NodeRegions({ frame }: { readonly frame
 
 export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--warn)' };
 
-/** A translucent capsule through the nodes of each quorum. The read's is narrower, so that an overlap shows both. */
+/** Draws a translucent capsule through each quorum's nodes. The read capsule is narrower, so overlaps show both. */
 export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; readonly quorums: readonly Quorum[] }) {
   return quorums.map(({ op, nodes }) => (
     <path
@@ -48,7 +47,7 @@ export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; 
   ));
 }
 
-/** A neutral capsule around the nodes of each datacenter. Nothing lies across the links between them. */
+/** Draws a neutral capsule around each datacenter's nodes. No dividing line crosses the links between them. */
 function DatacenterOutlines({ frame: { layout, angles, datacenters } }: { readonly frame: RingFrame }) {
   const { centre, orbit, nodeRadius } = layout;
   const width = 2 * nodeRadius + Math.min(16, 0.55 * nodeRadius);

@@ -25,7 +25,7 @@ export interface NodeStatus {
   readonly role: RingRole;
   /** Short label below the node's name. */
   readonly label: string;
-  /** The label is only the key count. */
+  /** Whether the label shows only the key count. */
   readonly isPlain: boolean;
   /** Secondary label for clock skew or a slow disk. */
   readonly condition: string | undefined;
@@ -33,7 +33,7 @@ export interface NodeStatus {
   readonly description: string;
 }
 
-/** Being marked down only by other `sides` of a partition appears just in the description: the divide shows it. */
+/** If only other `sides` have marked the node down, only its description says so: the partition is already drawn. */
 export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly NodeGroup[] = []): NodeStatus {
   const shown = view.nodes.get(node);
   const state = shown?.state ?? 'dead';
@@ -85,7 +85,7 @@ interface PeerView {
   readonly suspicion: NodeStatus['suspicion'];
   readonly confirmed: number;
   readonly needed: number;
-  /** The link to every peer that marked the node down is cut. */
+  /** Whether the node's links to all peers that marked it down are cut. */
   readonly isCutOff: boolean;
   readonly description: string;
 }
@@ -156,7 +156,7 @@ export function participantsOf(request: RequestView | undefined): ReadonlyMap<No
   for (const target of request.targets) parts.set(target.node, { state: 'waiting', standsInFor: target.standsInFor });
   for (const replica of request.replicas)
     parts.set(replica.node, { state: replica.state, standsInFor: replica.standsInFor });
-  // A closed request waits for no replica, e.g. after its coordinator crashed.
+  // A closed request is not waiting for any replica, even if its coordinator crashed before they responded.
   if (request.closedAt !== undefined)
     for (const [node, { state }] of parts) if (state === 'waiting') parts.delete(node);
   return parts;

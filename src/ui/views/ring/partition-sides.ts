@@ -15,7 +15,7 @@ export function partitionSides(nodes: readonly NodeId[], view: ClusterView): rea
     remaining.delete(root);
     for (const node of side) {
       rootOf.set(node, root);
-      if (isLive(root) && !isLive(node)) continue; // a node that is down connects no live nodes
+      if (isLive(root) && !isLive(node)) continue; // a node that is down cannot relay messages between live nodes
       for (const other of remaining) {
         if (cut.has(`${node}>${other}`) && cut.has(`${other}>${node}`)) continue;
         remaining.delete(other);

@@ -25,7 +25,7 @@ const SIZES = [
   { width: 900, height: 260 },
 ];
 
-it('moves nodes only if their group is not contiguous', () => {
+it('reorders nodes on the ring only if their group is not contiguous', () => {
   expect(split('ABBCA').order).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   expect(split('ABABB').order).toEqual(['n1', 'n3', 'n2', 'n4', 'n5']);
 });

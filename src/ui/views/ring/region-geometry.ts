@@ -15,7 +15,7 @@ export interface Region {
 
 const COLOURS = [0, 1, 3, 4, 8, 10].map((index) => `var(--node-${index})`);
 const ARC_STEPS = 48;
-/** Moves the meeting point towards small groups, so that links within a large group stay inside its region. */
+/** Moves the regions' meeting point towards small groups, so that links within a large group stay inside its region. */
 const HUB_SHIFT = 0.5;
 
 /** Neighbouring nodes of one group. All angles ascend clockwise and may exceed a turn. */

@@ -46,7 +46,7 @@ const SYMBOLS = { current: '✓', stale: '✕' };
 const MAX_VALUE_CHARACTERS = 20;
 const MAX_PAIR_CHARACTERS = 16;
 
-/** A lesson names a single short version by its value, as its text does, and may leave out the status. */
+/** How to name a single short version. Lessons use its value, as their text does; `value only` omits the status. */
 type Naming = 'version' | 'value' | 'value only';
 
 export function keyReplicas(

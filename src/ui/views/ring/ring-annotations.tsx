@@ -41,7 +41,7 @@ const CLIENT_STYLE: CalloutStyle = {
   insideRingCost: 130,
   otherSideCost: 200,
 };
-/** With more holders, labels would hide the ring. */
+/** If more nodes than this hold hints, their labels would hide the ring. */
 const MAX_HINT_LABELS = 12;
 const MAX_REPLICA_LABELS = 16;
 const REPLICA_STYLE: CalloutStyle = {
@@ -67,7 +67,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
     hidesAvailability,
     lesson?.story.steps[lesson.step]?.from,
   );
-  // Hidden labels leave their room to the others, also on a ring beside the stage.
+  // Drop hidden labels before placement, so that the others can use their space, even on a ring beside the stage.
   const hidden = useStepScene()?.hide ?? [];
   const shown = {
     ...all,
@@ -89,7 +89,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   );
 }
 
-/** Whether this lesson step or the next has an unanswered question, which a predicted outcome could give away. */
+/** Whether this lesson step or the next has an unanswered question. A predicted outcome could reveal the answer. */
 function useIsQuestionPending(): boolean {
   const lesson = useShownLesson();
   if (lesson === undefined) return false;
@@ -309,7 +309,7 @@ function placeName(
   return undefined;
 }
 
-/** Prefers the node's rim. Elsewhere, a shorter text is better than none. */
+/** Places a replica's label on the node's rim if possible, or else beside the node, shortened if necessary. */
 function placeReplica(placer: AnnotationPlacer, frame: RingFrame, replica: ReplicaLabel, scale: number) {
   const { node, shortText } = replica;
   const preferred = frame.isCompact ? shortText : replica.text;

@@ -14,7 +14,7 @@ interface RingBandProps {
   /** Space-separated ids of the nodes that are down. */
   readonly faded: string;
   readonly highlighted: NodeId | undefined;
-  /** Does not reveal the owners. */
+  /** Draws the ranges in grey, to hide their owners. */
   readonly isGrey?: boolean;
 }
 

@@ -37,7 +37,7 @@ export function RingDiagram() {
   const { view, live } = useView();
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
-  const isLesson = useShownLesson() !== undefined; // the lesson's own text takes the place of the sentence
+  const isLesson = useShownLesson() !== undefined; // a lesson's own text replaces the headline
   const { scale } = useTheme();
   const frame = useRingFrame(size, view, scale);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode, scale);
@@ -198,7 +198,7 @@ function selectTarget(target: Target | undefined): void {
   }
 }
 
-/** In lab seconds per wall second. Above this, clicks go to the link beneath the message. */
+/** In lab seconds per wall second. At faster playback, a click on a message goes to the link beneath it. */
 const MAX_CLICKABLE_PACE = 0.15;
 
 /** Returns the visible messages if they move slowly enough to be clicked. */
@@ -212,7 +212,6 @@ function clickableMessages(view: ClusterView, pace: number): readonly MessageSpr
   }).filter((sprite) => sprite.phase !== 'arrived');
 }
 
-/** Tooltip text for the hovered element of the ring. */
 function ringTooltipText(target: Target, view: ClusterView, live: boolean): string {
   switch (target.kind) {
     case 'node':

@@ -56,7 +56,6 @@ export interface RingStyle {
   readonly nodeScale?: number;
 }
 
-/** Fits the ring into the container. */
 export function layoutRing(width: number, height: number, nodeCount: number, style: RingStyle = {}): RingLayout {
   const { hasBand = true, nodeScale = 1 } = style;
   const side = Math.max(MIN_SIDE, Math.min(width, height));

@@ -14,11 +14,11 @@ interface RingLinksProps {
   readonly scale: number;
 }
 
-/** With more cuts, markers are hidden and lines are faded to keep the diagram readable. */
+/** With more cuts than this, markers are hidden and lines are faded to keep the diagram readable. */
 const MAX_MARKERS = 18;
 const MAX_DASHED = 60;
 const ACROSS_PARTITION_OPACITY = 0.21;
-/** On a shorter link a mark would hide the line itself. */
+/** On a link shorter than this, a marker would hide the line itself. */
 const MIN_MARKED_LENGTH = 24;
 const MIN_ARROW_LENGTH = 56;
 

@@ -111,7 +111,6 @@ const ROLE_DASHES: Readonly<Record<NodeStatus['role'], string | undefined>> = {
   leaving: '2 5',
 };
 
-/** The pause symbol on a paused node. */
 function PauseMark({ radius }: { readonly radius: number }) {
   const size = Math.max(5, radius * 0.24);
   return (
@@ -208,7 +207,7 @@ function NodeText({
     );
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  // A hint has its own label, which names the owner.
+  // The owner is not repeated for a stored hint, whose own label already names it.
   const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipText(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (

@@ -18,7 +18,7 @@ function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
   return { ...annotations, sides, text: describeAnnotations({ sides, groups: sides }, annotations) };
 }
 
-it.each(['ap', 'cp', 'ca'] as const)('predicts only outcomes that real requests confirm in %s', async (consistency) => {
+it.each(['ap', 'cp', 'ca'] as const)('side cards agree with real requests in %s', async (consistency) => {
   const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
   const wrong: string[] = [];
   for (const seed of sweep({ whole: 60, sample: 5 })) {
@@ -83,7 +83,7 @@ it('shows the value, hints and client of each side, also at an earlier time', as
   await lab.close();
 });
 
-it('marks a stale read, and finds the two quorums that did not overlap', async () => {
+it('marks a stale read, and finds the read and write quorums that did not overlap', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.runFor(100);
@@ -101,7 +101,7 @@ it('marks a stale read, and finds the two quorums that did not overlap', async (
   await lab.close();
 });
 
-it('finds sides only when no message can pass between live nodes', async () => {
+it('detects partition sides only when no message can pass between their live nodes', async () => {
   const lab = await create({ nodes: 3 });
   await lab.cut('n1', 'n2');
   await lab.cut('n1', 'n3', { oneWay: true });

@@ -8,14 +8,14 @@ import { summarizeKey } from '../../selectors/key-summary';
 import { isResponsive } from '../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-scene';
 
-/** `yes` and `no` hold through every responsive node of the side. `maybe` depends on the node, timing or chance. */
+/** `yes` and `no` apply whichever responsive node gets the request. `maybe` depends on the node, timing or chance. */
 export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';
 
 export interface SideSummary {
   readonly key: string;
   readonly read: Availability;
   readonly write: Availability;
-  /** The cluster's quorums, which `read` and `write` assume. Set where clients may be using other levels. */
+  /** The cluster's R and W, which `read` and `write` assume. Set if clients may be using other consistency levels. */
   readonly quorum?: Pick<Settings, 'r' | 'w'>;
   /** The newest versions in the side's replicas and hints. Undefined if the view no longer has them. */
   readonly values: readonly string[] | undefined;
@@ -32,9 +32,9 @@ export function summarizeSide(
   const responsive = side.filter((node) => isResponsive(view, node));
   const faults = { down: new Set(walk.filter((node) => !responsive.includes(node))), cut: view.links.cut };
   const models = [
-    // The best case: every failure has been detected.
+    // Models the best case, in which every failure has been detected.
     new RequestModel(settings, walk, faults, ring.datacenters, (_, node) => !faults.down.has(node)),
-    // The failure detectors as they are now. Forwarding and replication share the timeout, so each gets half.
+    // Models the current failure-detector state. Forwarding and replication each get half of the request timeout.
     new RequestModel(
       { ...settings, requestTimeoutMs: settings.requestTimeoutMs / 2 },
       walk,

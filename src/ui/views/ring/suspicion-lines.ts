@@ -11,7 +11,7 @@ export interface SuspicionLine {
   readonly b: Point;
 }
 
-/** More lines would be harder to read than the markers on the nodes. */
+/** With more lines than this, the markers on the nodes are easier to read. */
 const MAX_LINES = 24;
 
 export function suspicionLines(

@@ -7,7 +7,7 @@ import type { RingFrame } from './use-ring-scene';
 const MAX_NAMED_TOKENS = 24;
 const SPOKE_STEPS = 8;
 
-/** Empty if there are too many to name, and under `modulo` placement, which has slots instead. */
+/** Empty if there are too many tokens to label, or under `modulo` placement, which has slots instead. */
 export const tokensToLabel = ({ ring: { tokens, slotOf }, hasBand }: RingFrame): readonly Token[] =>
   hasBand && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
 
@@ -17,7 +17,7 @@ export const TokenMarks = memo(function TokenMarks({ frame }: { readonly frame: 
   const marks = tokensToLabel(frame).map(({ token, node }) => {
     const angle = angleOf(token);
     const mark = polar(centre, (inner + outer) / 2, angle);
-    // A node that had to make room for a neighbour is joined to its token along a curve.
+    // If a node was moved to make room for a neighbour, its line to the token curves.
     const offset = (((angles.get(node) ?? angle) - angle + 1.5 * TURN) % TURN) - TURN / 2;
     const spoke = Array.from({ length: SPOKE_STEPS + 1 }, (_, i) => i / SPOKE_STEPS).map((along) => {
       const radius = inner + (orbit + nodeRadius - inner) * along;

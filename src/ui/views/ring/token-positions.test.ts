@@ -27,7 +27,7 @@ it('separates close nodes, also across twelve o’clock, and leaves the others i
       if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2.4 * layout.nodeRadius);
 });
 
-it('gives a side several regions if its nodes are not neighbours', () => {
+it('gives a partition side several regions if its nodes are not adjacent', () => {
   const { nodes, layout, angles, points } = placed([0.01, 0.02, 0.4, 0.7, 0.99]);
   const side = (name: string, members: readonly number[]) => ({
     name,

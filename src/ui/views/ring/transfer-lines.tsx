@@ -17,7 +17,7 @@ interface TransferLinesProps {
 
 const TEXT_SIZE = 12;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
-/** With more finished transfers, labels would hide the arrows. */
+/** With more finished transfers than this, labels would hide the arrows. */
 const MAX_LABELS = 8;
 
 export function TransferLines({ view: { transfers, nodes }, frame, scale, showsFinished }: TransferLinesProps) {

@@ -52,13 +52,13 @@ export interface RingFrame {
   readonly angles: ReadonlyMap<NodeId, number>;
   /** Each node has one token and is drawn at it. Otherwise the nodes are evenly spaced. */
   readonly isAtTokens: boolean;
-  /** False if a lesson step is not about placement: the band and the keys on it are then left out. */
+  /** False if the lesson step is not about placement. The band and the keys on it are then omitted. */
   readonly hasBand: boolean;
-  /** The ring is small, as beside another view, and has only its essential labels. */
+  /** Whether the ring is small, e.g. beside another view, and so shows only essential labels. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
   readonly sides: readonly NodeGroup[];
-  /** Empty unless there are several. */
+  /** Empty unless there are several datacenters. */
   readonly datacenters: readonly NodeGroup[];
   /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
   readonly groups: readonly NodeGroup[];
@@ -96,7 +96,7 @@ export interface RingScene {
 }
 
 const MAX_KEY_DOTS = 400;
-/** Nodes at random tokens are drawn smaller, so that fewer have to make room for a neighbour. */
+/** Nodes drawn at their tokens are sized as if there were this many times more, so that fewer of them collide. */
 const PLACES_PER_TOKEN = 1.5;
 const COMPACT = { width: 400, height: 300 };
 
@@ -106,7 +106,6 @@ export function useStepScene(): Scene | undefined {
   return lesson && currentScene(lesson);
 }
 
-/** Computes the ring's geometry, nodes and moving ranges at the displayed time. */
 export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number): RingFrame | undefined {
   const lab = useLab();
   const { config } = lab;
@@ -191,7 +190,7 @@ export function useRingScene(
   if (frame === undefined) return undefined;
   const inFocus = requestInFocus(view, selectedRequest, selectedKey);
   const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
-  // A request that is left over from an earlier lesson step is not part of this one.
+  // Ignore a request from an earlier lesson step, unless it is selected.
   const request =
     inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
   const shownKey = selectedKey ?? request?.key;
@@ -241,7 +240,7 @@ function keyScene(
     ...[...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder),
   ]);
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
-  // A lesson may be asking where a new key will go, so only its position is shown.
+  // A lesson may be asking which nodes will store a new key, so show only the key's position.
   const stops =
     lesson?.phase === 'asking' && frame.hasBand && !view.versions.has(name)
       ? 0
@@ -272,7 +271,7 @@ function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeG
   return groups.length > 1 ? groups : [];
 }
 
-/** Names a side of a partition after its datacenters, if it consists of whole ones. */
+/** Names a side of a partition after its datacenters, if it contains only whole datacenters. */
 function withDatacenterName(side: NodeGroup, datacenters: readonly NodeGroup[]): NodeGroup {
   const present = datacenters.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
   const name = present.map((dc) => dc.name).join(' + ');

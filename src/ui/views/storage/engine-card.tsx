@@ -1,4 +1,4 @@
-// The card of a log, memtable or SSTable, with the outcome of the followed read in it.
+// The card of a log, memtable or SSTable, with the outcome of the followed read's lookup there.
 import { type ReactNode, useState } from 'react';
 import { Button } from '../../components/button';
 import { truncateMiddle } from '../../format/truncate';
@@ -13,15 +13,15 @@ interface EngineCardProps {
   readonly card: Card;
   readonly place: ReadStep['place'] | 'log';
   readonly read: FollowedRead | undefined;
-  /** Why the read did not search this place, if it did not. */
+  /** The reason why the read skipped this card, if it did. */
   readonly passedOver?: string | undefined;
   /** A recent change, such as `just flushed`. */
   readonly tag?: string | undefined;
   /** A table's smallest and largest key. */
   readonly range?: readonly [string, string];
-  /** A card with no lines for entries has a button that shows them. */
+  /** If the card has no room for entries, it has a button that shows them. */
   readonly list: EntryListProps;
-  /** Whether the Bloom filter is the card's subject, and so is large and captioned. */
+  /** Whether the card features its Bloom filter, which is then large and captioned. */
   readonly isFeatured?: boolean;
   readonly children?: ReactNode;
 }

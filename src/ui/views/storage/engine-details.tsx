@@ -1,4 +1,4 @@
-// The engine in words: its last read, flush and compaction, its amplification, and a list of all SSTables.
+// Describes the engine in text: its last read, flush and compaction, its amplification, and all SSTables.
 import type { LabTime } from '../../../base/ids';
 import { spaceAmplification } from '../../../base/space-amplification';
 import type { StorageView } from '../../../trace/views/views';

@@ -24,7 +24,7 @@ interface EngineDiagramProps {
 interface Layout {
   readonly isWide: boolean;
   readonly isLarge: boolean;
-  /** Table cards side by side. */
+  /** How many table cards fit side by side. */
   readonly columns: number;
   /** Lines of entries in a card; 0 for compact cards. */
   readonly lines: number;
@@ -36,10 +36,10 @@ type PartProps = Pick<EngineDiagramProps, 'storage' | 'picture' | 'onFollow'> & 
 
 // Approximate sizes in em, used only to decide how many cards and lines fit.
 const MIN_CARD_WIDTH = 18;
-/** A compact card has its key range beside the title, unless it must be narrow for the steps to fit in one row. */
+/** A compact card has its key range beside the title, unless it is narrowed to fit a read's steps in one row. */
 const COMPACT_WIDTH = { preferred: 23, least: 13 };
 const LINE = 1.4;
-/** The headline, captions, legend and buttons. */
+/** The height of the headline, captions, legend and buttons. */
 const FRAME = 14.5;
 const CARD = 5;
 const BLOOM_STEP = 5.5;
@@ -73,7 +73,7 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
   return { isWide, isLarge, columns: Math.max(forSteps, cardsPerRow(COMPACT_WIDTH.preferred)), lines: 0 };
 }
 
-/** Chooses the largest text at which the parts that a lesson step shows fit its stage. */
+/** Chooses the largest text size at which the lesson step's visible parts fit the stage. */
 function lessonLayoutOf(
   picture: StoragePicture,
   room: EngineDiagramProps['room'],
@@ -125,7 +125,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
   const parts = { storage, picture, layout, onFollow };
   const { levels, read } = picture;
   const trailBefore = merge && (levels.find(({ level }) => level >= merge.outputLevel) ?? levels.at(-1));
-  // In one column, the log would come between the steps of a read.
+  // In one column, put the log last so that it does not come between the steps of a read.
   const isLogLast = !layout.isWide && read !== undefined;
   return (
     <div
@@ -310,7 +310,7 @@ function tagOf(storage: StorageView, { table, level }: TableCard): string | unde
   return storage.lastFlush?.table === table ? 'latest flush' : undefined;
 }
 
-/** A table's key range with the followed key on it, or how full a memtable is. */
+/** Draws the followed key's position in a table's key range, or how full a memtable is. */
 function RangeBar({
   span: [from, to],
   marker,

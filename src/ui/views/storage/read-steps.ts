@@ -14,10 +14,10 @@ export type Entry = ListedEntry<RecordSummary>;
 export interface ReadStep {
   /** `memtable`, `immutable` or a table's number. */
   readonly place: 'memtable' | 'immutable' | number;
-  /** `miss`: the place lacks the key, and no Bloom filter said otherwise. */
+  /** `miss`: the key is absent, and no Bloom filter was involved. */
   readonly outcome: 'miss' | 'filtered' | 'false-positive' | 'found' | Unlisted['unlisted'];
   readonly block?: number | undefined;
-  /** Known only for a read that took place. */
+  /** Known only for a real read, not a simulated one. */
   readonly cache?: 'hit' | 'miss' | undefined;
   /** `probes` ends at the first zero bit, where the engine stops testing. */
   readonly bloom?: TableSearch['bloom'];
@@ -26,7 +26,7 @@ export interface ReadStep {
 export interface FollowedRead {
   /** The engine's record key. */
   readonly key: string;
-  /** False for the path that a read would take. */
+  /** False for a simulated read, which shows the path that a read would take. */
   readonly tookPlace: boolean;
   readonly steps: readonly ReadStep[];
   /** Whether the entry that was found marks the key as deleted. */
@@ -51,8 +51,8 @@ export function tracedSteps({ key, memtable, immutable, tables, found }: TracedR
 }
 
 /**
- * Follows the inspected key through the contents. The result counts as the traced read only if that took the same
- * steps: under a metrics-only load, the engine changes without the trace saying so.
+ * Simulates a read of the inspected key. The result counts as the traced read only if both took the same steps, because
+ * a metrics-only load changes the engine without emitting trace events.
  */
 export function inspectedSteps(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
   const steps: ReadStep[] = [];

@@ -39,7 +39,7 @@ async function diskOf(lab: Lab, node: NodeId) {
   };
 }
 
-/** Checks that a card lists consecutive entries of a file, and says truthfully whether there are others. */
+/** Checks that a card lists consecutive entries of a file and correctly reports whether the file has more. */
 function expectListing(
   card: Card | undefined,
   file: readonly FileEntry[],
@@ -65,7 +65,7 @@ function expectListing(
 const newestByKey = (log: readonly FileEntry[] = []): FileEntry[] =>
   [...new Map(log.map((entry) => [entry.key, entry])).values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 
-/** Returns the features that the picture had. `corrupted` tables cannot be compared, because one bit is wrong. */
+/** Checks the picture against the disk and returns the features that it had. Skips `corrupted` tables. */
 async function expectEqualsDisk(lab: Lab, node: NodeId, picture: StoragePicture, corrupted: ReadonlySet<number>) {
   const disk = await diskOf(lab, node);
   const cards = picture.levels.flatMap(({ tables }) => tables);
@@ -142,7 +142,7 @@ async function runWithFaults(
 }
 
 describe('the Storage view', () => {
-  it('shows the entries and Bloom bits that are on disk, under faults, and changes no trace', {
+  it('shows the entries and Bloom bits that are on disk, even under faults, without changing the trace', {
     tags: ['long'],
   }, async () => {
     const seen = new Set<string>();
@@ -189,7 +189,7 @@ describe('the Storage view', () => {
     await lab.close();
   });
 
-  it('picks a replica of the latest get, and does not follow the read that a put makes', async () => {
+  it('picks a replica of the latest get, and ignores the internal read of a put', async () => {
     const lab = await create({ nodes: 4, n: 1, r: 1, w: 1 });
     for (const key of ['a', 'b', 'c', 'd\\\n']) await lab.put(key, 1);
     expect(NODES.map((node) => currentRead(lab.trace.latest(), node))).toEqual(NODES.map(() => undefined));

@@ -1,5 +1,5 @@
 // What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from an
-// inspection; without one, the cards summarise what the trace knows.
+// inspection; without one, the cards summarise the trace.
 import type {
   Listing,
   RecordSummary,
@@ -27,7 +27,7 @@ export interface TableCard extends Card, Omit<TableView, 'entries'> {
 
 export interface Level {
   readonly level: number;
-  /** In read order. */
+  /** In the order in which a read searches them. */
   readonly tables: readonly TableCard[];
 }
 
@@ -95,7 +95,7 @@ export function pictureOf(
   };
 }
 
-/** Leaves out the `read`, the tables that it passed over (`unsearched`) or the node's own records (`metadata`). */
+/** Removes `hidden` parts: the `read`, the tables it skipped (`unsearched`) or the node's own records (`metadata`). */
 export function withoutParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
   const read = hidden.includes('read') ? undefined : picture.read;
@@ -142,7 +142,7 @@ function logOf({ logBytes, olderLogBytes }: StorageView, contents: StorageConten
   if (logs === undefined || 'unlisted' in logs) {
     return { title, size: bytesText(logBytes + olderLogBytes), listing: logs };
   }
-  // The immutable memtable's log and the current one read as one sequence.
+  // The logs of the immutable and the current memtable are listed as one sequence.
   const read = logs.toReversed().map(({ listing }) => listing);
   const size = bytesText(logs.reduce((sum, { bytes }) => sum + bytes, 0));
   const entries = read

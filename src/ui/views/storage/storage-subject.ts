@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../trace/views/views';
 import type { TracedRead } from './read-steps';
 import { dataKeyOf } from './record-text';
 
-/** The node's last read, if a client's get caused it and nothing was written since. A put also reads first. */
+/** Returns the node's last read if a get caused it (a put also reads) and nothing was written since. */
 export function currentRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {
   const { lastRead: read, isOpen } = storage.get(node) ?? {};
   if (read === undefined || read.isOutdated || !isOpen) return undefined;
@@ -18,7 +18,7 @@ export function currentRead({ storage, requests }: ClusterView, node: NodeId): T
 
 /**
  * Prefers the replica that searched the most tables for the latest get, then a node that holds `key`, then one with
- * data. Reads are ignored under load, when the choice would change constantly.
+ * data. Reads are ignored under load, because the choice would change constantly.
  */
 export function interestingNode(
   view: ClusterView,

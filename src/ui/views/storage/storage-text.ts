@@ -57,7 +57,7 @@ export function summaryOf(node: NodeId, storage: StorageView, { read, levels, me
   };
 }
 
-/** Whether the last compaction has not been followed by a flush. */
+/** Whether no flush has happened since the last compaction. */
 export const isLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
   lastMerge !== undefined && lastMerge.at >= (lastFlush?.at ?? 0);
 

@@ -187,7 +187,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
   );
 }
 
-/** Picks a current entry of the oldest table that has one, so that reading it also probes the tables above. */
+/** Picks a live key from the oldest table that has one, so that reading the key also probes the newer tables. */
 function keyInTable({ levels }: StoragePicture): string | undefined {
   const tables = levels.flatMap((level) => level.tables).reverse();
   const listed = tables.flatMap(({ listing }) => (listing && 'entries' in listing ? listing.entries : []));

@@ -1,5 +1,5 @@
-// Inspects one engine and pairs the result with what the trace said at that moment. The previous snapshot stays on
-// screen until the next is complete, so the picture never mixes two times, nodes or keys.
+// Inspects one engine and pairs the result with its traced state at that moment. The previous snapshot stays on screen
+// until the next is complete, so the picture never mixes two times, nodes or keys.
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
@@ -25,7 +25,7 @@ export interface Subject {
 export interface EngineSnapshot {
   readonly node: NodeId;
   readonly at: LabTime;
-  /** Undefined while the trace says nothing about the node's disk. */
+  /** Undefined until the trace has an event about the node's disk. */
   readonly engine: { readonly storage: StorageView; readonly picture: StoragePicture } | undefined;
   /** Why entries and Bloom bits are missing. */
   readonly problem: string | undefined;

@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 
 describe('a crowded timeline', () => {
-  it.each(['n1', 'n3'])('counts each message and loss of %s once, in a column or as an arrow', (node) => {
+  it.each(['n1', 'n3'])('counts each message and loss of %s once, in a histogram column or as an arrow', (node) => {
     const columns = scene().bursts.flatMap((burst) => burst.columns.filter((column) => column.node === node));
     const single = new Set(singles(scene()));
     const rest = tracks.arrows.filter((arrow) => arrow.from === node && arrow.type !== 'Gossip' && !single.has(arrow));
@@ -55,7 +55,7 @@ describe('a crowded timeline', () => {
     }
   });
 
-  it('covers each request with a bar of the same outcome', () => {
+  it('includes every request in a bar that has the request’s outcome', () => {
     const { spans, joined } = scene();
     const bars = [...spans, ...joined];
     const x = (at = 0) => xOf(at, window, layout.plot);

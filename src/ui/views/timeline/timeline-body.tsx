@@ -43,7 +43,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
   const faults = tracks.cuts.length > 0 || tracks.spans.some((span) => span.node === 'lab');
   const present = useNodes();
   const { everyNode } = lab.trace.latest().cluster;
-  // A removed node keeps its lane while the window includes a time when it existed.
+  // A removed node keeps its lane while the window includes a time when the node existed.
   const lanesNow = () => {
     const { from } = control.current();
     const presentSet = new Set(present);
@@ -189,7 +189,7 @@ interface MoreLanesProps {
   scrollTo(top: number): void;
 }
 
-/** Sits in the empty corner between the lane labels and the axis. */
+/** The button sits in the empty corner between the lane labels and the axis. */
 function MoreLanes({ layout, scroll, scrollTo }: MoreLanesProps) {
   const { above, below } = countHiddenLanes(layout, scroll);
   if (above + below === 0) return null;

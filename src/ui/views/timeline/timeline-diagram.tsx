@@ -20,7 +20,7 @@ export function TimelineDiagram() {
   const lab = useLab();
   const inCourse = useInCourse();
   const compares = useRuns((runs) => runs.compares !== false);
-  // Lessons and exercises give the space of the run list to the node lanes, unless they have runs to compare.
+  // Lessons and exercises hide the run list to enlarge the node lanes, unless they have runs to compare.
   const lesson = useShownLesson();
   const showsRuns = useRuns(({ runs, shown }) =>
     inCourse
@@ -60,7 +60,7 @@ export function TimelineDiagram() {
             className="shrink-0 text-xs"
             onClick={() => {
               control.zoom(Number.POSITIVE_INFINITY, 0, { now: lab.now(), playing: false });
-              forceRender(); // zooming an already detached window triggers no render
+              forceRender(); // if the window had already stopped following, zooming alone triggers no render
             }}
           >
             whole run

@@ -24,7 +24,7 @@ export const xOf = (time: number, window: TimeWindow, plot: Plot): number =>
 export const timeOf = (x: number, window: TimeWindow, plot: Plot): number =>
   window.from + ((x - plot.left) / Math.max(1, plot.right - plot.left)) * (window.to - window.from);
 
-/** Returns a window length worth eight wall seconds at this pace, clamped to between 60 ms and 60 s of lab time. */
+/** Returns the lab time that passes in eight wall seconds at this pace, clamped to between 60 ms and 60 s. */
 export const spanAtPace = (pace: number): number =>
   Math.min(60_000_000, Math.max(60_000, (Number.isFinite(pace) ? pace : 4) * 8_000_000));
 

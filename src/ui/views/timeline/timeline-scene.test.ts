@@ -210,11 +210,11 @@ describe('a node that has left', () => {
     event(5, 'lab', { kind: 'NodeKilled', subject: n3 }),
   ]);
 
-  it('is marked as gone from that time', () => {
+  it('is marked as gone from the time it left', () => {
     expect(tracks.downtimes).toContainEqual({ node: 'n2', from: 5, to: undefined, why: 'left' });
   });
 
-  it('ends the cuts on its links', () => {
+  it('no longer has cut links', () => {
     expect(tracks.cuts.map(({ to, until }) => [to, until])).toEqual([
       ['n2', 5],
       ['n3', undefined],
@@ -244,7 +244,7 @@ describe('cuts', () => {
     ]);
   });
 
-  it('are named when they are few', () => {
+  it('are labelled with their nodes when few, and with a count otherwise', () => {
     expect(cutText([bar('n2', 'n1', 0), bar('n1', 'n2', 0)])).toBe('n1 – n2 cut');
     expect(cutText([bar('n2', 'n1', 0)])).toBe('n2 → n1 cut');
     expect(cutText([bar('n2', 'n1', 0), bar('n3', 'n1', 0), bar('n3', 'n2', 0)])).toBe('3 links cut');

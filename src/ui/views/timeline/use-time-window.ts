@@ -30,7 +30,7 @@ export const DEFAULT_WINDOW_US = 8_000_000;
 const STEPPING_LENGTH_US = 150_000;
 const MIN_FITTED_US = 50_000;
 
-/** While paused, keeps the previous length, but zooms to milliseconds when stepping through a request. */
+/** Returns the window length to ease towards. While paused it is unchanged, or milliseconds during a request. */
 function targetLength({ pace, busy }: { readonly pace: number; readonly busy: boolean }, before: number): number {
   if (pace > 0) return spanAtPace(pace);
   return busy ? Math.min(before, STEPPING_LENGTH_US) : before;

@@ -44,7 +44,7 @@ const EMPTY_DRAWING: Drawn = {
 };
 /** Shifts smaller than this skip the redraw. */
 const VISIBLE_PX = 0.4;
-/** Between requests the playhead moves in steps, so that a gossip message's frames repaint only the ring. */
+/** Between requests the playhead moves in steps of this size, so that most frames repaint only the ring. */
 const IDLE_STEP_PX = 10;
 /** After this much idle time, one more redraw caches the layers so that the next seek is fast. */
 const CACHE_DELAY_MS = 200;
@@ -127,8 +127,8 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
     moveTo(frameClock.now());
     draw(frameClock.now());
   };
-  // The window is still while the playhead crosses it, so gossip and bursts are drawn only when the view refreshes.
-  // Arrows of a request grow in every other frame.
+  // The window does not move while the playhead crosses it, so gossip and bursts are redrawn only when the view
+  // refreshes. A request's growing arrows are redrawn on every second frame.
   const skip = useRef(false);
   useFrame((time) => {
     const { tracks, control, layout } = inputs;

@@ -1,4 +1,4 @@
-// The events that caused a sibling, an overwritten write or a stale read. Each one moves the playhead.
+// Lists the events that caused a sibling, an overwritten write or a stale read. Clicking one seeks to it.
 import { create } from 'zustand';
 import { useUiStore, type ViewPosition } from '../../state/ui-store';
 import type { Explanation } from './causes';
@@ -6,7 +6,7 @@ import { stepTime } from './lane-layout';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
-/** Returns the list whose link put the playhead where it is, so that the user can visit the other causes too. */
+/** Returns the explanation whose link moved the playhead here, so that the user can also visit its other causes. */
 export function useVisitedExplanation(name: string): Explanation | undefined {
   const visit = useVisit();
   const isThere = useUiStore((ui) => ui.viewPosition === visit.position);

@@ -22,7 +22,7 @@ export interface Explanation {
   readonly causes: readonly Cause[];
 }
 
-/** How many frames or clues a search looks at. */
+/** The most frames or clues that one search examines. */
 const MAX_SEARCH = 500;
 
 /** Returns undefined if one version simply replaced the other. */
@@ -91,7 +91,7 @@ function writeOf(version: VersionNode, { key }: KeyModel, unseen: VersionNode | 
   return { at, request, text: `${wrote} with the context ${known}, which lacks ${unseen.label}.` };
 }
 
-/** Finds the response from which the version's client had its context. */
+/** Finds the response that gave the writing client its context. */
 function contextSourceOf({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
   if (context.length === 0) return undefined;
   const response = cluesBefore(mintedAt, model).findLast(
@@ -105,7 +105,7 @@ function contextSourceOf({ client, mintedAt, context, parents }: VersionNode, mo
   };
 }
 
-/** Finds the fault that kept `a` from the coordinator of `b`. */
+/** Finds the fault that prevented version `a` from reaching the coordinator of `b`. */
 function separationOf(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   const hadArrived = framesFrom(a.mintedAt, model).some(
     ({ at, lanes }) => at < b.mintedAt && lanes.get(laneId(b.coordinator))?.holds.includes(a.id),

@@ -6,7 +6,7 @@ import { contextText } from '../../format/values';
 import type { ShownClock } from './version-text';
 
 interface ClockTextProps extends ShownClock {
-  /** Entries that do not fit are counted instead, but the dot is always shown. */
+  /** The available width. Entries that do not fit are replaced by a count, but the dot is always shown. */
   readonly characters: number;
 }
 

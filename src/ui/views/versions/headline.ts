@@ -1,4 +1,4 @@
-// States what is true of a key at the playhead, most surprising fact first.
+// Describes a key's state at the playhead, most surprising fact first.
 import { joinWithAnd } from '../../../base/text/format-list';
 
 import type { VersionNode } from '../../../trace/views/views';
@@ -8,7 +8,7 @@ import type { KeyModel } from './key-model';
 import { overwrittenBy } from './relation';
 import { labelsWithValue, shortLabels } from './version-text';
 
-/** Stands for the key's name in a headline, where the view puts its key chooser. */
+/** A placeholder for the key's name in a headline. The view replaces it with the key chooser. */
 export const KEY = '{key}';
 
 export interface Headline {

@@ -26,7 +26,7 @@ function clocksOf(model: KeyModel) {
   return versions.map((version) => shownClock(version, model, looksOrdered(versions), 22));
 }
 
-/** What the view says: the headline, the relation of the pair that it picks, and the causes. */
+/** Returns the view's headline, the relation between the two versions that it compares, and the causes. */
 function story(model: KeyModel) {
   const pair = interestingPair(model);
   const relation = pair && relationOf(pair, model);
@@ -45,7 +45,7 @@ const lanesText = (model: KeyModel) =>
   );
 
 describe('the explanation of a key’s versions', () => {
-  it('explains siblings by the read, the partition and the two writes', async () => {
+  it('attributes siblings to the earlier read, the partition and the two writes', async () => {
     const { lab, model } = await open({ ...QUIET, w: 1 });
     const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
     await phone.put('k', ['pen'], { via: 'n1' });
@@ -77,7 +77,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('orders versions by their dots when one clock only looks newer', async () => {
+  it('uses dots to show that two versions are concurrent when one clock only looks newer', async () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['a', 'b']) await lab.put('k', value, { via: 'n1' });
     const { relation, causes } = story(model());
@@ -86,7 +86,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('names the slow clock that lost a later write', async () => {
+  it('names the slow wall clock that made a later write lose', async () => {
     const { lab, model } = await open({ ...QUIET, conflicts: 'last-write-wins' });
     await lab.setClock('n2', { offsetMs: -2000 });
     await lab.client('phone').put('k', 'first', { via: 'n1' });
@@ -183,7 +183,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('is picked for its siblings, and is not rebuilt by gossip or other keys', async () => {
+  it('defaults to the key with siblings, and is not rebuilt after gossip or writes to other keys', async () => {
     const { lab, model } = await open({ nodes: 3 });
     for (const key of ['k', 'k', 'other']) await lab.put(key, 1);
     await lab.whenIdle();
@@ -256,7 +256,7 @@ describe('replica lanes', () => {
     },
   );
 
-  it('follow the nodes under a load that is not traced', async () => {
+  it('use inspected records to stay correct under a metrics-only load', async () => {
     const { lab, select } = await open({}, 1, 'k1');
     await lab.put('k1', 'traced');
     await lab.load({ keys: 1, prefix: 'k', durationMs: 100, reads: 0, clients: 2, trace: 'counts' });

@@ -25,7 +25,7 @@ export interface Read {
 
 interface MissedVersion {
   readonly id: string;
-  /** The acknowledged write, or the earlier read, that had already made the version visible. */
+  /** The acknowledged write or earlier read that had already made the missed version visible. */
   readonly request: RequestView | undefined;
   readonly at: LabTime;
   readonly explanation: string;
@@ -48,7 +48,7 @@ export interface KeyModel {
   readonly past: KeyPast;
   /** The latest steps, oldest first. The last one is the state at the playhead. */
   readonly steps: readonly Step[];
-  /** The stale read to explain: the selected request, or else a read that no write has followed. */
+  /** The stale read to explain: the selected request, or else a read with no write after it. */
   readonly staleRead: Read | undefined;
 }
 
@@ -58,9 +58,9 @@ interface StoredRecords {
   readonly at: LabTime;
 }
 
-/** More steps than the widest screen can show. */
+/** The most steps to keep, which is more than the widest screen can show. */
 const MAX_STEPS = 24;
-/** Bounds the search for those steps, because repeated reads and unrelated faults are skipped. */
+/** The most frames to search for steps. It is higher, because repeated reads and unrelated faults are skipped. */
 const MAX_FRAMES = 400;
 
 /** Returns a selector whose result keeps its identity until the key's picture changes. */
@@ -139,7 +139,7 @@ function stepsOf(
     const before = steps.at(-1);
     if (frame.lanes.size === 0 || (read === undefined && before !== undefined && looksSame(before, step, home)))
       continue;
-    // A wipe stops and restarts its node in one instant.
+    // A wipe stops and restarts its node at the same instant, so drop the step in which the node is stopped.
     if (before?.at === step.at && before.read === undefined && before.stopped.size > 0) steps.pop();
     if (isRepeatedRead(before?.read, read) && before?.read?.request.request !== selected) steps.pop();
     steps.push(step);
@@ -177,7 +177,7 @@ function missedWrite(request: RequestView, view: ClusterView): MissedVersion | u
 
 /** Detects a read that is older than the previous one, as happens with a write that was never acknowledged. */
 function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView): MissedVersion | undefined {
-  // After these events a context no longer has to cover everything that was once read.
+  // After a purge, truncation or discarded write, a context may no longer cover every version read earlier.
   if (key.notes.some(({ kind }) => kind === 'reaped' || kind === 'truncated' || kind === 'overruled')) return undefined;
   const before = earlier.findLast(({ at, missed }) => at <= request.startedAt && missed === undefined);
   const dot = before?.request.siblings?.find((sibling) => !covers(request.context, sibling.dot))?.dot;
@@ -187,7 +187,7 @@ function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView
   return { id, request: before.request, at: before.at, explanation };
 }
 
-/** Adds a step if the nodes hold something that the scanned events do not show. */
+/** Appends a step if the replicas' current versions or hints differ from those in the last scanned step. */
 function withPresent(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
   const last = steps.at(-1);
   const present = new Map<string, Holding>();

@@ -22,7 +22,7 @@ const TWO_COLUMNS = 760;
 /** In a container larger than this, text grows with it. */
 const ROOMY = { width: 880, height: 480 } as const;
 const MAX_ZOOM = 1.25;
-/** Without the graph, the lanes grow until they are this many units wide. */
+/** When the graph is hidden, the lanes are zoomed so that their width is this many units. */
 const LANES_WIDTH = 640;
 
 export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
@@ -73,7 +73,7 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const visited = useVisitedExplanation(model.name);
   const explanation = visited ?? stale ?? (pair && relation && explainPair(pair, relation, model));
   const isCauseFirst = (visited ?? stale) !== undefined;
-  // An ordinary update needs no explanation where room is scarce.
+  // When space is short, omit the explanation of an ordinary update.
   const isCompared = isWide || picked.length > 0 || relation?.kind !== 'descends';
   const compared = (isCompared && !hidden.includes('details') && pair) || picked;
   const hasGraph = !hidden.includes('graph');
@@ -83,7 +83,7 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const lanes = width > 0 && <ReplicaLanes model={model} width={width} isAlone={!hasGraph} />;
   const comparison = compared.length > 0 && <ClockComparison versions={compared} relation={relation} model={model} />;
   const causes = explanation && <CauseList name={model.name} explanation={explanation} />;
-  // In one column, a comparison of siblings, or one that the user asked for, must be next to the graph.
+  // In one column, put the comparison next to the graph if it compares siblings or the user asked for it.
   const isComparisonFirst = !isWide && (picked.length > 0 || model.summary.siblings.length > 1);
   const details = (
     <div

@@ -52,7 +52,7 @@ export interface KeyPast {
   readonly end: number;
   readonly clues: readonly Clue[];
   readonly cluesEnd: number;
-  /** False if the start of the session was dropped from the trace, so an absent lane may have held something. */
+  /** False if the session's start was dropped from the trace, so a node without a lane may still have held versions. */
   readonly isComplete: boolean;
 }
 
@@ -81,7 +81,7 @@ export class KeyTrace {
   private readonly sessions = new Map<number, number>();
   private readonly requests = new Map<RequestId, EventOf<'RequestReceived'>>();
   private readonly writesInFlight = new Map<MessageId, RequestId>();
-  /** For each node, the number of keys that it has reported since it started, and whether this key was one. */
+  /** Per node: how many keys it has reported since start-up, and whether they include this key. */
   private readonly recovered = new Map<string, { keys: number; hasKey: boolean }>();
 
   constructor(
@@ -103,7 +103,7 @@ export class KeyTrace {
   private scan(): void {
     const { firstIndex, length } = this.trace;
     if (firstIndex < this.from || firstIndex > this.next) {
-      // The first scan, earlier sessions were restored, or events were dropped before they were scanned.
+      // Start over: this is the first scan, earlier sessions were restored, or unscanned events were dropped.
       [this.frames, this.clues, this.next] = [[], [], firstIndex];
       this.sessions.clear();
       this.reset();

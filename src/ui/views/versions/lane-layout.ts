@@ -104,7 +104,7 @@ function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
     Math.max(widthOf(stepTime(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
-    // A label may run on through later columns, as far as the first read mark.
+    // A label may extend over later columns, up to the first read mark.
     const mark = steps.findIndex(({ read }, i) => i >= from && i < to && read !== undefined);
     const room = widths
       .slice(from, mark < 0 ? to : mark + 1)
@@ -151,7 +151,7 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
 const arrivalText = (holding: Holding | undefined): string =>
   holding === undefined ? '' : holding.owner === undefined ? ARRIVALS[holding.how] : `hint for ${holding.owner}`;
 
-/** Splits the steps into maximal runs of equal ones. */
+/** Splits the steps into maximal runs of equal steps. */
 function groupConsecutive(steps: readonly Step[], isSame: (a: Step, b: Step) => boolean) {
   const found: { from: number; to: number; first: Step }[] = [];
   for (const [i, step] of steps.entries()) {

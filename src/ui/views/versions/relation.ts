@@ -54,7 +54,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
   return { rows, title: `${a.label} and ${b.label} are concurrent`, ...concurrency(a, b, rows) };
 }
 
-/** True if `late` descends from `early`, but its context or the clock that was stored with it no longer shows that. */
+/** True if `late` descends from `early`, but truncation removed the evidence from its context or stored clock. */
 function isTruncated(early: VersionNode, late: VersionNode, isCovered: boolean, key: KeyView): boolean {
   const ids = [early.id, late.id];
   if (isCovered) return [...key.holders.values()].some(({ holds }) => ids.every((id) => holds.includes(id)));
@@ -91,7 +91,7 @@ function concurrency(a: VersionNode, b: VersionNode, rows: Relation['rows']) {
 export const pairOf = (a: VersionNode, b: VersionNode): Pair =>
   a.mintedAt < b.mintedAt || (a.mintedAt === b.mintedAt && byNumber.compare(a.label, b.label) < 0) ? [a, b] : [b, a];
 
-/** Picks the pair that explains the key's state: two siblings, that of a stale read, a lost write, or the last change. */
+/** Picks two versions to compare: siblings, or those involved in a stale read, a lost write or the last change. */
 export function interestingPair(model: KeyModel): Pair | undefined {
   const { key, summary, staleRead } = model;
   const find = (id: string | undefined) => (id === undefined ? undefined : key.versions.get(id));

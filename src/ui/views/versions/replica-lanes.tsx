@@ -18,7 +18,7 @@ const STATUS_WIDTH = 66;
 interface ReplicaLanesProps {
   readonly model: KeyModel;
   readonly width: number;
-  /** If the lanes are shown without the graph and are narrow, their few columns go to the steps that stored something. */
+  /** Whether the graph is hidden. Narrow lanes then show only the steps that stored something. */
   readonly isAlone: boolean;
 }
 

@@ -17,7 +17,7 @@ const MAX_INSPECTED_NODES = 64;
 /** Longer values are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
 
-/** A change of key rescans the trace, so beyond this many events the choice changes only for a good reason. */
+/** Changing the key rescans the trace, so in a trace with more events than this the shown key changes less readily. */
 const LONG_TRACE = 20_000;
 
 /** Returns the selected key, or else an interesting one. That choice stays fixed while the cluster is busy. */
@@ -106,7 +106,7 @@ function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean
 
 const knownTexts = new WeakMap<ValueSummary, ValueText>();
 
-/** The trace holds previews. A whole value comes from the command log, or from a node that still stores it. */
+/** The trace holds only previews of values. Full values come from the command log or a node that still stores them. */
 function valueTextOf(lab: ObservableLab, version: VersionNode, records: readonly NodeRecords[] = []) {
   const { value } = version;
   if (value === undefined) return undefined;

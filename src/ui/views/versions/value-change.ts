@@ -2,7 +2,7 @@
 import { findIdentityField, itemIdentity } from '../../../base/identity-field';
 
 export interface Change {
-  /** `value` is the new value itself, or the part of it that tells it from the others. */
+  /** `value` is the new value itself, or the part that distinguishes it from the other versions. */
   readonly kind: 'added' | 'removed' | 'changed' | 'value' | 'note';
   readonly text: string;
   /** Identifies the item or field. */
@@ -18,8 +18,8 @@ export interface ValueText {
 }
 
 /**
- * Lists the items and fields that differ from the parents. Other values are cut to `characters` around their first
- * difference from a parent or, without one, from the most similar of `rivals`.
+ * Lists the items and fields that differ from the parents. Any other kind of value is cut to `characters` around its
+ * first difference from a parent or, if there is no parent, from the most similar of `rivals`.
  */
 export function changesOf(
   value: ValueText,
@@ -70,7 +70,7 @@ function structuralChanges(value: ValueText, parents: readonly ValueText[]): rea
 
 const knownParts = new WeakMap<ValueText, ReadonlyMap<string, string>>();
 
-/** Flattens a JSON array or object to the text of each item and field, by a name that identifies it across versions. */
+/** Maps each item or field of a JSON array or object to its text, under a name that is stable across versions. */
 function partsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
   if (!value.isWhole || !/^[[{]/.test(value.text)) return undefined;
   const known = knownParts.get(value);

@@ -123,7 +123,7 @@ function lossOf(version: VersionNode, { key, summary }: KeyModel): string | unde
   return lostWritesIn(key).get(version.id);
 }
 
-/** The only part of the graph that follows the clock. */
+/** Shows the remaining grace period. It is the only part of the graph that re-renders as lab time passes. */
 function Tombstone({
   version,
   model,

@@ -135,7 +135,7 @@ export function VersionGraph(props: VersionGraphProps) {
   };
   const merge = findMergeNote(key, summary.siblings);
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
-  // Siblings from one coordinator look like successive versions.
+  // Siblings from one coordinator have clocks that look ordered, so their dots need an explanation.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
   const hasDots = box.has.clock && model.settings.versioning !== 'plain';
   const splitsDot = hasDots && looksOrdered(shown.versions);

@@ -21,7 +21,7 @@ export interface VersionLayout {
 
 /**
  * Lays out the nodes, with those in `aligned` side by side. Parents that are not among the nodes are ignored. An edge
- * joins its child's track right after the parent's rank, and no box is placed on the rest of its way.
+ * enters its child's track right after the parent's rank, and that track is kept free up to the child.
  */
 export function layoutGraph(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): VersionLayout {
   const rankOf = ranksOf(nodes, aligned);
@@ -85,7 +85,7 @@ export interface ShownGraph extends VersionLayout {
   readonly nodes: readonly GraphNode[];
 }
 
-/** Limits the graph, whatever the room. */
+/** The graph's maximum size, however much room there is. */
 export const MAX_VERSIONS = 40;
 
 /** Places the latest versions in rows of `tracks`, without their ancestry. */

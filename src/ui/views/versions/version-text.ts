@@ -28,7 +28,7 @@ export interface ShownClock {
   readonly note?: string;
 }
 
-/** Whether one version's clock covers another that its writer had not seen, as with siblings from one coordinator. */
+/** Whether one version's clock covers a version that its writer had not seen, as with siblings from one coordinator. */
 export const looksOrdered = (versions: readonly VersionNode[]): boolean =>
   versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 

@@ -12,7 +12,7 @@ interface WaterfallDrawingProps {
   readonly width: number;
   /** If given, the drawing grows towards this height, in px. */
   readonly room: number | undefined;
-  /** The least text scale factor; above 1 in projector mode. */
+  /** The minimum text scale factor; above 1 in projector mode. */
   readonly scale: number;
   /** The quorum label, e.g. `W = 2`. */
   readonly quorum: string;
@@ -106,7 +106,7 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
 }
 
 interface Axes {
-  /** Without a time, the position of the present. */
+  /** Returns the x position of a time, or of the displayed time if `at` is undefined. */
   readonly x: (at: number | undefined) => number;
   readonly y: (node: NodeId) => number;
   readonly right: number;
@@ -124,7 +124,7 @@ interface TimeMarkerProps {
   readonly width: number;
   readonly text: string;
   readonly isError?: boolean;
-  /** Whether the text ends at the line, to leave room for a later marker. */
+  /** Whether the text is to the left of the line, to leave room for a later marker. */
   readonly isBefore?: boolean;
 }
 
@@ -248,7 +248,7 @@ function LegShape({ leg: { what, from, to, due, isLost, peer }, node, axes: { x,
   const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   const loss = x2 + 80 > right ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
   const caption = isLost ? loss : CAPTIONS[what];
-  const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // clear of the lines that the arrow crosses
+  const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // keep the label clear of the lines that the arrow crosses
   const label = isLost
     ? { x: x2 + 8, y: y2 + 3.5 }
     : { x: Math.min(right - 26, x2 + share * (x1 - x2)), y: y2 + share * (y1 - y2) + 3.5 };

@@ -5,8 +5,8 @@ import type { LabEvent, MessageKind } from '../../../trace/events/event';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 
 /**
- * Something that takes time on a node. `works` is processing. The others are messages: `answers` goes from the node to
- * its `peer`, and the rest come from the peer.
+ * An activity that takes time. `works` is processing on a node. The others are messages: `answers` goes from the node
+ * to its `peer`, and the rest come from the peer.
  */
 export interface Leg {
   readonly what: 'forwarded' | 'asked' | 'works' | 'answers' | 'repaired';
@@ -120,7 +120,7 @@ class WaterfallBuilder {
     this.inFlight.set(id, { row, leg });
   }
 
-  /** A coordinator also confirms a forwarded write, and reports again when late replicas have responded. */
+  /** Whether a message only acknowledges a forwarded write or reports late responses after the quorum. */
   private isBookkeeping(type: MessageKind, at: LabTime): boolean {
     return type === 'AcceptWrite' || (type === 'ReportWrite' && at > (this.quorumAt ?? at));
   }
