@@ -175,7 +175,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Merges the siblings, if that is possible without resurrecting an item that one of them removed. */
+/** Merges the siblings, unless the merge would resurrect an item that one of them removed. */
 async function safeMergeOf(
   lab: ObservableLab,
   { request, siblings = [] }: OperationResult,
@@ -213,8 +213,8 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
 }
 
 /**
- * Suggests choosing a node per client. With automatic routing all clients of a key use the same node, which hides the
- * partition.
+ * Suggests choosing a node for each client. With automatic routing, all clients of a key use the same node, so they
+ * would not notice the partition.
  */
 function showPartitionTip(): void {
   const { clients, forms } = useUiStore.getState();
@@ -328,7 +328,7 @@ function branchActions(lab: ObservableLab) {
     branchHere: async () => void (await branch({})),
     /** Replays the same commands from the start to the displayed time, with changed settings. */
     branchWith: async (changes: Changes, name: string) => void (await branch(changes, name)),
-    /** Branches in process from the present, and keeps playing. The trace is the same as on workers. */
+    /** Continues the run in an in-process branch, whose trace is the same as it would be on workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();
       await lab.pause();

@@ -40,13 +40,11 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   return {
     killNode,
     startNode,
-    /** Kills a live node or starts a dead one. */
     toggleNode: (node: NodeId) => (nodeOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
     wipeNode: (node: NodeId) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
     /** Corrupts one bit on disk, restarting the node if it is live. */
     flipBit: (node: NodeId, file: DamagedFile) =>
       run(() => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file))),
-    /** Downloads the node's disk as a zip. */
     exportDisk: (node: NodeId) =>
       run(async () =>
         download(new Blob([(await lab.exportDisk(node)).slice()], { type: 'application/zip' }), `${node}-leveldb.zip`),

@@ -17,7 +17,7 @@ export const SAMPLES: readonly Sample[] = [
 
 /** Larger memtables would take too long to fill. */
 export const MAX_FILLED_BYTES = 4 * 1024 * 1024;
-/** Allows for uneven ranges, and for a flush starting only on the write after the memtable fills. */
+/** Extra data, because ranges are uneven and a flush starts only on the first write after the memtable fills. */
 const OVERFILL_FACTOR = 2;
 
 /** Generates enough data to fill the memtable of each of `nodes` nodes. */

@@ -160,7 +160,7 @@ function openTeacherLink(): boolean {
   const { hash, pathname, search } = window.location;
   const key = /^#teach=(.*)/.exec(hash)?.[1];
   if (key === undefined) return false;
-  window.history.replaceState(null, '', pathname + search); // the address bar may be on the projector
+  window.history.replaceState(null, '', pathname + search); // hide the key: the screen may be projected
   openClass(key);
   return true;
 }

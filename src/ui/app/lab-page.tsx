@@ -43,7 +43,7 @@ export function LabPage() {
   const isPresenting = useLessonPlayer((player) => player.isPresenting) && lesson !== undefined;
   useLargeType(isPresenting);
   const { isTeaching, hidesStudentText } = useTeaching();
-  // Every other panel shows client names or values. A lesson has its own cluster, without student text.
+  // Only the ring is free of text that students typed. A lesson has its own cluster, so it needs no hiding.
   const isRingOnly = hidesStudentText && lesson === undefined;
   const guided = useGuidedLesson();
   const isPractice = (useIsExercise() || lesson !== undefined) && guided === undefined && screen !== 'phone';

@@ -1,4 +1,4 @@
-// Tracks whether a dialog is open before the dialogs' chunk has loaded, so that input for it is buffered.
+// Buffers keyboard input for a dialog that is opened before the dialogs' chunk has loaded.
 import { prefetchedComponent } from '../browser/lazy-component';
 import { useUiStore } from '../state/ui-store';
 

@@ -25,7 +25,7 @@ export type PageState =
   | { readonly is: 'refused'; readonly code: string; readonly message: string };
 
 const NOTICE_MS = 15_000;
-/** Replaces the lab's `taken` message, because the UI cannot choose another cluster name. */
+/** Shown instead of the lab's `taken` error message, because the UI cannot choose another cluster name. */
 const LOCKED_MESSAGE =
   'Another tab is running this cluster. Close that tab, or reload this one to take the cluster back.';
 

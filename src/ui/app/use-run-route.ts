@@ -1,5 +1,5 @@
-// Displays the run that the address names: a lesson, an exercise, a shared run or the main cluster, whose stage
-// is kept in the address as `#stage=…`.
+// Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster. For the main cluster,
+// the URL also records the view on the stage, as `#stage=…`.
 import { useEffect } from 'react';
 import { thrownMessage } from '../../base/lab-error';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -55,7 +55,7 @@ export function useRunRoute(): void {
   }, []);
 }
 
-/** Leaves the address of a lesson, run or dialog alone. */
+/** Writes `#stage=…` to the URL, unless the URL names a lesson, a run or a dialog. */
 function writeStageAddress(): void {
   const { hash, pathname, search } = window.location;
   const { stage } = useUiStore.getState();
@@ -121,7 +121,7 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   return run === undefined || openSharedRun((shared, options) => openRun(shared, { ...options, route: hash }), run);
 }
 
-/** An unfinished lesson stays open in the background. The other run's playhead is discarded. */
+/** An unfinished lesson stays open in the background. The playhead of the run being left is discarded. */
 function returnToMainCluster(): void {
   const { dialog, choose, goTo } = useUiStore.getState();
   const { active } = useLessonPlayer.getState();

@@ -16,7 +16,7 @@ interface FailedLoads {
 
 export const useFailedLoads = create<FailedLoads>()(() => ({ loads: [], isDismissed: false }));
 
-/** A failed import has no error type of its own. These are the messages of Chromium and Firefox, WebKit, and worker-rpc.ts. */
+/** A failed import has no error type, so match the messages of Chromium, Firefox, WebKit and worker-rpc.ts. */
 const IMPORT_FAILED = /dynamically imported module|Importing a module script failed|its script could not be loaded/;
 
 export const isChunkError = (message: string): boolean => IMPORT_FAILED.test(message);
@@ -29,8 +29,8 @@ interface RetryOptions {
 }
 
 /**
- * Runs `load`, which must be safe to repeat. If an import or worker script in it fails, shows the error and runs it again on "Retry".
- * Rejects with code `cancelled` when the user cancels or the signal aborts. Other errors pass through.
+ * Runs `load`, which must be safe to repeat. If an import or a worker script fails, shows the error and calls `load`
+ * again on "Retry". Rejects with code `cancelled` if the user cancels or the signal aborts. Other errors pass through.
  */
 export async function withChunkRetry<T>(load: () => Promise<T>, options: RetryOptions = {}): Promise<T> {
   for (let wasRetried = false; ; wasRetried = true) {

@@ -17,7 +17,7 @@ function copyThroughSelection(text: string): boolean {
     readOnly: true,
     className: 'sr-only',
   });
-  // A modal dialog lets nothing outside it take the focus.
+  // Elements outside an open modal dialog cannot take the focus.
   (focused?.closest('[role=dialog]') ?? document.body).append(field);
   field.focus({ preventScroll: true });
   field.select();

@@ -3,5 +3,5 @@
 
 export const IS_EMBED = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');
 
-/** An embed may move the focus only while it has it; otherwise it would take the host page's keyboard input. */
+/** An embed may move the focus only if it is already focused; otherwise it would steal the host page's keys. */
 export const mayMoveFocus = (): boolean => !IS_EMBED || document.hasFocus();

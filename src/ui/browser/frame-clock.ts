@@ -5,7 +5,7 @@ import { useEffect, useEffectEvent } from 'react';
 import { type LabTime, labTime } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 
-/** Returns the lab time at which it needs its next frame: `at` while something moves, Infinity if nothing will. */
+/** Returns the lab time of the next frame it needs: `at` during an animation, or Infinity if it needs none. */
 type FrameListener = (at: LabTime) => number;
 
 /** The playback state that drives the displayed time. */
@@ -36,13 +36,12 @@ class FrameClock {
   /** The interpolated lab time at `advancedMs`. */
   private displayUs = 0;
   private advancedMs = 0;
-  /** The lab time on screen. It follows `displayUs` once per frame. */
+  /** The lab time on screen. It is updated from `displayUs` once per frame. */
   private shownUs = 0;
   private shownMs = Number.NEGATIVE_INFINITY;
   private handle: number | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The lab time that is on display. */
   now(): LabTime {
     return labTime(Math.floor(this.shownUs));
   }
@@ -57,7 +56,7 @@ class FrameClock {
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   follow(source: FrameSource): void {
-    this.advance(); // advance under the old bound first, or the display would skip new events
+    this.advance(); // advance with the old `source` first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;

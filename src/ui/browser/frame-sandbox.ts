@@ -33,7 +33,7 @@ export const warnOnBlockedForms = (): void =>
     if (button?.type === 'submit' && button.form !== null) checkForms();
   });
 
-/** Call before starting a download. A blocked one fires no `navigate` event, in browsers that have that event. */
+/** Call before starting a download. Detects a blocked download by its missing `navigate` event, where supported. */
 export function warnIfDownloadBlocked(): void {
   const { navigation } = window as { navigation?: EventTarget };
   if (!isFramed() || navigation === undefined) return;

@@ -5,7 +5,7 @@ import { useTypeAhead } from './type-ahead';
 
 type Load<Props> = () => Promise<ComponentType<Props>>;
 
-/** A component that is given `onClose` is an open dialog, menu or popover: keyboard input is buffered until it has loaded. */
+/** `onClose` marks an open dialog, menu or popover. Keyboard input is buffered until such a component has loaded. */
 interface OverlayProps {
   readonly onClose?: (() => void) | undefined;
 }
@@ -20,7 +20,7 @@ export const lazyComponent = <Props extends object>(load: Load<Props>, fallback?
 export function prefetchedComponent<Props extends object>(load: Load<Props>): ComponentType<Props> {
   const { Part, fetched } = createLoader(() => firstPaint.then(load));
   preloads.push(fetched);
-  fetched().catch(() => undefined); // retried, and reported, when the component is rendered
+  fetched().catch(() => undefined); // rendering retries the load and reports errors
   return Part;
 }
 

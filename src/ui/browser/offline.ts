@@ -42,17 +42,17 @@ function retainBuild(build: string): Promise<void> {
 
 async function checkForUpdate(): Promise<void> {
   const { serviceWorker } = navigator;
-  // Updating fails without a network, and registering also if the browser forbids it. The page works either way.
+  // Updates fail offline, and the browser may forbid registration. The page works in both cases.
   const found = await serviceWorker.getRegistration().catch(() => undefined);
   const registration = found?.scope === siteUrl() ? found : undefined; // ignore a parent folder's registration
   await (registration?.update() ?? serviceWorker.register('sw.js')).catch(() => undefined);
-  // While an update installs, the active worker may be older than this page; `controllerchange` follows.
+  // During an update the active worker may be older than this page, so wait for `controllerchange` instead.
   if (registration?.installing === null && registration.waiting === null) registration.active?.postMessage('status');
 }
 
 /**
- * Refills a deleted cache. Only a new script URL forces an installation: unregistering does not, because a browser may
- * revive the old worker while it controls a page. After a failure, the next check tries again.
+ * Refills a deleted cache by registering a new script URL, which forces an installation. Unregistering would not: a
+ * browser may revive the old worker while it controls a page. After a failure, the next check tries again.
  */
 function reinstall(): void {
   navigator.serviceWorker.register(`sw.js?reinstall=${Date.now()}`).catch(() => undefined);

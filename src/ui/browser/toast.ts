@@ -7,7 +7,7 @@ const toaster = new Promise<typeof sonnerToast>((resolve) => {
   connect = resolve;
 });
 
-/** Toasts wait until the toaster has mounted and called this. */
+/** The toaster calls this when it mounts. Earlier toasts are queued until then. */
 export const connectToaster = (show: typeof sonnerToast): void => connect(show);
 
 const withSonner = (callback: (toast: typeof sonnerToast) => unknown): void => void toaster.then(callback);

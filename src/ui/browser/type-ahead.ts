@@ -15,8 +15,8 @@ const buffer: BufferedInput[] = [];
 let replayTimer: ReturnType<typeof setTimeout> | undefined;
 
 /**
- * While `isLoading`, buffers all input from the first one that `blocks` accepts. Escape, or a click outside any dialog or menu,
- * discards the buffer and calls `onCancel`.
+ * While `isLoading`, buffers all input once `blocks` has returned true for an input. Escape, or a click outside any
+ * dialog or menu, discards the buffer and calls `onCancel`.
  */
 export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: Hold['blocks'] = always): void {
   const cancel = useEffectEvent(onCancel);
@@ -74,7 +74,7 @@ function cancelHolds(): void {
   for (const hold of holds) hold.cancel();
 }
 
-/** One input per task, so that React renders and the focus moves between keys, as it does between real ones. */
+/** Replay one input per task, so that React can render and the focus can move between keys, as in real typing. */
 function scheduleReplay(hasTarget = always): void {
   clearTimeout(replayTimer);
   replayTimer = setTimeout(() => {

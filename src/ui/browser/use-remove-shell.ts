@@ -1,9 +1,9 @@
-// Removes the static placeholder in index.html once React has a page to show, and starts what waits for that.
+// Removes the static placeholder in index.html once React has a page to show, then starts the deferred loading.
 
 import { useEffect } from 'react';
 import { firstPaint, markFirstPaint } from './lazy-component';
 
-// Offline use is optional, and the help dialog says whether it is available.
+// Errors are ignored: offline use is optional, and the help dialog says whether it is available.
 firstPaint.then(async () => (await import('./offline')).enableOffline()).catch(() => undefined);
 
 export function useRemoveShell(): void {

@@ -1,4 +1,4 @@
-// Reports chunks that failed to load. After the dialog is dismissed, a button remains while part of the screen is missing.
+// Reports chunks that failed to load. After the dialog is dismissed, a button stays until the missing parts load.
 
 import { useId, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
@@ -31,7 +31,7 @@ function ChunkErrorDialog({ wasRetried }: { readonly wasRetried: boolean }) {
   const titleId = useId();
   useLayoutEffect(() => {
     const dialog = ref.current;
-    // Keeps keys away from the page's shortcuts and from a dialog underneath.
+    // Stops key presses from reaching the page's shortcuts or a dialog underneath.
     const onKeyDown = (event: KeyboardEvent): void => {
       event.stopPropagation();
       if (event.key !== 'Escape') return;

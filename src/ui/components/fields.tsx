@@ -22,7 +22,7 @@ export const TextArea = ({ onChange, className = 'block py-1.5', ...rest }: Cont
 );
 
 interface SelectProps extends ControlProps<'select'> {
-  /** Listed after any `children`. A plain value is its own label. */
+  /** Rendered after any `children`. A plain string serves as both value and label. */
   readonly options: readonly (string | readonly [value: string | number, label: string])[];
 }
 
@@ -56,7 +56,7 @@ export const Labelled = ({ label, small = false, className = 'block', children }
   </label>
 );
 
-/** `children`, `title` and `className` belong to its label. */
+/** `children`, `title` and `className` apply to the label around the checkbox. */
 export const Checkbox = ({
   children,
   title,
@@ -94,7 +94,6 @@ export function CheckboxGroup<Word extends string>({ title, all, labels, chosen,
 }
 
 interface FileInputProps extends Pick<ComponentProps<'input'>, 'ref' | 'accept' | 'multiple'> {
-  /** The accessible name. */
   readonly label: string;
   readonly onFiles: (files: readonly [File, ...File[]]) => void;
 }

@@ -28,7 +28,7 @@ export function LinkedText({ spans }: { readonly spans: readonly TextSpan[] }) {
 
 function renderParts(parts: readonly TextPart[], skipTabStops: boolean) {
   let at = 0;
-  // A line may break after a button, so the punctuation that follows a term is kept with it.
+  // Browsers may break a line after a button, so keep each term together with the punctuation that follows it.
   const leadingPunctuation = (part: TextPart | undefined): string =>
     part === undefined || part.term !== undefined ? '' : (/^[,.:;”]+/.exec(part.text)?.[0] ?? '');
   return parts.map((part, i) => {

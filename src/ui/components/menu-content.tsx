@@ -18,7 +18,7 @@ export function MenuContent({ button, align, byKey, onClose, children }: MenuCon
   const interactedOutside = useRef(false);
   const isNew = useRef(true);
   useCloseWatcher(onClose);
-  // Radix cannot detect opening by keyboard, because it mounts after the key press.
+  // Radix cannot tell that the keyboard opened the menu, because the popup mounts after the key press.
   const focusFirstItem = (event: Event) => {
     if (!byKey || !isNew.current || !(event.currentTarget instanceof Element)) return;
     isNew.current = false;

@@ -24,7 +24,7 @@ export function PopoverContent({ button, label, className, onClose, children }: 
           collisionPadding={8}
           onInteractOutside={(event) => {
             if (event.target instanceof Node && button.current?.contains(event.target))
-              event.preventDefault(); // the trigger's click handler closes it
+              event.preventDefault(); // the trigger's click handler closes the popover
             else interactedOutside.current = true;
           }}
           onCloseAutoFocus={(event) => {

@@ -67,8 +67,8 @@ export function useView(): ShownView {
 }
 
 /**
- * Selects a value from the view or status and re-renders only when it changes. Select a primitive or an object that the
- * trace replaces on change (a request, a node), never one that it mutates in place.
+ * Selects a value from the view or status and re-renders only when that value changes. Select a primitive, or an object
+ * that the trace replaces on change (a request, a node). Changes made in place are not detected.
  */
 export function useViewSelector<T>(select: (shown: ShownView, status: LabStatus) => T): T {
   const { source } = useLabContext();

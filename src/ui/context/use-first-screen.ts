@@ -4,7 +4,7 @@ import { MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { useViewSelector } from './lab-context';
 
-/** False while something is selected or another view has the stage, and permanently after the first request. */
+/** False while something is selected or the stage shows another view, and always after the first request. */
 export function useIsFirstScreen(): boolean {
   const isUntouched = useUiStore(
     (ui) =>

@@ -1,4 +1,4 @@
-// The hook through which views read data that the trace lacks. It does no work unless it is mounted with a query.
+// Lets views query data that is not in the trace. The hook does no work unless it is given a query.
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabTime } from '../../base/ids';
 import { PastInspector } from '../../lab/inspection/past-inspector';
@@ -9,7 +9,7 @@ import { useLab, useViewSource } from './lab-context';
 
 const NO_SOURCE = { subscribe: () => () => undefined, snapshot: () => NOT_INSPECTED };
 
-/** Answers the query at the playhead, or at the fixed time `at`. Queries are compared by value. */
+/** Returns the query's result at the playhead, or at the fixed time `at`. Queries are compared by value. */
 export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime): Inspection<Q> {
   const lab = useLab();
   const views = useViewSource();

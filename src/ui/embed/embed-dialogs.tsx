@@ -1,4 +1,4 @@
-// The dialogs of an embed: those that act on the displayed run. The others need browser storage or leave the content.
+// An embed offers only the dialogs that act on the displayed run. The others need browser storage or navigate away.
 import { useEffect } from 'react';
 import { LazyDialogs } from '../app/lazy-dialogs';
 import { toast } from '../browser/toast';

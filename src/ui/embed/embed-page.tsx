@@ -1,5 +1,5 @@
-// The compact layout: the caption above the ring and one panel, and a control bar. A narrow frame, or one with another
-// view on the stage, shows the stage or the panel. Spacing overrides are in embed.css.
+// The compact layout: a caption, the stage beside one panel, and a control bar. If the frame is narrow or the stage is
+// not showing the ring (outside the course), only one of the two is visible. Spacing overrides are in embed.css.
 
 import { EllipsisVertical } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
@@ -124,7 +124,7 @@ function usePauseOffScreen(): void {
       }
     };
     pausePlayback();
-    // Playback can also start later: when loading finishes, or when the demo advances.
+    // Pause again if playback starts while hidden, as it does when loading finishes or the demo advances.
     const stops = [lab.on('status', pausePlayback), useUiStore.subscribe(pausePlayback)];
     return () => {
       for (const stop of stops) stop();

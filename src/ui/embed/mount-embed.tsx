@@ -13,7 +13,7 @@ export function mountEmbed(root: HTMLElement): void {
   trackVisibility(root);
   shareScrolling();
   warnOnBlockedForms();
-  // A host that changes only the fragment of the frame's `src` does not reload the frame.
+  // Changing only the fragment of the frame's `src` does not reload the frame, so handle that change here.
   window.addEventListener('hashchange', () => window.location.reload());
   createRoot(root).render(
     <>
@@ -23,9 +23,9 @@ export function mountEmbed(root: HTMLElement): void {
   );
 }
 
-/** Leaves the wheel to the host page. The rules for panels and for touch are in embed.css. */
+/** Lets the mouse wheel scroll the host page. The rules for panels and for touch are in embed.css. */
 function shareScrolling(): void {
-  // The timeline would zoom instead. It still does with Ctrl, which a touchpad pinch also sets.
+  // Keep the wheel from zooming the timeline, unless Ctrl is held. A touchpad pinch also sets `ctrlKey`.
   const hideFromDiagrams = (event: WheelEvent): void => {
     if (!event.ctrlKey) event.stopPropagation();
   };

@@ -6,7 +6,7 @@ import { useExercise } from '../state/exercise-state';
 import { returnToLesson, useLessonPlayer } from '../state/lesson-player';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';
 
-/** The run of the embed's exercise, which changes when it is restarted, or else the first run. */
+/** Returns the id of the exercise's run (each restart creates a new one), or else the id of the first run. */
 const contentRun = ({ runs }: Runs): string | undefined => useExercise.getState().open?.run ?? runs[0]?.id;
 
 /** Shows the embed's lesson, exercise or run again, and closes the runs that were opened from it. */

@@ -14,6 +14,6 @@ it.each([
   [' … ', '…'],
   ['///', 'run'],
   ['x'.repeat(300), 'x'.repeat(80)],
-])('%j becomes %j', (name, file) => {
+])('the name %j becomes the file name %j', (name, file) => {
   expect(toFileName(name, 'run')).toBe(file);
 });

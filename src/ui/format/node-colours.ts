@@ -1,5 +1,5 @@
-// Assigns each node a stable colour by index. After twelve colour-blind-safe colours they repeat with a pattern. The
-// node's name always accompanies its colour.
+// Assigns each node a stable colour by index. The twelve colour-blind-safe colours then repeat with a pattern added. A
+// node's name is always shown with its colour.
 import { DISTINCT_NUMBERS as COLOURS } from '../../trace/projections/cluster';
 
 const PATTERNS = ['solid', 'striped', 'dotted'] as const;

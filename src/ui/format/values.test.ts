@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseValueInput, toValueInput } from './values';
 
 describe('parsing a value input', () => {
-  it('detects valid JSON other than a bare string', () => {
+  it('auto-detects valid JSON, but keeps a quoted string as text', () => {
     expect(parseValueInput('30', 'auto')).toEqual({ ok: true, value: 30, as: 'JSON number' });
     expect(parseValueInput('["pen","ink"]', 'auto')).toEqual({
       ok: true,
@@ -46,13 +46,13 @@ describe('parsing a value input', () => {
     });
   });
 
-  it('notes when JSON normalises a nested number', () => {
+  it('adds a note when JSON parsing rewrites a nested number', () => {
     const price = { ok: true, value: { price: 1.1 }, as: 'JSON object', note: '1.10 is stored as 1.1.' };
     expect(parseValueInput('{"price": 1.10}', 'auto')).toEqual(price);
     expect(parseValueInput('{"price": 1.10}', 'json')).toEqual(price);
   });
 
-  it('rejects lossy JSON and suggests an alternative', () => {
+  it('rejects JSON that parsing would alter, and suggests an alternative', () => {
     expect(parseValueInput('[12345678901234567890]', 'json')).toEqual({
       ok: false,
       problem:
@@ -64,7 +64,7 @@ describe('parsing a value input', () => {
     });
   });
 
-  it('round-trips through formatting', () => {
+  it('returns the original value when given its formatted text', () => {
     for (const value of ['text', '30', 30, { a: [1, null] }, Uint8Array.of(0, 255)]) {
       const { text, type } = toValueInput(value);
       expect(parseValueInput(text, type)).toMatchObject({ ok: true, value });

@@ -30,7 +30,7 @@ describe('rule 26: hint descriptions', () => {
     expect(hintsHeldBy(view(hint('n4', 'n3'), hint('n5', 'n3')), nodeId('n5'))).toHaveLength(1);
   });
 
-  it('show age in lab time and expiry at the shorter of hint window and tombstone grace', () => {
+  it('show the age, and an expiry set by the shorter of the hint window and the tombstone grace period', () => {
     const settings = { ...defaultSettings(), hintWindowMs: 10_000 };
     expect(hintAge(hint('n4', 'n3'), 4_500_000, settings)).toEqual({ age: '3.5 s', expiresIn: 'expires in 6.5 s' });
     expect(hintAge(hint('n4', 'n3'), 12_000_000, settings).expiresIn).toBe(

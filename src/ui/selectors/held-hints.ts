@@ -55,7 +55,6 @@ const expiredText = (kept: HintView['kept']): string =>
 /** Rounds to tenths of a second to avoid flicker. */
 const roundedDuration = (ms: number): string => (ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : durationText(ms));
 
-/** Describes the number of delivery attempts. */
 export const attemptsText = ({ sentAttempts }: HintView): string =>
   sentAttempts === 0
     ? 'no delivery attempts'

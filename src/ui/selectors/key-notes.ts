@@ -80,7 +80,7 @@ export function lostWritesIn(key: KeyView): ReadonlyMap<string, string> {
   return overruled;
 }
 
-/** Returns the versions that some node stores alongside a descendant because a vector clock was truncated (rule 14). */
+/** Returns the versions that a node keeps next to their own descendant because of vector clock truncation (rule 14). */
 export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
 

@@ -36,7 +36,7 @@ describe('the status of a replica', () => {
     return { lab, statuses };
   };
 
-  it('is stale after a missed write, and a sibling after a concurrent one', async () => {
+  it('is “stale” after a missed write, and “sibling” after a concurrent write', async () => {
     const { lab, statuses } = await open();
     expect(statuses()).toBe('empty empty empty');
     const { context = '' } = await lab.put('k', 'first');
@@ -50,7 +50,7 @@ describe('the status of a replica', () => {
     await lab.close();
   });
 
-  it('follows the timestamps under last-write-wins, even against causality', async () => {
+  it('is decided by timestamp under last-write-wins, even if a descendant has the older timestamp', async () => {
     const { lab, statuses } = await open({ conflicts: 'last-write-wins' });
     await lab.partition([['n1'], ['n2']]);
     await lab.setClock('n2', { offsetMs: -5000 });

@@ -35,8 +35,8 @@ export function summarizeKey(view: ClusterView, keyName: string, includes = (_: 
 
 export interface ReplicaStatus {
   /**
-   * `current`: holds the only current version. `sibling`: holds at least one of several. `stale`: holds none of them,
-   * although there are some. `empty`: no node holds the key.
+   * `current`: the replica holds the only current version. `sibling`: it holds at least one of several. `stale`: it
+   * holds no current version, but another node does. `empty`: no node holds the key.
    */
   readonly status: 'current' | 'sibling' | 'stale' | 'empty';
   /** Ids of the versions in the node's replica, excluding hints. */
@@ -93,7 +93,7 @@ function heldVersions(key: KeyView, nodes: readonly NodeId[], hints: readonly Hi
   return [...ids].flatMap((id) => key.versions.get(id) ?? []);
 }
 
-/** Returns the versions that no other's context covers. A context never covers its own version's dot. */
+/** Returns the versions that no other version's context covers. A version's context never covers its own dot. */
 function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[] {
   const seen = new Map<string, number>();
   for (const { context } of versions)

@@ -11,7 +11,7 @@ const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({
 });
 const CARTS = [['ink'], ['pen', 'ink', 'cup']];
 
-it('prefers the three-way merge and offers the union with its resurrected items', () => {
+it('proposes the three-way merge, and offers the union as an alternative that lists what it resurrects', () => {
   const proposal = proposeMerge(CARTS, ancestryOf(['pen', 'ink'], ['ink', 'cup']));
   expect(safeMergeValue(proposal)).toEqual(['ink', 'cup']);
   expect(alternativeProposal(proposal)).toEqual({
@@ -31,7 +31,7 @@ it('warns about a union that resurrects items and never applies it automatically
   expect(safeMergeValue(proposeMerge(CARTS, undefined))).toEqual(['ink', 'pen', 'cup']);
 });
 
-it('finds the resurrected items of any merge', () => {
+it('finds the removed items that any given merge result brings back', () => {
   const base = { items: ['pen', 'ink'], city: 'Rome' };
   const siblings = [{ items: ['ink'], city: 'Rome' }, { items: ['pen', 'ink'] }];
   expect(findResurrected(base, siblings, { items: ['ink', 'pen'], city: 'Rome' })).toEqual(['"pen"', 'city']);

@@ -11,7 +11,7 @@ import { isJsonObject, unionOf } from './sibling-union';
 export interface MergeProposal {
   readonly threeWay: PlainValue | undefined;
   readonly union: PlainValue | undefined;
-  /** Items and fields that a sibling removed from the ancestor and the union resurrects. */
+  /** Items and fields that a sibling removed from the ancestor but that the union would bring back. */
   readonly resurrected: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export function describeProposal({ threeWay, union, resurrected }: MergeProposal
 export const resurrectedText = ({ resurrected }: Pick<MergeProposal, 'resurrected'>): string | undefined =>
   resurrected.length === 0 ? undefined : `resurrects ${itemNamesText(resurrected)}`;
 
-/** Offers the union as an alternative to the three-way merge if it would resurrect items. */
+/** Offers the union as an alternative to the three-way merge if the union would resurrect items. */
 export function alternativeProposal({ threeWay, union, resurrected }: MergeProposal) {
   if (threeWay === undefined || union === undefined || resurrected.length === 0) return undefined;
   return { words: `Use the union, which resurrects ${itemNamesText(resurrected)}`, value: union };

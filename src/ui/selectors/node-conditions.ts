@@ -23,7 +23,7 @@ export const conditionsOf = ({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>):
   ...(disk === undefined ? [] : [`disk ${diskText(disk)}`]),
 ];
 
-/** Returns the first override, abbreviated to fit in the node's circle. */
+/** Returns the first clock or disk override, abbreviated to fit in the node's circle. */
 export function briefCondition({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): string | undefined {
   if (clock !== undefined) return clockOffsetText({ offsetMs: clock.offsetMs, driftPpm: 0 });
   return disk === undefined ? undefined : `disk ${durationText(disk.maxMs)}`;

@@ -39,10 +39,7 @@ const waitingText = (view: ClusterView, node: NodeId): string => {
   return waiting === 0 ? '' : ` · ${waiting} ◆ pending`;
 };
 
-/**
- * Describes a running node that live peers suspect or have marked down, and says so if its links to all of them are
- * cut.
- */
+/** Describes a running node that live peers suspect or have marked down. Notes if it is cut off from all of them. */
 function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefined {
   const doubters = { suspected: [] as NodeId[], down: [] as NodeId[] };
   for (const [observer, entries] of view.membership) {

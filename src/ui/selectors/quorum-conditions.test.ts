@@ -13,7 +13,7 @@ function explain(lab: ObservableLab, result: OperationResult) {
   return { ...request, anomaly: anomalyOf(request, view), shortfall: shortfallOf(request, view) };
 }
 
-it('explains a stale read by the quorums of the two requests, not those of the cluster', async () => {
+it('explains a stale read using the read’s and the write’s own quorums, not the cluster’s', async () => {
   const lab = await create(TWO_REGIONS);
   await lab.isolateDatacenter('west');
   await lab.put('k', 1, { via: 'n1', w: 'local_quorum' });
@@ -24,7 +24,7 @@ it('explains a stale read by the quorums of the two requests, not those of the c
   await lab.close();
 });
 
-it('counts only the local datacenter when local_quorum fails, and suggests the other one', async () => {
+it('counts only local replicas when local_quorum fails, and suggests the other datacenter', async () => {
   const lab = await create(TWO_REGIONS);
   for (const node of ['n2', 'n3', 'n4']) await lab.kill(node);
   const { shortfall } = explain(lab, await lab.get('k', { via: 'n1', r: 'local_quorum' }));

@@ -30,7 +30,7 @@ describe('advice for a missed quorum', () => {
     await lab.close();
   });
 
-  it('rule 19: one dead replica blocks a key in ca, and an interrupted write may have been stored', async () => {
+  it('rule 19: in ca, suggests starting the dead replica and warns that the write may be stored', async () => {
     const lab = await create({ consistency: 'ca' }, { seed: 19 });
     const { replicas } = await lab.put('cart:alice', 'one');
     const last = replicas.at(-1)?.node ?? '';

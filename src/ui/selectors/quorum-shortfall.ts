@@ -91,7 +91,7 @@ function findAlternativeCoordinator(request: RequestView, view: ClusterView): No
   );
 }
 
-// Excludes nodes with a replaced disk, which keep serving reads while they rebuild.
+// False for a node with a replaced disk, because such a node keeps serving reads while it rebuilds.
 function isRebuilding(view: ClusterView, node: NodeId): boolean {
   const because = view.nodes.get(node)?.rebuilding?.because;
   return because !== undefined && because !== 'disk-replaced';

@@ -10,7 +10,7 @@ const anomalies = (lab: ObservableLab) => {
 };
 
 describe('anomalies of successful requests', () => {
-  it('a stale read names the replicas that responded and notes R + W ≤ N', async () => {
+  it('a stale read’s explanation names the replicas that responded and notes R + W ≤ N', async () => {
     const lab = await create({ r: 1, w: 1, readRepair: false }, { seed: 3 });
     await lab.put('k', 'old');
     const [first, , third] = lab.view('requests').recent.values().next().value?.preference ?? [];
@@ -29,7 +29,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('a stale read of all replicas names the unreachable ones', async () => {
+  it('the explanation of a stale read of all replicas names the unreachable replicas', async () => {
     const lab = await create({ r: 1, w: 1 }, { seed: 3 });
     await lab.put('k', 'old');
     const [first = '', ...others] = lab.view('requests').recent.values().next().value?.preference ?? [];
@@ -42,7 +42,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('a write lost to clock skew names the winning write', async () => {
+  it('the explanation of a write lost to clock skew names the winning write', async () => {
     const lab = await create({ conflicts: 'last-write-wins' }, { seed: 3 });
     await lab.put('k', 'first', { via: 'n1' });
     await lab.whenIdle();
@@ -70,7 +70,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('a delete removes the value only with a context', async () => {
+  it('a delete removes the value only if it carries a causal context', async () => {
     const lab = await create();
     await lab.put('k', 'one');
     expect((await lab.delete('k')).note).toMatch(/^A value is still there: /);

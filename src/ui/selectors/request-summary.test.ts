@@ -67,7 +67,7 @@ describe('request outcome text', () => {
     expect(verdictOf(request({ outcome: 'ok', answered: 3 })).text).toBe('ok · 2 acks (W=2)');
   });
 
-  it('names PW when it sets the number of acknowledgements', () => {
+  it('names PW instead of W when PW determines the acknowledgements needed', () => {
     const missedQuorumVerdict = (quorum: NonNullable<RequestView['quorum']>) =>
       verdictOf(request({ outcome: 'unknown', answered: 1, quorum })).text;
     expect(missedQuorumVerdict({ pw: 'quorum' })).toBe('unknown · 1 ack (PW=2)');
@@ -127,13 +127,13 @@ describe('the replica table', () => {
     ]);
   });
 
-  it('claims no hint on a fallback that timed out', () => {
+  it('does not show a hint for a fallback that timed out', () => {
     expect(rows({ replicas: [fallback(n1, n3, { state: 'timed-out' })] })).toEqual([
       'n1 | fallback for n3 | timed out',
     ]);
   });
 
-  it('shows a missing key, and no hint, in a read', () => {
+  it('shows “not found” and no hint for a fallback that lacks the key in a read', () => {
     const replicas = [fallback(n1, n3, { state: 'acknowledged', ms: 9, found: false })];
     expect(rows({ op: 'get', replicas })).toEqual(['n1 | fallback for n3 | ✓ 9 ms, not found']);
   });

@@ -9,7 +9,7 @@ export interface Verdict {
   readonly tone: Tone;
 }
 
-/** Names the option that sets the number of responses needed: R or W, or PR or PW if that needs as many. */
+/** Names the option that determines the responses needed: PR or PW if it equals that number, otherwise R or W. */
 export function quorumName({ op, quorum, needed, preference: { length } }: RequestView): string {
   const [name, level] = op === 'get' ? ['R', quorum?.pr] : ['W', quorum?.pw];
   const named: Readonly<Record<string, number>> = { one: 1, quorum: Math.floor(length / 2) + 1, all: length };

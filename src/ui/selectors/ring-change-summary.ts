@@ -31,7 +31,7 @@ const ownerOfKey = (ring: Ring, key: string): NodeId => ring.ownerOf(ring.tokenO
 export function describeKeyMovement(settings: Settings, changes: readonly RingChange[], change: RingChange): string {
   const movedShareWith = (s: Settings) => movedShare(ringOf(s, changes), ringOf(s, [...changes, change]));
   const share = `${percent(movedShareWith(settings))} of the keys change owner`;
-  if (change.kind === 'replace') return `${share}.`; // a replacement inherits its ranges under any placement
+  if (change.kind === 'replace') return `${share}.`; // under any placement, a replacement inherits the old ranges
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;
   return `${share}; modulo would move ${percent(movedShareWith(withModuloPlacement(settings)))}.`;
 }

@@ -1,13 +1,13 @@
 // Definitions that the page and the service worker share.
 
 /**
- * Names both the cache that holds a build and the Web Lock that its open pages hold. `scope` is the site's folder URL,
+ * The name of a build's cache, and of the Web Lock that the build's open pages hold. `scope` is the site's folder URL,
  * because several deployments may share one origin.
  */
 export const buildName = (scope: string, build: string): string => `ringside/build ${scope} ${build}`;
 
 /** The service worker's response to any message from a page. */
 export interface CacheStatus {
-  /** The build that opens without a network; undefined if its cache is missing or incomplete. */
+  /** The build that can be opened offline; undefined if its cache is missing or incomplete. */
   readonly cachedBuild: string | undefined;
 }

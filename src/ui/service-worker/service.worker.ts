@@ -53,7 +53,7 @@ async function checkCaches(): Promise<CacheStatus> {
 async function deleteUnusedBuilds(): Promise<void> {
   const names = await caches.keys();
   const { held = [] } = await navigator.locks.query();
-  // A newer worker's cache has no open pages yet.
+  // Delete nothing while a newer worker installs or waits: no page uses its cache yet, so it looks unused.
   if (self.registration.installing !== null || self.registration.waiting !== null) return;
   const inUse = new Set([cacheName, ...held.map(({ name }) => name)]);
   for (const name of names) if (name.startsWith(buildName(scope, '')) && !inUse.has(name)) await caches.delete(name);

@@ -21,6 +21,6 @@ export function autoResume(lab: ObservableLab): void {
   resuming.add(lab);
   void lab
     .play()
-    .catch(() => undefined) // a failed lab reports through its status
+    .catch(() => undefined) // a lab failure is reported in its status
     .then(() => resuming.delete(lab));
 }

@@ -9,7 +9,7 @@ const KEY = DEFAULT_FORM.key;
 const valueField = ({ text, type }: typeof DEFAULT_FORM) => [text, type];
 
 describe('the value field', () => {
-  it('shows the value read, in input syntax', () => {
+  it('shows the value read, formatted as the user would type it', () => {
     expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'])))).toEqual(['["pen"]', 'auto']);
     expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('Alice')))).toEqual(['Alice', 'auto']);
     expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('30')))).toEqual(['30', 'string']);
@@ -19,13 +19,13 @@ describe('the value field', () => {
     ]);
   });
 
-  it('shows merged siblings, and is unchanged if there is no merge or no value', () => {
+  it('shows the merge of siblings, but is unchanged if a read returns unmerged siblings or nothing', () => {
     expect(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
     expect(afterRead(DEFAULT_FORM, KEY, responseWith('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
     expect(afterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);
   });
 
-  it('keeps unsaved input until it is written, and offers the value read', () => {
+  it('keeps unsaved input until it is written, and offers to replace it with the value read', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: 'mine' });
     const read = afterRead(typed, KEY, responseWith('theirs'));
     expect(read.text).toBe('mine');
@@ -36,14 +36,14 @@ describe('the value field', () => {
     expect(afterRead(put, KEY, responseWith('theirs')).text).toBe('theirs');
   });
 
-  it('shows the value that resolved siblings, unless it has unsaved input', () => {
+  it('shows the value written to resolve siblings, unless the field has unsaved input', () => {
     expect(afterPut(DEFAULT_FORM, KEY, ['both'], responseWith(['both'])).text).toBe('["both"]');
     expect(afterPut(applyEdit(DEFAULT_FORM, { text: 'mine' }), KEY, ['both'], responseWith(['both'])).text).toBe(
       'mine',
     );
   });
 
-  it('shows the merged result of a put, and otherwise keeps the typed text', () => {
+  it('shows the merged value if a put was merged, and otherwise keeps the typed text', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: '[ "pen" ]' });
     expect(afterPut(typed, KEY, ['pen'], responseWith(['pen'])).text).toBe('[ "pen" ]');
     expect(afterPut(typed, KEY, ['pen'], responseWith(['pen', 'ink'])).text).toBe('["pen","ink"]');

@@ -8,7 +8,7 @@ import { useRuns } from './runs';
 
 /** The result of the most recent check. */
 export type Check =
-  /** This request is in progress. The check is repeated when it completes. */
+  /** The check is waiting for this request, and is repeated when the request completes. */
   | { readonly is: 'waiting'; readonly op: string; readonly key: string }
   | { readonly is: 'missed'; readonly finding: GoalResult; readonly work: StudentWork }
   | { readonly is: 'grading'; readonly finding: GoalResult; readonly tried: number }
@@ -29,7 +29,7 @@ export interface OpenExercise extends StartedTask {
   readonly check: Check | undefined;
   /** The best solution saved before this attempt was opened. */
   readonly solution: Solution | undefined;
-  /** The choice that the student has selected, while its run is opening. */
+  /** The choice that the student has just selected. Set only while the run for that choice is opening. */
   readonly pendingChoice: number | undefined;
   /** True until the exercise card first renders. */
   readonly isNew: boolean;

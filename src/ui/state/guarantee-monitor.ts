@@ -1,5 +1,5 @@
-// Tracks whether the guarantees hold at the displayed time. A worker runs the checks. This class sends it events in
-// small batches to avoid dropped frames, and throttles it to a tenth of a core regardless of run length.
+// Tracks whether the guarantees hold at the displayed time. A worker runs the checks. This class sends the worker
+// events in small batches to avoid dropped frames, and limits it to a tenth of a core regardless of run length.
 import { countUpTo } from '../../base/collections';
 import { thrownMessage } from '../../base/lab-error';
 import type { GuaranteeState } from '../../checks/guarantee-status';
@@ -72,7 +72,7 @@ export class GuaranteeMonitor {
     const stops = [
       // While paused, each event is a manual step and should be checked at once.
       this.#lab.trace.subscribe(() => (this.#isPlaying() ? this.#wakeIn(BATCH_PAUSE_MS) : this.#onSeek())),
-      // Playback tolerates a lagging result, but a stopped cluster must not show one as current.
+      // During playback a result may lag, but once the cluster stops a lagging result must be marked stale.
       this.#lab.on('status', () => {
         if (!this.#isPlaying() && this.#isStale(this.#checkedCount)) this.#onSeek();
       }),
@@ -98,7 +98,7 @@ export class GuaranteeMonitor {
     if (this.#checkedCount > 0 && !this.#shown.stale && this.#isStale(this.#checkedCount))
       this.#publish({ ...this.#shown, stale: true });
     if (this.#next < this.#lab.trace.length) this.#wakeIn(BATCH_PAUSE_MS);
-    if (this.#requestedAtMs !== undefined) return; // the pending result resumes the loop
+    if (this.#requestedAtMs !== undefined) return; // the loop resumes when the result arrives
     const cooldownMs = this.#cooldownUntilMs - performance.now();
     if (cooldownMs > 0) this.#wakeIn(Math.min(cooldownMs, STALE_POLL_MS));
     else this.#requestCheck();
@@ -145,7 +145,7 @@ export class GuaranteeMonitor {
     this.#checker?.call('check', count).then((guarantees) => this.#onResult(count, guarantees), this.#failureHandler());
   }
 
-  /** Shows the error in place of the guarantees, unless the current worker has been disconnected by then. */
+  /** Returns a handler that shows an error in place of the guarantees, unless this worker was disconnected. */
   #failureHandler(): (thrown: unknown) => void {
     const checker = this.#checker;
     return (thrown) =>

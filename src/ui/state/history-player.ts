@@ -1,5 +1,5 @@
-// Replays history from the playhead. Pauses the lab while the user views history, and resumes it on return to the live
-// view if it was playing.
+// Replays history from the playhead. Pauses a playing lab while the user views history, and resumes it on return to the
+// live view.
 import { labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { frameClock } from '../browser/frame-clock';

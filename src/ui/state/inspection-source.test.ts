@@ -8,7 +8,7 @@ import { type InspectedPosition, InspectionSource } from './inspection-source';
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Every event of the trace has this kind. Each request takes 300 ms and returns the time that it asked for. */
+/** Every event of the trace has this kind. Each inspection takes 300 ms and returns the lab time that it queried. */
 function sourceOver(kind: LabEvent['kind']) {
   const asked: number[] = [];
   let now = 0;
@@ -51,7 +51,7 @@ it('queries an idle cluster only once, unless a load is running', async () => {
   expect([idle.asked.length, loaded.asked.length]).toEqual([1, 3]);
 });
 
-it('discards the result for a position that the playhead has left, and sends no query after it is stopped', async () => {
+it('discards a result if the playhead has moved since the query, and sends no query after being stopped', async () => {
   const { source, asked, moveTo } = sourceOver('VersionStored');
   const seen = new Set<unknown>();
   source.subscribe(() => seen.add(source.snapshot().result));
@@ -64,7 +64,7 @@ it('discards the result for a position that the playhead has left, and sends no 
   expect([asked, [...seen]]).toEqual([[9, 5], [5]]);
 });
 
-it('reports why there is no result', async () => {
+it('reports the reason when an inspection has no result', async () => {
   const { source, moveTo } = sourceOver('VersionStored');
   moveTo(-1);
   await vi.runAllTimersAsync();

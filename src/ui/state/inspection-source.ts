@@ -1,5 +1,5 @@
-// Keeps the result of one inspection query in step with the playhead: it asks the nodes for the present and a replay
-// for the past. While time moves it asks at most once a second; once time stops, it asks for exactly that time.
+// Keeps an inspection query's result in sync with the playhead. Live data comes from the nodes, and past data from a
+// replay. While time moves, the query runs at most once a second; when time stops, it runs for exactly that time.
 import type { LabTime } from '../../base/ids';
 import { thrownMessage } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
@@ -9,7 +9,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { classOf } from '../../trace/events/event-class';
 
 const PLAYING_INTERVAL_MS = 1000;
-/** With more events than this between two positions, a new inspection is cheaper than checking the events. */
+/** With more events than this between two positions, querying again is cheaper than scanning them for changes. */
 const MAX_CHECKED_EVENTS = 20_000;
 
 export interface Inspection<Q extends Query> {
@@ -18,13 +18,13 @@ export interface Inspection<Q extends Query> {
   /** The lab time at which `result` was taken. */
   readonly at: LabTime | undefined;
   readonly pending: boolean;
-  /** Why there is no result, as a sentence for the user. */
+  /** A user-facing message that explains why there is no result. */
   readonly problem: string | undefined;
 }
 
 export interface InspectedPosition {
   readonly at: LabTime;
-  /** The number of trace events that have happened by then. */
+  /** The number of trace events applied at this position. */
   readonly index: number;
   readonly live: boolean;
   readonly isPlaying: boolean;
@@ -38,7 +38,7 @@ export class InspectionSource<Q extends Query> {
   #state: Inspection<Q> = { ...NOT_INSPECTED, pending: true };
   readonly #listeners = new Set<() => void>();
   #wanted: InspectedPosition | undefined;
-  /** The position of the latest request, answered or not. */
+  /** The position of the latest query, whether or not its result has arrived. */
   #asked: InspectedPosition | undefined;
   #askedAtMs = Number.NEGATIVE_INFINITY;
   #inFlight: InspectedPosition | undefined;
@@ -71,7 +71,7 @@ export class InspectionSource<Q extends Query> {
     else void this.#requestInspection(position);
   }
 
-  /** Ignores the pending answer and asks nothing until the next `moveTo`. */
+  /** Ignores the pending result and sends no query until the next `moveTo`. */
   stop(): void {
     clearTimeout(this.#timer);
     this.#asked = undefined;

@@ -79,7 +79,7 @@ export const shownLesson = (): ActiveLesson | undefined => {
   return active?.run === useRuns.getState().shown ? active : undefined;
 };
 
-/** Returns the displayed lesson while it drives the page: during its steps, and until a presentation ends. */
+/** Returns the displayed lesson while it controls the layout: during its steps, and afterwards if still presenting. */
 export function useGuidedLesson(): ActiveLesson | undefined {
   const lesson = useShownLesson();
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
@@ -175,7 +175,7 @@ async function playStep(): Promise<void> {
   const lab = await advanceRunsTo(active, to);
   const now = useLessonPlayer.getState().active;
   if (lab === undefined || now?.run !== active.run || now.step !== active.step) return;
-  if (now.phase !== 'playing') return; // skipped while the runs were advancing
+  if (now.phase !== 'playing') return; // the user skipped the step while the runs were advancing
   const slowness = (slow ? SLOW_FACTOR : 1) * (active.autoplay ? AUTOPLAY_FACTOR : 1);
   const tempo = lessonTempo(lab.events({ from: from + 1, to }), from, to, slowness);
   goTo(active, to > from ? { at: from, playing: true, stretch: { from, to, tempo } } : { at: to });
@@ -230,7 +230,7 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
 
 const asHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
-/** Presentation mode requires no selection, because the audience answers aloud. */
+/** In presentation mode no answer has to be selected, because the audience answers aloud. */
 export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting: boolean): boolean =>
   phase === 'asking' && !answers.has(step) && !isPresenting;
 
@@ -301,7 +301,7 @@ export function returnToLesson(): void {
   if (step !== undefined) goTo(active, { at: active.phase === 'asking' ? step.from : step.to }); // discard the other run's position
 }
 
-/** An unfinished lesson has no live view, so this redirects it to the current step. */
+/** Moves the playhead from the live view back to the current step. An unfinished lesson has no live view. */
 function preventLiveView(): void {
   const active = shownLesson();
   const step = active?.story.steps[active.step];

@@ -20,13 +20,13 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
   readonly highlight: readonly string[];
 }
 
-/** A question has no highlight unless it names its own, because the step's would give away the answer. */
+/** A question shows only its own highlight, because the step's highlight would give away the answer. */
 export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
   if (version >= 3) return { ...chosen, stage, panels, highlight };
-  // Earlier versions always show the inspector, and keep its tab and the selection until a step changes them.
+  // Older lesson formats always show the inspector, and keep its tab and the selection until a step changes them.
   const shows = steps.slice(0, step + 1).flatMap((each) => each.show ?? []);
   const { key, node, request } = shows.findLast((each) => (each.key ?? each.node ?? each.request) !== undefined) ?? {};
   const tab = shows.findLast((each) => each.tab !== undefined)?.tab ?? 'versions';
@@ -39,7 +39,7 @@ export function showScene({ stage, tab, view, key, node, request }: Scene, run: 
   fillLessonForms(run, time, selectedKey);
   const { select, choose } = useUiStore.getState();
   select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
-  // A phone shows one panel, and the ring cannot illustrate Merkle trees or storage.
+  // A phone shows one panel at a time, so switch to the inspector for Merkle trees or storage, which the ring lacks.
   const needsTab = stage === 'ring' && view !== 'ring' && (tab === 'merkle' || tab === 'storage');
   choose({ stage: parseStage(stage) ?? 'ring', phoneTab: needsTab ? 'inspect' : 'ring', explained: undefined });
   if (tab !== undefined) choose({ inspectorTab: tab });
@@ -50,7 +50,7 @@ const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string
     .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []))
     .find((each) => each.request === request)?.key;
 
-/** Fills each form with `shownKey`, or else the last key requested by `time`, and the value last put to that key. */
+/** Fills each form with a key (`shownKey`, or else the last one requested by `time`) and the last value put to it. */
 function fillLessonForms({ commands }: Run, time: LabTime, shownKey: string | undefined): void {
   const requests = commands.flatMap(({ at, command }) =>
     command.kind === 'Request' ? { at, ...command.request } : [],

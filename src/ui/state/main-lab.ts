@@ -18,7 +18,7 @@ export function openMainLab(onStarted?: () => void): Promise<PageLab> {
   return opening;
 }
 
-/** Resolves when the conductor has started or failed to start, leaving the main thread free to load the UI. */
+/** Resolves when the conductor has started or failed. The main thread is then free to load the UI. */
 export function waitForConductorStart(): Promise<void> {
   return new Promise((resolve) => {
     openMainLab(resolve).then(

@@ -1,5 +1,5 @@
-// The open runs: the user's main cluster and any replays or branches. One of them is displayed. This module alone opens,
-// replaces and closes runs, and keeps the address on the displayed one.
+// The open runs: the user's main cluster and any replays or branches. One of them is displayed. Only this module opens,
+// replaces and closes runs, and it keeps the URL pointing to the displayed run.
 import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -55,7 +55,7 @@ export interface Runs {
   readonly runs: readonly OpenRun[];
   /** Id of the displayed run. */
   readonly shown: string;
-  /** At most one opening is pending: a later one, or navigation to another address, cancels it. */
+  /** The run that is being opened. Opening another run, or navigating to another URL, cancels it. */
   readonly opening: Opening | undefined;
   /** Side-by-side mode: false for off, true for the first few runs, or a list of run ids. */
   readonly compares: boolean | readonly string[];
@@ -98,7 +98,7 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
 
 interface OpeningOptions {
   readonly activity?: Activity;
-  /** Cancels the opening. */
+  /** Aborting it cancels the opening of the run. */
   readonly signal?: AbortSignal;
 }
 
@@ -111,7 +111,7 @@ interface ShowOptions {
 
 export type OpenRunOptions = ReplayOptions & OpeningOptions & ShowOptions;
 
-/** Sets or replaces the main lab. Branches of the previous one lose their parent. */
+/** Sets or replaces the main lab. Branches of the previous main lab lose their parent. */
 export function setMainLab(mainLab: ObservableLab): void {
   useRuns.setState(({ runs }) => ({
     mainLab,
@@ -186,7 +186,7 @@ export async function openRuns(
   return true;
 }
 
-/** Cancels the pending opening and registers a new one. `end` unregisters it and aborts its signal. */
+/** Cancels any run that is being opened and registers a new opening. `end` unregisters it and aborts its signal. */
 function beginOpening(name: string, activity: Activity | undefined, outerSignal: AbortSignal | undefined) {
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
@@ -199,7 +199,7 @@ function beginOpening(name: string, activity: Activity | undefined, outerSignal:
     if (useRuns.getState().opening?.cancel === end) useRuns.setState({ opening: undefined });
   };
   report(0);
-  previous?.cancel(); // after `report`, so that `whenOpened` sees no gap
+  previous?.cancel(); // after `report`, or `whenOpened` would resolve between the two openings
   const { hash } = window.location;
   window.addEventListener('hashchange', () => window.location.hash !== hash && end(), { signal });
   outerSignal?.addEventListener('abort', end, { signal });
@@ -249,7 +249,7 @@ export function waitFor<Value>(store: { subscribe(listener: () => void): () => v
   });
 }
 
-/** Resolves when no opening is pending. */
+/** Resolves when no run is being opened. */
 export const whenOpened = (): Promise<true> =>
   waitFor(useRuns, () => useRuns.getState().opening === undefined || undefined);
 
@@ -284,10 +284,10 @@ function writeAddress(hash: string): void {
   if (hash !== window.location.hash) window.history.replaceState(null, '', pathname + search + hash);
 }
 
-/** Makes the address name the displayed run, after a link that did not open. */
+/** Resets the URL to that of the displayed run, after a link failed to open. */
 export const restoreAddress = (): void => writeAddress(routeOf(useRuns.getState().shown));
 
-/** Changes a run's route. The address follows unless the user has navigated elsewhere. */
+/** Changes a run's route. Also updates the URL, unless the user has navigated elsewhere. */
 export function setRunRoute(id: string, route: string): void {
   if (useRuns.getState().shown === id && window.location.hash === routeOf(id)) writeAddress(route);
   useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, route } : run)) }));
@@ -313,7 +313,7 @@ export const mainRunForms = (): UiState['forms'] =>
 
 function switchTo(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
-  // A run clears only its own address. Any other belongs to a page, such as the code editor, or to a pending link.
+  // Clear the URL only if it names the run being left. Otherwise it belongs to another page or a pending link.
   if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeAddress(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];

@@ -25,7 +25,7 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
 };
 export type PhoneTab = 'ring' | 'client' | 'inspect' | 'timeline';
 
-/** These functions validate a name from an address, a run or a lesson file. */
+/** These functions validate a tab or view name read from a URL, a run or a lesson file. */
 export const parseInspectorTab = (name: string | undefined): InspectorTab | undefined =>
   INSPECTOR_TABS.find((tab) => tab === name);
 export const parseStage = (name: string | undefined): Stage | undefined => STAGES.find((stage) => stage === name);
@@ -183,7 +183,7 @@ export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): 
   useUiStore.setState({ ...selection, dialog });
 }
 
-/** Opens an inspector tab, unless its view already has the stage. */
+/** Opens an inspector tab, unless the stage already shows that view. */
 export function showTab(inspectorTab: InspectorTab): void {
   const { stage, choose } = useUiStore.getState();
   if (stage === inspectorTab) choose({ phoneTab: 'ring' });

@@ -1,5 +1,5 @@
 // Provides the cluster view, live or historical, that all panels share so that they stay consistent. Refreshes
-// immediately on user actions, and otherwise as often as the eye can follow. A hidden tab does not refresh.
+// immediately on user actions, and otherwise at a rate that stays readable. A hidden tab does not refresh.
 import type { LabTime } from '../../base/ids';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { replayPace } from '../../lab/playback/replay-pace';

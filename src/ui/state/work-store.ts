@@ -8,7 +8,7 @@ import { lazyDatabase, takeRecords } from '../browser/lazy-database';
 
 const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
 
-/** `exercise` is the text of a result file. History entries written by earlier versions have only that field. */
+/** `exercise` is the text of a result file. Earlier releases saved only that field in `history.state`. */
 export const attemptSchema = z.object({
   exercise: z.string(),
   hints: z.int().min(0).default(0),
@@ -27,8 +27,8 @@ export interface StoredCode {
 }
 
 /**
- * Blocked storage reads as empty, and damaged records are skipped. A write rejects instead, but its record stays
- * readable until the page closes, so that it still reaches a submission. Without `merge`, a write replaces the record.
+ * Blocked storage reads as empty, and damaged records are skipped. A failed write rejects, but its record stays in
+ * memory until the page closes, so that a submission still includes it. Without `merge`, a write replaces the record.
  */
 function recordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
   const unsaved = new Map<string, T>();
@@ -45,7 +45,7 @@ function recordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T,
     isUnsaved: (key: string): boolean => unsaved.has(key),
     readAll: async (): Promise<readonly T[]> => [...(await load()), ...unsaved.values()],
     async read(key: string): Promise<T | undefined> {
-      const before = unsaved.get(key); // its write may commit during the load
+      const before = unsaved.get(key); // a pending write may commit and clear this entry during the load
       const [stored] = await load(key);
       const written = unsaved.get(key) ?? before;
       return written === undefined ? stored : combine(stored, written);
@@ -93,7 +93,7 @@ function migrateCode(): Promise<void> {
   migration ??= takeRecords('ringside-code', 'code', async (name, record) => {
     const old = codeSchema.safeParse(record).data;
     if (old !== undefined) await code.write(name, { ...old, ...(await code.read(name)) });
-  }).catch(() => undefined); // the records stay in the old database, and readable from memory
+  }).catch(() => undefined); // the records stay in the old database and remain readable from memory
   return migration;
 }
 

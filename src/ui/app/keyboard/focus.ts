@@ -6,12 +6,10 @@ const OVERLAY = '[role=dialog],[role=menu]';
 const CONTAINER = 'li,form,section,aside,nav,[role=tabpanel]';
 const SPACE_ACTIVATED = 'button,a,summary,[role=button],[role=separator],[role=slider]';
 
-/** Tracked manually, because `:focus-visible` becomes true on the very key press being handled. */
+/** Tracked manually, because `:focus-visible` turns true during the key press that is being handled. */
 let focusedByPointer = false;
 
-/**
- * Whether Space should activate the focused control. After a pointer click it remains the page's play/pause shortcut.
- */
+/** Whether Space should activate the focused control. After a pointer click, Space still plays and pauses. */
 export const ownsSpace = (target: Element | undefined): boolean =>
   !focusedByPointer && target?.closest(SPACE_ACTIVATED) != null;
 

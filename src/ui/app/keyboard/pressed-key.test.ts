@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pressedKey } from './pressed-key';
 
-it('uses the typed character for Latin letters and the physical key otherwise', () => {
+it('shortcuts use the typed character for Latin letters and the physical key otherwise', () => {
   const pressed = (key: string, code: string, shiftKey = false) => pressedKey({ key, code, shiftKey });
   expect(pressed('k', 'KeyK')).toBe('k');
   expect(pressed('л', 'KeyK')).toBe('k'); // Russian

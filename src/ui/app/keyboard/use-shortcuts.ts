@@ -32,7 +32,7 @@ export function useShortcuts(): void {
   }, [lab, actions]);
 }
 
-/** Only the arrow keys auto-repeat, and not during a lesson. Other shortcuts would toggle or repeat their action. */
+/** Only the arrow keys auto-repeat, and not during a lesson. Holding any other key would rerun its action. */
 function allowsRepeat(key: string): boolean {
   const lesson = shownLesson();
   return /^Arrow/.test(key) && (lesson === undefined || isLessonFinished(lesson));
@@ -98,7 +98,7 @@ function plainKeyAction(
   }
 }
 
-/** Escape leaves whichever of these is active first: a text field, presentation mode, history, the selection. */
+/** Escape exits the first of these that is active: a text field, presentation mode, history, the selection. */
 function escapeAction(target: Element | undefined, actions: Actions): () => void {
   return () => {
     const { viewPosition, clearSelection } = useUiStore.getState();

@@ -1,4 +1,4 @@
-// The column beside the stage. While another view has the stage, it also holds the ring and the selection's cards.
+// The column beside the stage. If the stage shows another view, the ring and the selection's cards move here.
 import { ClientPanel } from '../../features/client-panel/client-panel';
 import { SelectionCards } from '../../features/inspector-panel/inspector-panel';
 import { useUiStore } from '../../state/ui-store';

@@ -1,4 +1,4 @@
-// Layout for runs shown side by side. Only a phone has a course card here.
+// Layout for runs shown side by side. The lesson or exercise card appears here only on a phone.
 import { SideBySide } from '../../features/branching/side-by-side';
 import { CourseCard } from './course-card';
 

@@ -21,7 +21,7 @@ const MIN_SPLIT_WIDTH_PX = 600;
 
 interface LessonLayoutProps {
   readonly lesson: ActiveLesson;
-  /** Given by an embed, whose caption is always above the stage. */
+  /** Set by an embed, which always shows the step's text above the stage. */
   readonly captionClass?: string;
 }
 
@@ -33,7 +33,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isCompared = beside.length > 0;
   const hasColumn = captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
-  // Compared clusters each show their own requests, and leave no room for other panels.
+  // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
     !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));

@@ -24,7 +24,7 @@ export function PracticeLayout() {
   const [panels, setPanels] = useState<readonly Panel[]>(exercise?.show?.panels ?? ['client']);
   const drawer = useUiStore((ui) => ui.drawer);
   const stage = useUiStore((ui) => ui.stage);
-  // Shortcuts and menus ask for a panel by opening its drawer.
+  // Shortcuts and menus open a panel by setting `drawer`. This layout has no drawers, so show the panel instead.
   useEffect(() => {
     if (drawer === undefined) return;
     setPanels((open) => [...open, drawer]);

@@ -6,7 +6,7 @@ import { readStored, writeStored } from '../../browser/local-storage';
 
 const sizesSchema = z.record(z.string(), z.number().positive());
 
-/** Distance that each key moves the handle, in twentieths of the container. */
+/** How far each arrow key moves the handle, in twentieths of the container. */
 const KEY_STEPS = new Map([
   ['ArrowLeft', -1],
   ['ArrowUp', -1],
@@ -22,7 +22,6 @@ interface ResizablePanelProps {
   readonly name: string;
   /** The edge that has the resize handle. */
   readonly edge: 'left' | 'right' | 'top';
-  /** The handle's accessible label. */
   readonly label: string;
   /** CSS size used until the user resizes the panel. */
   readonly defaultSize: string;

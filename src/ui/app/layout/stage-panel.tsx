@@ -29,7 +29,7 @@ export const TimelineDiagram = prefetchedComponent(
   async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
 );
 
-/** `only` fixes the view and hides the switch. */
+/** If `only` is set, the stage always shows that view and the view switcher is hidden. */
 export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = useUiStore((ui) => only ?? ui.stage);
   const live = useViewSelector((shown) => shown.live);

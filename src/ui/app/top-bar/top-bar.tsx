@@ -60,7 +60,7 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
 function DrawerButton({ drawer }: { readonly drawer: 'client' | 'inspector' }) {
   const open = useUiStore((ui) => ui.drawer) === drawer;
   const choose = useUiStore((ui) => ui.choose);
-  if (useInCourse()) return null; // the course layout has its own switches
+  if (useInCourse()) return null; // lessons and exercises have their own panel buttons
   return (
     <IconButton
       icon={drawer === 'client' ? PanelLeft : PanelRight}

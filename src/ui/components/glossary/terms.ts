@@ -5,7 +5,7 @@ export interface Term {
   readonly definition: string;
   /** Other spellings that link to this term. Plurals in -s match automatically. */
   readonly forms?: readonly string[];
-  /** The word has other meanings too, so it is linked only explicitly. */
+  /** The word has other meanings too, so it is never linked automatically. */
   readonly isAmbiguous?: boolean;
 }
 

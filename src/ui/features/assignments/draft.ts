@@ -21,7 +21,7 @@ export const useDraft = create<Assignment>()(() => readStored(STORAGE_KEY, draft
 
 export function changeDraft(change: Partial<Assignment>): void {
   useDraft.setState(change);
-  // An invalid number in one field must not make the stored draft unreadable.
+  // Store only a valid draft: one invalid number would make the whole stored draft unreadable.
   if (draftSchema.safeParse(useDraft.getState()).success) writeStored(STORAGE_KEY, useDraft.getState());
 }
 

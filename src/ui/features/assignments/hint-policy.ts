@@ -1,4 +1,4 @@
-// Takes the hint policy from the assignment stored in this browser, because a student can edit the address.
+// Reads the hint policy from the assignment stored in this browser, not from the URL, which a student can edit.
 import {
   type Assignment,
   hintParameter,
@@ -19,7 +19,7 @@ function withoutHintPolicy(link: string): string {
   return fields.toString();
 }
 
-/** Returns the task as it was assigned. A variant that no stored assignment has gets no hints. */
+/** Returns the task as it was assigned. A task that belongs to no stored assignment gets no hints. */
 export function assignedTask(task: Task): Task {
   if (task.assignment === undefined && task.personal === undefined) return task;
   const stored = storedAssignment(task.assignment ?? '');

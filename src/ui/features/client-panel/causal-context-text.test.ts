@@ -4,7 +4,7 @@ import { lastResponseOf } from '../../../trace/projections/client-contexts';
 import { describeCausalContext } from './causal-context-text';
 
 describe('causal context text', () => {
-  it('rule 9: matches the context that the lab uses at every point in history', async () => {
+  it('rule 9: describes the context that the client has, at every point in history', async () => {
     const lab = await create({}, { seed: 3 });
     const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
     const contextText = (client: string, at?: number) =>
@@ -34,7 +34,7 @@ describe('causal context text', () => {
     await lab.close();
   });
 
-  it('explains blind puts, including in cp, and contexts lost on reload', () => {
+  it('explains blind puts (also in cp mode) and contexts that were lost on reload', () => {
     const input = {
       client: 'phone',
       known: undefined,

@@ -72,7 +72,7 @@ function OperationLine({ request }: { readonly request: RequestView }) {
           onClick={() => {
             selectRequest();
             goTo({ at });
-            show({ phoneTab: 'ring' }); // this tab shows the history view
+            show({ phoneTab: 'ring' }); // the history banner is on this tab
           }}
         >
           {clockText(at)}

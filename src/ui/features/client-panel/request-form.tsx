@@ -85,7 +85,7 @@ interface ValueFieldProps {
   readonly onText: (text: string) => void;
 }
 
-/** The value input, with the reason when its text does not fit the chosen type. */
+/** The value input. Shows an error if its text is not valid for the chosen type. */
 function ValueField({ text, read, onText }: ValueFieldProps) {
   return (
     <div className="space-y-1">

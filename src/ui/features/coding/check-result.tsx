@@ -14,7 +14,7 @@ interface CheckResultProps {
   readonly exercise: CodingExercise;
   readonly result: CheckedCode;
   readonly isOutdated: boolean;
-  /** Undefined while the run is open. */
+  /** Undefined if the run is already open. */
   readonly onOpenRun: (() => void) | undefined;
 }
 

@@ -10,7 +10,7 @@ import { CodingWorkspace } from './coding-workspace';
 
 interface CodingPageProps {
   readonly hash: string;
-  /** The lab's dialogs, which need the run beside the editor. */
+  /** The lab's dialogs. They act on the run beside the editor, so they need that run to be open. */
   readonly dialogs: ReactNode;
 }
 

@@ -33,7 +33,7 @@ const STAGE_TEXT = {
 interface CodingWorkspaceProps {
   readonly exercise: CodingExercise;
   readonly hints: readonly string[];
-  /** An assignment has its own file to hand in. */
+  /** If true, the student hands in the assignment's file instead of this exercise's result file. */
   readonly isAssigned: boolean;
   readonly dialogs: ReactNode;
 }

@@ -40,7 +40,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
         setStage(undefined);
       });
   };
-  /** The failing run at its wrong call, or the first fault run if there is none. */
+  /** The failing run, positioned at the wrong call. If no run failed, the exercise's run with seed 1. */
   const runOf = ({ source, failure }: CheckedCode) => failure?.run ?? codingRunOf(exercise, source);
   const openCheckedRun = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
     setStage('opening');
@@ -59,7 +59,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     const checked = { ...found, source };
     lastResults.set(exercise.name, checked);
     setResult(checked);
-    // A failing example or an exception is easier to fix in the editor.
+    // Do not open the run for a failing example or an exception, which are easier to fix in the editor.
     if (
       !found.isPassed &&
       found.examples.every(({ isCorrect }) => isCorrect) &&

@@ -163,7 +163,6 @@ function pageItems(): readonly PaletteItem[] {
   ];
 }
 
-/** Command palette items for the exercises. */
 const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, line }) => ({
   label: `Exercise: ${title}`,
   words: [line],

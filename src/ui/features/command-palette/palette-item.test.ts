@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { keysToOffer, paletteMatch } from './palette-item';
 
-it('matches words in any order, but not scattered letters', () => {
+it('palette search matches words in any order, but not scattered letters', () => {
   expect(paletteMatch('Glossary Meaning of hint', 'hint')).toBe(1);
   expect(paletteMatch('Nodes Isolate n4', 'n4 iso')).toBe(0.8);
   expect(paletteMatch('Cluster Heal every link', 'partition', ['partition'])).toBe(1);
@@ -12,7 +12,7 @@ it('matches words in any order, but not scattered letters', () => {
   expect(inside).toBeLessThan(1);
 });
 
-it('offers matching keys first and then the newest, regardless of key count', () => {
+it('the palette lists matching keys first and then the newest keys, however many keys exist', () => {
   const keys = ['cart:alice', ...Array.from({ length: 300 }, (_, i) => `user:${i}`)];
   expect(keysToOffer(keys, '')).toEqual(keys.slice(-50));
   expect(keysToOffer(keys, 'select Cart')[0]).toBe('cart:alice');

@@ -20,7 +20,6 @@ export interface PaletteContext {
   readonly actions: Actions;
   readonly canAct: boolean;
   readonly playing: boolean;
-  /** The current search text. */
   readonly search: string;
   readonly lessons: readonly Lesson[];
 }

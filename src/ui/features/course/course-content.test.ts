@@ -7,7 +7,7 @@ import { paletteMatch } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 
 it.each(BUILT_IN_LESSONS)(
-  '$name has a takeaway and a reading, and introduces each of its terms with a valid link',
+  '$name has a takeaway and a reading reference, and links each of its terms to the glossary',
   (lesson) => {
     const spans = lesson.steps.flatMap(({ say, more = '' }) => splitTermLinks(say + more));
     const linked = spans.flatMap(({ term }) => term ?? []);

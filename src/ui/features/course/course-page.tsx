@@ -32,14 +32,14 @@ import {
 } from '../lessons/lesson-routes';
 import { CourseParts } from './course-parts';
 
-/** Progress also records teachers' own exercises. */
+/** Stored progress also includes teachers' custom exercises, which are not part of the course. */
 const isBuiltIn = (name: string): boolean =>
   [...EXERCISES, ...CODING_EXERCISES].some((exercise) => exercise.name === name);
 
 export function CoursePage() {
   useRemoveShell();
   useEffect(syncProgressAcrossTabs, []);
-  // A killed browser can lose the progress in localStorage, but not the solutions.
+  // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
   useEffect(() => {
     void readSolutions().then((solutions) => {
       for (const solution of solutions) markExerciseSolved(solution.name, solution);

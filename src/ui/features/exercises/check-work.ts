@@ -27,7 +27,7 @@ export async function checkExercise(): Promise<void> {
   if (open !== undefined && lab !== undefined && open.task.link === link) await checkWork(lab, open).catch(showError);
 }
 
-/** Repeats a waiting check whenever a request completes. */
+/** Whenever a request completes, repeats the check if it was waiting for a response. */
 export function recheckAfterResponses(lab: ObservableLab, run: string): void {
   lab.on('events', (events) => {
     const { open } = useExercise.getState();

@@ -18,7 +18,7 @@ export async function openExercise(linked: Task): Promise<boolean> {
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
   showRun(open.run);
-  saveWork(lab, open); // save into the new history entry
+  saveWork(lab, open); // save into the new browser history entry
   return true;
 }
 
@@ -72,7 +72,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
       useExercise.setState({ open });
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
       if (task.personal?.key !== undefined) inspectKey(task.personal.key);
-      // A first visit saves nothing, so that it cannot overwrite a record that could not be read.
+      // Save nothing on a first visit: a record may exist that could not be read, and it must not be overwritten.
       if (attempt !== undefined) saveWork(lab, open);
       autosaveWork(lab, run);
       recheckAfterResponses(lab, run);

@@ -18,7 +18,7 @@ import {
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
 
-/** Also writes the history entry, which is synchronous and survives a reload where storage is blocked or full. */
+/** Also saves to `history.state`, which is synchronous and survives a reload even if storage is blocked or full. */
 export function saveAttempt(work: StudentWork, hints: number): void {
   const last = work.commands.at(-1);
   const until = last === undefined || last.at < work.until ? work.until : addTime(last.at, 1);

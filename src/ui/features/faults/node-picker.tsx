@@ -8,7 +8,7 @@ interface NodePickerProps {
   readonly nodes: readonly NodeId[];
   readonly chosen: readonly NodeId[];
   readonly multiple?: boolean;
-  /** A node to disable. */
+  /** A node that cannot be selected. */
   readonly without?: NodeId | undefined;
   /** Receives focus when the dialog opens. */
   readonly focusFirst?: boolean;

@@ -34,7 +34,6 @@ const NUMBERS: Readonly<Record<NumberFormat, string>> = {
 
 interface DataPreviewProps {
   readonly name: string;
-  /** Human-readable name of the file format. */
   readonly format: string;
   readonly onClose: () => void;
 }

@@ -35,7 +35,7 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
   const [onlyMarked, setOnlyMarked] = useState(false);
   const [initial, setInitial] = useState<string>();
   const check = useHistoryCheck(initial);
-  // Marking rows scrolls the diagram, so intermediate results are not marked.
+  // Highlighting rows scrolls the diagram, so wait until minimisation has finished.
   const rows = check.minimisation?.state === 'running' ? undefined : check.minimisation?.rows;
   const whole = executions[shown]?.diagram as SpaceTime;
   const isFiltered = onlyMarked && rows !== undefined;
@@ -104,7 +104,7 @@ function CheckStatus({ verdict, minimisation, cancel }: CheckState & { readonly 
 }
 
 /**
- * Lets the user say what the registers of a history start with. `onSubmit` receives EDN text, or undefined for the
+ * Lets the user set the initial value of a history's registers. `onSubmit` receives EDN text, or undefined for the
  * default.
  */
 function InitialValueForm({ onSubmit }: { readonly onSubmit: (initial: string | undefined) => void }) {

@@ -87,7 +87,7 @@ function tryFillSheet(
   }
 }
 
-/** Fills in the teacher's grade sheet and explains the rows that were left out. */
+/** Fills in the teacher's grade sheet and explains why any rows were left out. */
 function SheetPanel({ name, content, gradebook }: SheetPanelProps) {
   const [chosen, setChosen] = useState<string>();
   const { text, filled, notes, heading } = tryFillSheet(content, gradebook, chosen);

@@ -1,4 +1,4 @@
-// The teacher's files and their grades. Kept in memory only, and while the teacher looks at a student's run.
+// The teacher's files and their grades. They are kept only in memory, and survive a visit to a student's run.
 import { create } from 'zustand';
 import { thrownMessage } from '../../../base/lab-error';
 import { formatOf } from '../../../base/text/parse-file';
@@ -30,7 +30,7 @@ export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds:
 
 let running: AbortController | undefined;
 
-/** Cancels any grading in progress, and starts again if both the assignment and the submissions are there. */
+/** Cancels any grading in progress, and restarts it if both the assignment and the submissions are loaded. */
 export function changeInputs(change: Partial<Inputs>): void {
   running?.abort();
   useGrading.setState({ ...change, gradebook: undefined, error: undefined, progress: undefined });
@@ -60,7 +60,7 @@ async function openSheet(file: File): Promise<void> {
   useGrading.setState({ sheet: { name: file.name, content } });
 }
 
-/** Sorts dropped items into the three inputs. A file that an LMS named is a student's upload, whatever it contains. */
+/** Sorts dropped items into the three inputs. A file with an LMS-style name always counts as a student's upload. */
 export async function chooseDropped(dropped: DroppedItems): Promise<void> {
   const uploads: NamedBlobs[number][] = [];
   for (const item of dropped) {

@@ -37,7 +37,6 @@ type ImageFormat = 'svg' | 'png';
 /** PNG pixels per CSS px, enough for projectors and print. */
 const PIXEL_RATIO = 2;
 
-/** Downloads a diagram as SVG or PNG. */
 async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
   try {
     const image = await elementToSvg(element);

@@ -107,7 +107,7 @@ interface DraftQuestionProps {
 
 const MAX_ANSWERS = 5;
 
-/** Editor for a lesson question. Each answer has a formula, and the one that holds for the trace is correct. */
+/** Editor for a lesson question. Each answer has a formula; the answer whose formula holds for the trace is correct. */
 function DraftQuestion({ ask, onChange, onRemove }: DraftQuestionProps) {
   const { question, answers, because } = ask;
   const changeAnswer = (index: number, changes: Partial<(typeof answers)[number]>) =>

@@ -21,7 +21,7 @@ export function swapWithNextStep({ steps, ...rest }: LessonFile, index: number):
   return { ...rest, steps: steps.with(index, other).with(index + 1, one) };
 }
 
-/** Appends a step's actions and assertions to the previous step, keeping that step's text. */
+/** Appends a step's actions and assertions to the previous step, which keeps its own text. */
 export function mergeIntoPreviousStep({ steps, ...rest }: LessonFile, index: number): LessonFile {
   const [before, joined] = [steps[index - 1], steps[index]];
   if (before === undefined || joined === undefined) return { ...rest, steps };

@@ -1,4 +1,4 @@
-// The subject of a lesson step, with the parts that its text mentions highlighted. Compared clusters each get a copy.
+// The view that a lesson step is about, highlighting the parts that its text mentions. Drawn once per compared cluster.
 
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
@@ -29,13 +29,13 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const hasStarted = useViewSelector(
     ({ view }) => scene.request !== undefined && view.requests.recent.has(scene.request),
   );
-  // A waterfall is empty before its request starts, and a phone has no room for three views above their requests.
+  // Substitute a view if the waterfall's request has not started, or if a phone cannot fit three views and requests.
   const isCrowded = isNarrow && beside.length > 1 && scene.panels.includes('history');
   const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
   const [frame, size] = useSize<HTMLElement>();
   const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
-  // The ring's labels grow with the room there is, and more so without its band.
+  // The ring's labels scale with the available space, and grow larger if the band of ranges is hidden.
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const inRows = isNarrow || stage === 'waterfall';
   const hasHistory =
@@ -102,7 +102,7 @@ function ClusterTitle({ id }: { readonly id: string }) {
   );
 }
 
-/** Views name their elements in `data-part`. */
+/** Selects the parts to highlight by the `data-part` attribute, which views set on their elements. */
 function partRules({ highlight, hide = [] }: Scene): string {
   const partSelector = (parts: readonly string[]) =>
     `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;

@@ -7,7 +7,7 @@ import { validateLesson } from '../../../course/lessons/lesson';
 import { narrateLesson } from '../../../course/lessons/narrate-lesson';
 import { openPageRun } from '../../../lab/browser-session/page-run';
 
-it.each([consistentHashing, sloppyQuorums])('$title: the same trace on workers', async (written) => {
+it.each([consistentHashing, sloppyQuorums])('$title has the same trace on workers', async (written) => {
   const { run } = await narrateLesson(validateLesson(written));
   const { lab, isSame, close } = await openPageRun(run);
   expect([lab.executor, isSame]).toEqual(['workers', true]);

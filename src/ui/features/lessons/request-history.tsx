@@ -23,7 +23,7 @@ export function useIsHighlighted(part: string): boolean {
   return lesson !== undefined && currentScene(lesson).highlight.includes(part);
 }
 
-/** The largest text at which the requests fit the stage, whose height and width are 100 cqh and 100 cqw. */
+/** The largest font size at which the requests fit the stage, which is 100 cqh high and 100 cqw wide. */
 const fontSizeFor = (rows: number, lanes: number): string =>
   `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (8 + 15 * Math.max(1, lanes))}cqw), 2rem)`;
 
@@ -44,7 +44,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const all = [...view.requests.recent.values()];
   const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(useIsHighlighted('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
-  // Later requests do not push the selected one out.
+  // Keep the selected request in the list, even if newer requests would exceed the limit.
   const index = all.findIndex(({ request }) => request === selected);
   const shown = index !== -1 && index < all.length - limit ? all.slice(index, index + limit) : all.slice(-limit);
   const clients = [...new Set(all.map(clientOf))].filter((client) => shown.some((each) => clientOf(each) === client));
@@ -112,7 +112,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   );
 }
 
-/** `fullMs` is a setting, so that compared clusters share a scale. */
+/** `fullMs` is the latency of a full bar. It comes from a setting, so that compared clusters share a scale. */
 const LatencyBar = ({ ms, fullMs }: { readonly ms: number; readonly fullMs: number }) => (
   <p className="mt-[0.3em] flex items-center gap-[0.4em] text-[1.3em] font-semibold whitespace-nowrap">
     <span className="h-[1em] rounded-sm bg-accent" style={{ width: `${75 * Math.min(1, ms / fullMs)}%` }} />
@@ -128,7 +128,7 @@ export function valueText({ op, value, outcome, siblings = [], merged }: Request
   return `returns ${found.length > MAX_VALUES ? `${found.length} values` : found.map(summaryText).join(' | ')}`;
 }
 
-/** Also flags a read that misses a version which an earlier read returned, even if its write was never acknowledged. */
+/** Also flags a read that misses a version seen by an earlier read, even if that version was never acknowledged. */
 function outcomeOf(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
   const missed = all.find(({ request: id }) => id === request.missed?.request);
   if (missed?.op === 'put') return { text: `stale: missed ${summaryText(missed.value)}`, tone: 'warn' };

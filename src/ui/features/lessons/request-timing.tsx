@@ -1,4 +1,4 @@
-// The waterfall of the selected request at full size. Highlighting `earlier` adds the request before it.
+// The waterfall of the selected request at full size. The highlight `earlier` also shows the previous request.
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
@@ -8,7 +8,7 @@ import { RequestWaterfall } from '../request-details/request-waterfall';
 import { TONE_CLASSES } from '../request-details/tone-classes';
 import { useIsHighlighted, valueText } from './request-history';
 
-/** The title, legend and padding, in px. */
+/** The height of the title, legend and padding, in px. */
 const TEXT_HEIGHT = 80;
 
 export function RequestTiming() {

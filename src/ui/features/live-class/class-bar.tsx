@@ -107,7 +107,6 @@ function ClosedClassBar({ reason }: { readonly reason: Rejection }) {
   );
 }
 
-/** Confirms the end of a class. */
 function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
   const isConnected = live.teacher.status === 'connected';
   return (
@@ -201,7 +200,7 @@ interface LessonProps {
 
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
-/** The class bar during a lesson: bring the phones to this step, count the votes, reveal them and run the cluster. */
+/** The class bar during a lesson: send this step to students' phones, count and reveal votes, and run the cluster. */
 function LessonControls({ live, lesson }: LessonProps) {
   const { teacher } = live;
   const poll = publishedPoll(lesson, teacher);

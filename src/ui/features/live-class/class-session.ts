@@ -1,4 +1,4 @@
-// Connects this tab to its class, executes the students' requests and keeps their phones in step with the page.
+// Connects this tab to its class, executes the students' requests and keeps their phones in sync with the page.
 import { RequestQueue } from '../../../classroom/client/request-queue';
 import { TeacherClient } from '../../../classroom/client/teacher-client';
 import { shownLesson } from '../../state/lesson-player';
@@ -8,13 +8,13 @@ import { lessonActivity } from './lesson-activity';
 import { claimRequest, classSecret, forgetClass } from './saved-class';
 import { cartActivity, executeOnMainCluster, keepRealTime } from './shared-cluster';
 
-/** A burst of 300 votes causes a few renders instead of 300. */
+/** Batches updates, so that a burst of 300 votes causes a few renders instead of 300. */
 const REFRESH_MS = 50;
 const FOLLOW_MS = 250;
 
 let stop: (() => void) | undefined;
 
-/** With the `key` of a teacher link, opens a new class unless this browser's class still exists. */
+/** Rejoins this browser's class. If it no longer exists, opens a new one, given the `key` of a teacher link. */
 export function openClass(key?: string): void {
   stop?.();
   let refreshTimer: ReturnType<typeof setTimeout> | undefined;
@@ -56,7 +56,7 @@ export function openClass(key?: string): void {
   refresh();
 }
 
-/** Publishes the current lesson step, or the cluster's current sides. */
+/** Publishes the current lesson step, or else the current sides of the cluster's partition. */
 function syncLessonActivity(teacher: TeacherClient): void {
   const { state, status } = teacher;
   const lesson = shownLesson();

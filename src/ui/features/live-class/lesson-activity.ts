@@ -1,4 +1,4 @@
-// What the phones show of a lesson step. The answer and the narration are withheld until the cluster has run.
+// The part of a lesson step that students' phones show. The answer and narration are withheld until the step has run.
 import type { TeacherClient } from '../../../classroom/client/teacher-client';
 import type { Activity, Poll } from '../../../classroom/wire/schemas';
 import type { ActiveLesson } from '../../state/lesson-player';
@@ -26,7 +26,7 @@ export function publishedPoll({ story, step }: ActiveLesson, { state }: TeacherC
   return isSameStep && shown.poll?.question === story.steps[step]?.ask?.question ? shown.poll : undefined;
 }
 
-/** A poll opens only before its step plays, and closes when it does. */
+/** A poll can open only before its step plays, and closes when the step starts playing. */
 function buildPoll(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefined {
   const { ask } = lesson.story.steps[lesson.step] ?? {};
   const poll = publishedPoll(lesson, teacher);
@@ -39,7 +39,7 @@ function buildPoll(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefin
   return { ...poll, counts: teacher.tally(poll), ...(lesson.phase === 'finished' && { correct: ask.right }) };
 }
 
-/** Closes the poll and shows the distribution. */
+/** Closes the poll and shows the distribution of votes. */
 export async function revealPoll(teacher: TeacherClient): Promise<void> {
   const activity = teacher.state?.activity;
   if (activity?.kind !== 'lesson' || activity.poll === undefined) return;

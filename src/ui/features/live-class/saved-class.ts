@@ -1,4 +1,4 @@
-// What this browser remembers of its class, so that a reloaded or reopened page continues it.
+// The class state saved in this browser, so that a reloaded or reopened page can resume the class.
 import { z } from 'zod';
 import { randomSecret } from '../../../classroom/wire/random-secret';
 import { readStored, writeStored } from '../../browser/local-storage';

@@ -20,8 +20,8 @@ const MAX_SIDES = 8;
 const MAX_NODES_PER_SIDE = 16;
 
 /**
- * The sides that the ring draws, each with the nodes that students use. Like Dynamo's partition-aware clients, they
- * prefer the cart's home replicas: through a fallback, a sloppy quorum may not find the cart at all.
+ * Returns the sides of the partition, each with the nodes that students use. Like Dynamo's partition-aware clients,
+ * students prefer the cart's home replicas, because a read through a fallback node may not find the cart at all.
  */
 function sidesOf(lab: ObservableLab): Side[] {
   const view = lab.trace.latest();
@@ -57,8 +57,8 @@ export async function executeOnMainCluster(student: Participant, request: CartRe
 let realTimeLab: ObservableLab | undefined;
 
 /**
- * The automatic speed, with which a reloaded or replaced cluster starts, would keep each student waiting for minutes.
- * Sets the speed once per cluster, so that the teacher can still change it.
+ * Plays the cluster in real time. A reloaded or replaced cluster starts at automatic speed, at which students would
+ * wait for minutes. The speed is set only once per cluster, so that the teacher can still change it.
  */
 export async function keepRealTime(): Promise<void> {
   const { mainLab } = useRuns.getState();

@@ -8,7 +8,7 @@ import { useCanAct } from '../../context/page-context';
 import { showTab } from '../../state/ui-store';
 
 const SAMPLE_MS = 3000;
-/** A load is behind when it reaches less than this share of the playback speed. */
+/** A load counts as falling behind when it runs at less than this fraction of the playback speed. */
 const BEHIND_SHARE = 0.8;
 
 /** Notice that a load on workers is falling behind the playback speed, with an offer to continue it as a Simulation. */

@@ -50,13 +50,13 @@ it.each<[string, string | readonly object[], string, readonly string[]]>([
     '',
     ['{"n":2}', '{"n":1}', '{"n":3}'],
   ],
-])('reads %s', (_, pasted, base, siblings) => {
+])('imports the base and the siblings from %s', (_, pasted, base, siblings) => {
   expect(importConflict(typeof pasted === 'string' ? pasted : JSON.stringify(pasted))).toMatchObject({
     base,
     siblings,
   });
 });
 
-it('leaves a single revision in the field where it was pasted', () => {
+it('does not import a single pasted CouchDB revision as a whole conflict', () => {
   expect(importConflict(JSON.stringify(revision('ba', { _deleted: true })))).toBeUndefined();
 });

@@ -58,7 +58,7 @@ export function readConflict(baseText: string, siblingTexts: readonly string[]):
   return { base, siblings };
 }
 
-/** Imported CouchDB leaves have no `_id` or `_rev`, so a revision pasted next to them must lose those too. */
+/** Strips `_id`, `_rev` and other metadata from a pasted revision, to match imported CouchDB leaves. */
 function withoutCouchMetadata(value: unknown): unknown {
   if (!isObject(value) || typeof value._rev !== 'string') return value;
   const { _id, _rev, _revisions, _conflicts, _deleted, ...content } = value;
@@ -67,7 +67,7 @@ function withoutCouchMetadata(value: unknown): unknown {
 
 /**
  * Reads a whole conflict: a `check-merge` file, CouchDB leaves or Riak siblings. Returns undefined for any other text.
- * Throws LabError if it is one of those but invalid.
+ * Throws LabError if the text is in one of these formats but invalid.
  */
 export function importConflict(text: string): Partial<ConflictForm> | undefined {
   if (/"siblings"\s*:/.test(text)) {

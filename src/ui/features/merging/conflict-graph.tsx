@@ -158,7 +158,7 @@ function Version({ name, look = 'border-line bg-panel', children }: VersionProps
 interface PlaceProps {
   readonly at: string;
   readonly value: Conflict['base'];
-  /** The part of the value that differs from this one is highlighted. */
+  /** The parts of `value` that differ from `other` are highlighted. */
   readonly other: Conflict['base'];
   readonly absent: string;
   readonly mark: string;

@@ -16,7 +16,7 @@ function setField(index: number, text: string): void {
   );
 }
 
-/** A single value goes to the `target` field, else to the base if its file is named so, else to a free sibling. */
+/** A single value goes to the `target` field. Without one, the file's name selects the base or a free sibling. */
 async function loadFiles(files: readonly File[], target?: number): Promise<void> {
   for (const file of files) {
     if (file.size > MAX_FILE_MIB * 2 ** 20)

@@ -13,7 +13,7 @@ interface MergeCheckerProps {
   readonly text: string;
   readonly state: ModelState;
   readonly preview: Preview | undefined;
-  /** Receives the source with a suggested signature. */
+  /** Called with the source after a suggested signature has been applied. */
   readonly onChange: (text: string) => void;
 }
 
@@ -75,7 +75,7 @@ export function MergeChecker({
   );
 }
 
-/** The preview gives each pair of siblings its own ancestor, so it can find a violation that the checker cannot. */
+/** The preview uses one ancestor per pair of siblings, so it can find violations that the checker misses. */
 function reconcileWithPreview(report: MergeReport, preview: Preview | undefined): MergeReport {
   if (
     report.verdict !== 'passed' ||

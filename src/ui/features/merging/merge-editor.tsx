@@ -13,7 +13,7 @@ interface MergeEditorProps {
   /** The function generated from the data model. */
   readonly template: string;
   readonly preview: Preview | undefined;
-  /** Undefined means that the text follows the template. */
+  /** Undefined means that the source is generated from the template. */
   readonly onChange: (text: string | undefined) => void;
   readonly onRetry: () => void;
 }

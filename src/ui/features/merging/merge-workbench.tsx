@@ -51,7 +51,7 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   );
 }
 
-/** A read omits tombstones from its values, so this adds them back. */
+/** Builds the conflict from a read's values, adding back the tombstones that the read omits. */
 function conflictOf(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
   const length = Math.max(2, values.length, 1 + (ancestry?.orders[0]?.rest.length ?? 0));
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;

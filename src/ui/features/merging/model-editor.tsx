@@ -22,7 +22,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
   const { text, setText, model, root, error, conflict } = state;
   const update = (change: ModelSpec) => setText(JSON.stringify({ ...model, ...change }, undefined, 2));
   const setType = (field: Field, spec: FieldSpec) => {
-    // Types given inside a container may not apply to its new type.
+    // When a container's type changes, drop the types set on its inner fields, which may no longer apply.
     const keepsInner = field.spec.type === spec.type;
     const own = normalisePath(field.path);
     const kept = Object.entries(model.fields ?? {}).filter(([given]) => {
@@ -147,12 +147,12 @@ export interface ModelState {
   readonly text: string;
   readonly setText: (text: string) => void;
   readonly model: ModelSpec;
-  /** The resolved model. While there is an error, all its types are inferred. */
+  /** The resolved model. If `error` is set, the user's model is ignored and all types are inferred. */
   readonly root: Field;
   readonly error: string | undefined;
 }
 
-/** Resolves the data model that the user is editing against a conflict. */
+/** Resolves the field types of a conflict from the data model that the user is editing. */
 export function useModel(conflict: Conflict, text: string, setText: (text: string) => void): ModelState {
   const resolved = useMemo(() => {
     let model: ModelSpec = {};

@@ -3,7 +3,7 @@ import { create } from '../../../lab/node-lab';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { describeUnseenVersions, siblingOrigins } from './sibling-text';
 
-it('gives the client, time and coordinator of each sibling, including tombstones', async () => {
+it('sibling descriptions give the client, time and coordinator, including for tombstones', async () => {
   const lab = await create({}, { seed: 1 });
   const [first = '', second = '', third = ''] = preferenceListOf(lab.config, 'cart');
   await lab.partition([[first], [second], [third]]);
@@ -25,7 +25,7 @@ it('gives the client, time and coordinator of each sibling, including tombstones
 });
 
 describe('versions that would survive conflict resolution', () => {
-  it('are those stored only on unreachable nodes', async () => {
+  it('are reported only if an unreachable node stores a version that the read missed', async () => {
     const lab = await create({}, { seed: 1 });
     const warningAfterRead = async (via: string) => {
       const { request } = await lab.get('cart', { via, all: true });

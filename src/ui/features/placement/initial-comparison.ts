@@ -29,7 +29,7 @@ function stepsOf(change: RingChange): readonly PlacementStep[] {
     case 'remove':
       return [{ do: 'remove', node: change.node }];
     case 'replace':
-      return [{ do: 'add' }]; // a replacement inherits its ranges, so it would show no movement
+      return [{ do: 'add' }]; // a replacement node inherits the old node's ranges, so no keys would move
   }
 }
 

@@ -66,7 +66,7 @@ function describeSkippedNodes({ passedOver, owners }: Ownership): readonly strin
     ...byRack.map(({ node, hasCopy, rack }) =>
       owners.includes(node)
         ? `${node} comes last because ${hasCopy} is in the same rack, ${rack}.`
-        : `${node} is skipped: ${hasCopy}, in the same rack ${rack}, already holds a replica.`,
+        : `${node} is skipped because ${hasCopy} already holds a replica in the same rack, ${rack}.`,
     ),
   ];
 }

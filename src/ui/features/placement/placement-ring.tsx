@@ -25,7 +25,6 @@ const MOVED_RADIUS = 85;
 interface PlacementRingProps {
   readonly facts: PlacementStats;
   readonly everyNode: readonly NodeId[];
-  /** The accessible label. */
   readonly label: string;
 }
 

@@ -24,7 +24,7 @@ function Banner() {
   const { now } = useStatus();
   const { backToNow, branchHere } = useActions();
   useEffect(() => {
-    toast.dismiss(REQUEST_TOAST); // on a phone it would cover this banner
+    toast.dismiss(REQUEST_TOAST); // on a phone the toast would cover this banner
     return () => void toast.dismiss(HISTORY_TOAST);
   }, []);
   return (

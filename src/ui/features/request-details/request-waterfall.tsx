@@ -14,7 +14,7 @@ import { WaterfallDrawing } from '../../views/waterfall/waterfall-drawing';
 /** Extra time after the request closes, to include read repair. */
 const READ_REPAIR_MARGIN_US = 1_000_000;
 
-/** All events from the start of the request until its end or the playhead. */
+/** Returns the events from the request's start until shortly after its end, but not beyond the playhead. */
 export function useEventsDuring({ startedAt, closedAt }: RequestView): readonly LabEvent[] {
   const { at } = useView();
   return useLab().trace.events({ from: startedAt, to: Math.min(at, (closedAt ?? at) + READ_REPAIR_MARGIN_US) });

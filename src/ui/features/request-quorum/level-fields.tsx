@@ -53,7 +53,7 @@ export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
   );
 }
 
-/** Always includes `selected`, which may have been chosen in another cluster. */
+/** Always includes `selected`, even if it was chosen in another cluster and is not valid here. */
 const quorumLevelChoices = ({ n, replicasPerDc }: Settings, selected: QuorumLevel = 1): readonly QuorumLevel[] => [
   ...new Set([
     ...QUORUM_NAMES.filter((name) => replicasPerDc !== undefined || !name.endsWith('_quorum')),

@@ -22,7 +22,6 @@ interface GoalText {
   readonly notFound: string;
 }
 
-/** Labels and descriptions of the seed search goals. */
 const GOAL_TEXT: Readonly<Record<Anomaly, GoalText>> = {
   'stale-read': {
     clause: 'a read is stale',

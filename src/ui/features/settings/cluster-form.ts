@@ -22,7 +22,6 @@ const settingsFor = (datacenters: readonly string[]) =>
 export const datacentersInForm = (values: FormValues): readonly string[] =>
   Object.keys(values).flatMap((name) => (name.startsWith(REPLICAS_PREFIX) ? name.slice(REPLICAS_PREFIX.length) : []));
 
-/** The form filled with the settings of a cluster. */
 export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],

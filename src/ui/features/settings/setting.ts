@@ -13,7 +13,7 @@ interface SettingBase {
 export interface NumberSetting extends SettingBase {
   readonly kind: 'number';
   readonly unit: 'count' | 'ms' | 'bytes' | 'probability';
-  /** Inclusive minimum. Durations accept any value above 0. */
+  /** Inclusive minimum, except that the form accepts any duration above 0. */
   readonly min: number;
   readonly max: number | undefined;
   /** Text for a bound that depends on other settings, e.g. `N`. */
@@ -38,7 +38,7 @@ export interface SettingGroup {
   readonly settings: readonly Setting[];
 }
 
-/** The setting's value; undefined where the config has no such name. */
+/** Returns the setting's value, or undefined if the config has no setting with this name. */
 export const settingValue = (settings: Settings, name: string): unknown =>
   name
     .split('.')

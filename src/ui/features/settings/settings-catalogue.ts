@@ -39,7 +39,7 @@ const switchSetting = (name: string, label: string, description: string): Switch
   description,
 });
 
-/** Separate from the groups, because each node also has its own capacity and rack. */
+/** Not in a settings group, because the form edits it together with each node's capacity and rack. */
 export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',
@@ -296,7 +296,7 @@ export const INTER_DC_SETTINGS: readonly NumberSetting[] = [
   ),
 ];
 
-/** The groups that apply to a cluster. With datacenters, their replica counts replace N. */
+/** Returns the groups that apply to a cluster. With datacenters, per-datacenter replica counts replace N. */
 export function settingGroupsFor(datacenters: readonly string[]): readonly SettingGroup[] {
   if (datacenters.length === 0) return SETTING_GROUPS;
   const replicas = datacenters.map((dc) =>

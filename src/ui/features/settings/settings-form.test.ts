@@ -50,7 +50,7 @@ describe('the settings form', () => {
     }
   });
 
-  it('passes on an empty capacity so that it is rejected', () => {
+  it('passes an empty capacity to validation, which rejects it', () => {
     const nodes = resizedNodes([{ id: 'n1', capacity: '', rack: '' }], 5);
     expect(checkSettings(configFromForm(toFormValues(defaultSettings()), nodes), 'in-process').accepted).toBe(false);
   });

@@ -4,7 +4,7 @@ import { embedCode } from './embed-form';
 const link = 'https://example.org/course/ringside/?from=mail#exercise=two-truths&hide=hints';
 
 describe('embed code', () => {
-  it('keeps the base path and the fragment, and replaces the query', () => {
+  it('keeps the link’s base path and fragment, and replaces its query string', () => {
     expect(embedCode({ link, title: 'Siblings', theme: 'dark' })).toContain(
       'src="https://example.org/course/ringside/?embed&amp;theme=dark#exercise=two-truths&amp;hide=hints"',
     );

@@ -46,7 +46,7 @@ const runContentOf = (run: Run): Content => ({
   title: run.name ?? 'run',
 });
 
-/** The displayed lesson or exercise, if a link can open it. An assignment's exercise needs storage, which embeds lack. */
+/** The displayed lesson or exercise, if it can be embedded. Assigned exercises cannot, because embeds lack storage. */
 function useCourseContents(): readonly Content[] {
   const lesson = useShownLesson();
   const task = useShownExercise()?.task;

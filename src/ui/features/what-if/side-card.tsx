@@ -1,5 +1,5 @@
-// One side of a partition: its nodes, and read and write availability for keys grouped by their replica count on this
-// side.
+// One side of a partition: its nodes and its read and write availability. Keys are grouped by how many of their
+// replicas are on this side.
 import { Check, CircleSlash, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Availability, KeyGroup, Side } from '../../../analysis/what-if/partition-availability';

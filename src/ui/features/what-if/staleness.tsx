@@ -1,4 +1,4 @@
-// Chart and table of the probability that a read sees a write over time, for the selected quorum and neighbouring ones.
+// Chart and table of the probability that a read sees a write over time, for the selected R and W and nearby values.
 import { line } from 'd3';
 import { useEffect, useState } from 'react';
 import type { QuorumPrediction, StalenessPrediction } from '../../../analysis/staleness/prediction';
@@ -13,7 +13,7 @@ import { describeFreshness, percentText } from './what-if-text';
 const WIDTH = 280;
 const HEIGHT = 96;
 const EDGE = 2;
-/** Line styles: the selected quorum first, then its neighbours. */
+/** Line styles: the selected quorum first, then the nearby ones. */
 const STROKES = [
   { stroke: 'var(--accent)', strokeWidth: 2.5 },
   { stroke: 'var(--ink-2)', strokeWidth: 1.5 },

@@ -37,7 +37,7 @@ export function availabilityText({ through, answer }: Availability): string {
   return through === 'some' ? `fails via some nodes: ${counted}` : counted;
 }
 
-/** Describes how likely a read is to see a write immediately, and when that reaches 99.9 %. */
+/** Describes how likely a read is to see a write at once, and how long that probability takes to reach 99.9 %. */
 export function describeFreshness({ fresh: [atOnce = 0], freshAfterMs }: QuorumPrediction): string {
   if (freshAfterMs === 0) return 'Without faults, a read sees a write as soon as the write is acknowledged.';
   return `Without faults, ${percentText(atOnce)} of reads see a write immediately after it is acknowledged, and 99.9\u00a0% see it ${durationText(freshAfterMs)} later.`;

@@ -105,7 +105,7 @@ interface FeedItem {
 const MAX_ITEMS = 300;
 const MAX_SCANNED_EVENTS = 20_000;
 
-/** At most 300 events before the index `end`, oldest first. */
+/** Returns at most 300 events before the index `end`, oldest first. */
 function buildFeed(trace: ObservableLab['trace'], end: number, hidden: ReadonlySet<EventClass>): readonly FeedItem[] {
   const feed: FeedItem[] = [];
   const first = Math.max(trace.firstIndex, end - MAX_SCANNED_EVENTS);
@@ -133,7 +133,7 @@ const TONES: Readonly<Record<Severity, string>> = {
 const truncateLongWords = (description: string): string =>
   description.replace(/\S{81,}/g, (word) => `${word.slice(0, 60)}…${word.slice(-12)}`);
 
-/** One event of the feed: when, where, and what happened, as plain text. */
+/** One row of the event log: its time, node and description, as plain text. */
 const EventRow = memo(EventLine, (a, b) => a.event === b.event && a.selected === b.selected);
 
 function EventLine({ event, selected, onSelect }: EventRowProps) {
