@@ -1,4 +1,4 @@
-// Homework from start to finish: a teacher builds it, three students hand it in, and the grades reach each LMS's sheet.
+// Homework end to end: a teacher builds it, three students submit it, and the grades are exported for each LMS.
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { zipSync } from 'fflate';
@@ -25,7 +25,7 @@ async function saveFile(page: Page, button: string): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-/** Leaves no room below the button, as a long assignment or a phone does. */
+/** Presses a button at the bottom edge of the viewport, where it would be in a long assignment or on a phone. */
 async function pressAtBottomOfScreen(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name }).evaluate((button) => button.scrollIntoView({ block: 'end' }));
   await press(page, name);
@@ -156,7 +156,10 @@ const canvasSheet = ([a, b, c]: readonly string[]) =>
 const moodleSheet = (grades: readonly string[]) =>
   `\ufeffIdentifier,"Full name",Grade,"Maximum Grade","Last modified (grade)"\r\n${grades.map((grade, i) => `"Participant ${i + 1}","A name",${grade},100.00,-\r\n`).join('')}`;
 
-test('an assignment goes from the builder through three students to both gradebooks', async ({ page, browser }) => {
+test('an assignment is built, submitted by three students and exported to both gradebooks', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize({ width: 1366, height: 600 });
   const { link, file } = await buildAssignment(page);
   const first = await handIn(browser, link, async (student) => {
@@ -246,14 +249,14 @@ test('editing the address does not reveal hints that the assignment hides', asyn
 test.describe(() => {
   test.use({ allowedErrors: /Blocked form submission/, ownPage: true });
 
-  test('an assignment works in the documented iframe sandbox, and reports a stricter one', async ({
+  test('an assignment works in the documented iframe sandbox; a stricter one shows an error', async ({
     page,
     baseURL,
   }) => {
     const documented = /`(allow-scripts [^`]*)`/.exec(readFileSync('docs/hosting.md', 'utf8'))?.[1] ?? '';
     const site = await startHostSite();
     const frame = page.frameLocator('iframe');
-    // Each step starts with empty storage, whether or not the browser gives a cross-site frame any.
+    // Clear the saved assignments on every load, in case the browser lets a cross-site frame keep storage.
     await page.addInitScript('try { localStorage.removeItem("ringside.assignments") } catch {}');
     const openInFrame = (sandbox: string) =>
       page.goto(site.publish(`<iframe sandbox="${sandbox}" src="${baseURL}${RELEASED_LINK}" width=900 height=800>`));

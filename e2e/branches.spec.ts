@@ -112,7 +112,7 @@ test('a branch can be cancelled while it is being created', async ({ page }) => 
   await expect(tracks(page)).toHaveCount(0);
 });
 
-test('runs are compared side by side at the same time, with a link to their first difference', async ({ page }) => {
+test('two runs appear side by side at one lab time, with a link to their first difference', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('k', 'both');

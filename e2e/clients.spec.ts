@@ -56,7 +56,7 @@ test('two clients create siblings by mouse (get, partition, put), and the resolv
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('["pen","ink","mug"]');
 });
 
-test('typed input survives a read and can be replaced by the value read', async ({ page }) => {
+test('a get keeps the typed value, and “use its value” replaces it with the value read', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('cart:alice', ['pen']));
   const value = client(page).getByLabel('Value');
@@ -68,7 +68,7 @@ test('typed input survives a read and can be replaced by the value read', async 
   await expect(value).toHaveValue('["pen"]');
 });
 
-test('a client’s context matches the time at the playhead, and a blind put is optional', async ({ page }) => {
+test('a client shows the context it had at the playhead, and can choose to put without it', async ({ page }) => {
   await openQuiet(page);
   const put = client(page).getByRole('button', { name: 'Put', exact: true });
   await put.click();

@@ -12,14 +12,14 @@ async function check(page: Page, source: string): Promise<void> {
   await page.getByRole('button', { name: 'Check', exact: true }).click();
 }
 
-test('a wrong solution opens a run that loses a write; the corrected one is saved and exported', async ({ page }) => {
+test('a wrong solution opens a run that loses a write; a correct solution is saved and exported', async ({ page }) => {
   await page.goto('/#lessons');
   await page.getByRole('link', { name: COMPARE_CLOCKS.title }).click();
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', 'y[node]'));
   const card = result(page);
   const run = page.getByRole('region', { name: 'Run with your function' });
   await expect(card).toContainText(/Lost write\..*Expected"\w+"Returned"\w+"/);
-  // The check ran in process. The displayed run, on workers, must have reached the same call.
+  // Grading ran in process. The displayed run uses workers and must reach the same merge call.
   const [a, b, , returned] = (await card.getByRole('definition').allTextContents()).map((text) =>
     text.replaceAll(' ', ''),
   );
@@ -28,7 +28,7 @@ test('a wrong solution opens a run that loses a write; the corrected one is save
 
   await expect(editor(page)).toBeInViewport({ ratio: 1 });
   await expect(result(page)).toContainText('4 of 4 examples passed');
-  // A second wrong attempt replaces the run and stays in the exercise.
+  // A second wrong attempt replaces the displayed run, and the exercise stays open.
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', '(y[node] ?? 1)'));
   await expect(page.getByRole('button', { name: 'Check', exact: true })).toHaveAttribute('aria-disabled', 'false');
   await expect(result(page)).toContainText('A fault run failed');
@@ -56,8 +56,8 @@ test('a wrong solution opens a run that loses a write; the corrected one is save
   await expect(page.getByRole('link', { name: `done ${COMPARE_CLOCKS.title}` })).toBeVisible();
 });
 
-test.describe('code that spends its time inside a built-in', () => {
-  test.use({ ownPage: true }); // the fake clock stays installed in its context
+test.describe('student code that runs too long inside a built-in function', () => {
+  test.use({ ownPage: true }); // the fake clock cannot be removed, so the browser context cannot be shared
 
   test('is stopped by the time limit', async ({ page }) => {
     await page.clock.install();

@@ -3,9 +3,7 @@ import { client, inPage, openQuiet, operations } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
-test('a partition conflict is created by keyboard, and one immediate resolve removes all siblings', async ({
-  page,
-}) => {
+test('a partition is made by keyboard; one resolve right after healing removes all siblings', async ({ page }) => {
   await openQuiet(page);
   const press = (...keys: readonly string[]) =>
     keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());

@@ -38,14 +38,14 @@ test('local_quorum survives an isolated datacenter, and each_quorum does not', a
   await expect(liveNodes(page)).toHaveCount(7);
 });
 
-test('a preset creates datacenters, and the dialogs keep them', async ({ page }) => {
+test('a preset creates datacenters, which the What if, Add a node and Rerun dialogs respect', async ({ page }) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');
   await click(page, 'Three regions');
   await page.getByLabel('Replicas in asia').fill('2');
   await click(page, 'Create cluster');
   await expect(page.locator('[data-datacenter]')).toHaveCount(3);
-  await expect(page.locator('[data-region]')).toHaveCount(0); // only a partition has tinted sides
+  await expect(page.locator('[data-region]')).toHaveCount(0); // regions are tinted only during a partition
   await inPage(page, (lab) => lab.pause());
   await runCommand(page, 'What if');
   await expect(page.getByRole('dialog')).toContainText(/N = 8, set per datacenter.*does not apply to datacenters/);

@@ -14,7 +14,7 @@ async function openDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Debug a conflict' });
 }
 
-test('the verdict depends on the model and the signature, and a counterexample opens as a run', async ({ page }) => {
+test('a merge’s verdict depends on its model and signature; a counterexample opens as a run', async ({ page }) => {
   const dialog = await openDialog(page);
   const verdict = dialog.getByRole('status', { name: 'Verdict' });
   const check = async (expected: string) => {
@@ -48,7 +48,7 @@ test('the verdict depends on the model and the signature, and a counterexample o
     .toContain('12');
 });
 
-test('reads CouchDB leaves, Riak siblings and a dropped conflict file', async ({ page }) => {
+test('the conflict debugger reads CouchDB leaves, Riak siblings and a dropped conflict file', async ({ page }) => {
   const dialog = await openDialog(page);
   const graph = dialog.getByRole('figure', { name: 'Version graph' });
   await dialog.getByRole('textbox', { name: 'Base' }).fill(readCase('couch-open-revs.json'));

@@ -39,7 +39,7 @@ test('a database blocked by an older connection crashes its node with a reason; 
   expect(await inPage(page, async (lab) => (await lab.get('k', { via: 'n2' })).siblings)).toEqual(['v']);
 });
 
-/** Shortens the 60 s open timeout to 2 s. Other timeouts are unchanged, because a busy machine would hit them first. */
+/** Shortens the 60 s database open timeout to 2 s. Shortening other timeouts would make them fire on a busy machine. */
 const SHORTEN_OPEN_TIMEOUT =
   '{ const wait = self.setTimeout; self.setTimeout = (run, ms) => wait(run, ms === 60_000 ? 2000 : ms); }';
 
@@ -74,7 +74,7 @@ test('rule 37: a node with a corrupt log gets an empty disk, is repaired from ot
   await expect(page.getByText(/Disk corruption was detected at [\d:.]+: log \d+ is damaged/)).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys)).toBe(before);
-  // This must also work after a reload, when the page has received no corruption event.
+  // Exporting the damaged disk must also work after a reload, when the page has seen no corruption event.
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
   const exported = unzipSync(new Uint8Array(await inPage(page, async (lab) => [...(await lab.exportDisk('n1'))])));

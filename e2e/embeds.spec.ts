@@ -148,7 +148,7 @@ test('code from Share → Embed runs in a reveal.js slide and pauses on other sl
   await expectTransport(embed, 'paused');
   await page.keyboard.press('ArrowLeft');
   await expectTransport(embed, 'playing');
-  // reveal.js scales the slide, which Playwright's own clicks in a cross-origin frame ignore.
+  // Playwright's clicks in a cross-origin frame ignore the scale that reveal.js applies to the slide.
   const node = embed.locator('[data-ring] [data-node=n2]');
   const [frame, box] = [await boxOf(embed.owner()), await boxOf(node)];
   const scale = frame.width / 800;

@@ -22,7 +22,7 @@ test.describe('on a phone', () => {
       await expect(operations(page).first()).toContainText(answer);
     };
     await press('Put', /^put.*ok.*phone/);
-    await expect(card(page)).not.toContainText('Not solved yet.'); // the put has outdated the feedback
+    await expect(card(page)).not.toContainText('Not solved yet.'); // the put made the earlier feedback obsolete
     await page.reload();
     await expect(card(page)).toContainText('1 command · target 3');
     await page.goto('/#lessons');
@@ -59,7 +59,7 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   await expect(card(page)).toContainText('Solved. The clocks of n4 and n6 were slow.');
 });
 
-test('a check waits for the chosen settings and for a request in progress', async ({ page }) => {
+test('checking an exercise waits until the chosen settings apply and a pending request finishes', async ({ page }) => {
   await page.goto('/#exercise=even-load');
   await expect(card(page)).toBeVisible();
   await expect(client(page)).toBeHidden(); // this exercise needs no requests

@@ -1,4 +1,4 @@
-// The first visit, and the stage that any of the five views can fill.
+// Tests the first visit, and switching the central area (the stage) between the five views.
 import {
   clickOnRing,
   client,
@@ -17,7 +17,7 @@ test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
 
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
 
-test('a first visit says what Ringside is with at most 35 controls, and what the user opens stays open', async ({
+test('a first visit explains Ringside and shows at most 35 controls, and panels that the user opens stay open', async ({
   page,
 }) => {
   await openPage(page);
@@ -47,7 +47,7 @@ test('a first visit says what Ringside is with at most 35 controls, and what the
   await expect(welcome).toBeHidden();
 });
 
-test('the welcome card names a link used by its put, and closes after the put', async ({ page }) => {
+test('the welcome card suggests cutting a link that the first put needs, then closes on Put', async ({ page }) => {
   await openQuiet(page);
   const welcome = page.getByRole('complementary', { name: 'Welcome' });
   await expect(welcome).toContainText('Click the link between n1 and n3');
@@ -70,7 +70,7 @@ test('Tab and Enter reach Put and Kill within five keys each', async ({ page }) 
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeFocused();
 });
 
-test('each view has an address, and the small ring beside it accepts cuts and kills', async ({ page }) => {
+test('each view has its own URL, and the small ring beside the view can cut links and kill nodes', async ({ page }) => {
   await openQuiet(page);
   const stage = page.locator('[data-stage]');
   const views = page.getByRole('radiogroup', { name: 'View' });

@@ -49,8 +49,8 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
   await openLab(page, 'workers', 3);
   const story = await inPage(page, async (lab) => {
     await lab.cut('n1', 'n3');
-    // Find a key whose preference list lacks at least one end of the cut link and whose third node is neither end. That
-    // yields exactly one deliverable hint.
+    // Find a key that yields exactly one deliverable hint: its preference list must lack at least one end of the cut
+    // link, and its third node must be neither end.
     let key = '';
     let started = await lab.put('key 0', 'before');
     for (let i = 0; key === ''; i++) {

@@ -55,7 +55,7 @@ async function setUpCrowdedCluster(page: Page): Promise<void> {
 async function expectNoOverlaps(page: Page, where: string): Promise<void> {
   await expect.poll(() => overlappingTexts(page), { message: `${where}: texts` }).toEqual([]);
   expect(await overlappingParts(page), `${where}: parts`).toEqual([]);
-  await expect.poll(() => coveredNodes(page), { message: `${where}: covered nodes` }).toEqual([]); // the ring resizes after its panel
+  await expect.poll(() => coveredNodes(page), { message: `${where}: covered nodes` }).toEqual([]); // the ring resizes later than its panel
   expect(await horizontalOverflow(page), `${where}: px wider than the window`).toBe(0);
 }
 
@@ -87,7 +87,7 @@ for (const nodes of [3, 5, 12, 32]) {
         }
         await expectNoOverlaps(page, size);
       } else {
-        const tabs = width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions'] : ['Versions']; // all tabs at the tightest size
+        const tabs = width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions'] : ['Versions']; // check every tab only at the size with the least room
         for (const tab of tabs) {
           await openInspectorTab(page, tab);
           await expectNoOverlaps(page, `${size}, ${tab}`);
@@ -185,7 +185,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   let colours: 'light' | 'dark' = 'light';
   const check = async (where: string, part: Locator = whole) => {
     expect(await seriousViolations(part, WCAG), `${where}, ${colours}`).toEqual([]);
-    colours = colours === 'light' ? 'dark' : 'light'; // the next check reuses this setting, because switching is slow
+    colours = colours === 'light' ? 'dark' : 'light'; // the next check starts in this colour scheme, because switching is slow
     await page.emulateMedia({ colorScheme: colours });
     expect(await seriousViolations(part, ['color-contrast']), `${where}, ${colours}`).toEqual([]);
   };
@@ -213,7 +213,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
     await page.getByRole('button', { name: 'Cluster' }).click();
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
-    await expect(page.getByText('Preparing the run…')).toBeHidden(); // another dialog replaces it
+    await expect(page.getByText('Preparing the run…')).toBeHidden(); // this progress dialog gives way to the one under test
     await check(item, page.getByRole('dialog'));
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
@@ -256,7 +256,7 @@ test('every ring action is available by keyboard from the cluster list', async (
   await openQuiet(page);
   const list = page.getByRole('navigation', { name: 'Cluster as a list' });
   await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter'); // skip the list
+  await page.keyboard.press('Enter'); // follows the link that skips the list
   await page.keyboard.press('Tab');
   await expect(clientTab(page, 'phone')).toBeFocused();
   await list.getByRole('button', { name: 'Go to the client form' }).focus();

@@ -9,7 +9,7 @@ import { client, inPage, liveNodes, toast } from './support/lab-page';
 import { test as base, expect, ownOrigins } from './support/test';
 
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
-// Chunks are identified by their content, because their names belong to the bundler.
+// Chunks are identified by their content, because the bundler chooses their file names.
 const PALETTE = 'cmdk-input';
 const LESSONS = 'crdt-counter';
 
@@ -83,7 +83,7 @@ async function runAction(page: Page, name: string): Promise<void> {
   await page.keyboard.type(`${name}\n`);
 }
 
-test('input typed while the palette loads reaches it, and the dialog that it opens', { tag: '@main' }, async ({
+test('keys typed during loading reach the palette and the dialog opened from it', { tag: '@main' }, async ({
   page,
   host,
 }) => {
@@ -102,7 +102,7 @@ test('input typed while the palette loads reaches it, and the dialog that it ope
   await expect(key).toHaveValue('mine');
 });
 
-test('keys pressed while a menu or dialog loads operate it and fire no shortcuts', async ({ page, host }) => {
+test('keys pressed while a menu or dialog loads are passed to it and trigger no shortcuts', async ({ page, host }) => {
   const release = host.delay(PALETTE);
   await open(page, host);
   await page.getByRole('button', { name: 'Appearance' }).press('Enter');
@@ -114,7 +114,7 @@ test('keys pressed while a menu or dialog loads operate it and fire no shortcuts
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('Enter in the palette waits for the list of lessons', async ({ page, host }) => {
+test('Enter in the palette takes effect only after the list of lessons has loaded', async ({ page, host }) => {
   const release = host.delay(LESSONS);
   await open(page, host);
   const { title } = JSON.parse(

@@ -61,7 +61,7 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
   await expect(page.getByText('No requests yet.')).toBeVisible(); // back in the user's own cluster
 });
 
-test('former lesson names open in addresses, embeds and handouts', async ({ page }) => {
+test('lessons still open under their former names in URLs, embeds and handouts', async ({ page }) => {
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   await page.goto('/#lessons');
   await page.goto('/#lesson=the-ring/2');
@@ -76,7 +76,7 @@ test('former lesson names open in addresses, embeds and handouts', async ({ page
   await expect(page.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', /=vector-clocks\/2$/);
 });
 
-test('a custom lesson with the name of a built-in lesson does not count as that lesson', async ({ page }) => {
+test('completing a custom lesson does not complete the built-in lesson of the same name', async ({ page }) => {
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   const custom = JSON.parse(readFileSync(fixturePath('released/00dde93/lesson.json'), 'utf8'));
   const link = `/#${encodeLessonLink(JSON.stringify({ ...custom, name: 'replication', title: 'Custom', steps: [{ do: [{ put: ['k', 'v'] }], say: 'A write.' }], try: 'Read it.', takeaway: 'None.', differences: 'None.' }))}`;
@@ -95,7 +95,7 @@ test('a custom lesson with the name of a built-in lesson does not count as that 
 });
 
 test.describe('on a laptop screen', () => {
-  test.use({ viewport: LAPTOP, ownPage: true, firstVisit: true }); // an installed clock would persist in a shared context
+  test.use({ viewport: LAPTOP, ownPage: true, firstVisit: true }); // a fake clock would leak into other tests through a shared browser context
 
   test('one click plays the demo to its end on workers', async ({ page }) => {
     const card = page.getByRole('region', { name: 'Lesson', exact: true });
@@ -110,7 +110,7 @@ test.describe('on a laptop screen', () => {
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
   });
 
-  test('a step shows only its subject, and “Try it here” adds a form with the lesson’s key and value', async ({
+  test('a lesson step hides unrelated panels, and “Try it here” adds a form with the lesson’s key and value', async ({
     page,
   }) => {
     await page.goto('/#lesson=crdt-counter/3');
@@ -126,7 +126,7 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('a lesson does not change the user’s view, and a version 2 lesson shows the ring and its tab', async ({
+  test('a lesson leaves the user’s chosen view unchanged, and a lesson in format version 2 shows the ring and its tab', async ({
     page,
   }) => {
     await openQuiet(page);
@@ -163,10 +163,10 @@ test.describe('on a laptop screen', () => {
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });
 
-  test('the compared clusters of a lesson do not stay on screen after leaving it', async ({ page }) => {
+  test('leaving a lesson removes the clusters that it compared from the screen', async ({ page }) => {
     await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
-    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // shown although n4 has left both rings
+    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // n4's transfers are shown although it has left the ring in both clusters
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto('/#cluster');
     await expect(client(page)).toBeVisible();

@@ -24,10 +24,10 @@ test('clients send the configured load, and the metrics show the results', async
   await expect(form.getByRole('button', { name: 'Start' })).toBeVisible();
 });
 
-test('a load that falls behind on workers continues as a Simulation with the same trace', async ({ page }) => {
+test('a load that workers cannot keep up with can continue as a Simulation with the same trace', async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
-    await lab.speed(100); // no machine reaches this speed
+    await lab.speed(100); // too fast for any machine, so the lab falls behind
     await lab.startLoad({ clients: 2, durationMs: 600_000 });
   });
   await page.getByRole('button', { name: 'Run as a Simulation' }).click();

@@ -1,4 +1,4 @@
-// The Merkle view: the replicas' current trees, a real anti-entropy round, and the inspection that supplies both.
+// The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
 import { inPage, openInspectorTab, openQuiet } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
@@ -37,7 +37,7 @@ test('rule 30: the Merkle view compares partitioned replicas, then replays the r
   await expect(headline(page)).toHaveText(/^The roots match/);
 });
 
-test('the Merkle view follows the playhead through a reload, and descends level by level', async ({ page }) => {
+test('after a reload, the Merkle view steps back through an earlier round level by level', async ({ page }) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 4, hintedHandoff: false }, { executor: 'workers' });
   await inPage(page, async (lab) => {
     await lab.partition([['n3']]);

@@ -37,7 +37,7 @@ test('over plain http, settings and links can be copied and an exercise opens', 
 test('without storage.estimate, a cluster that starts from existing disks can be saved as a run', async ({ page }) => {
   const host = await serveWithWorkerPrelude('delete StorageManager.prototype.estimate;');
   try {
-    // The first release's cluster record has no journal, so the disks are copied, after a check for free space.
+    // The first release kept no journal, so opening its cluster checks for free space and then snapshots the disks.
     const record = {
       format: 1,
       settings: {},

@@ -45,7 +45,7 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   await expect(page.getByRole('dialog')).toContainText('works offline');
   site.stop();
 
-  // The first visit's conductor worker started before the service worker did.
+  // Use the cluster, whose conductor worker was started before the service worker on this first visit.
   await inPage(page, async (lab) => {
     await lab.speed(2);
     await lab.put('cart', 'pen');
@@ -131,7 +131,7 @@ test('the first reload after a rebuild shows the new build, and a deleted cache 
   await expect(page.getByRole('searchbox')).toBeVisible();
 });
 
-test('a half-deployed update is not installed, and a failing or silent server counts as offline', async ({
+test('a half-deployed update is not installed, and a failing or unresponsive server counts as offline', async ({
   page,
   site,
 }) => {
@@ -179,10 +179,10 @@ for (const [what, address, content] of [
     await page.addInitScript(() => {
       const { serviceWorker } = navigator;
       for (const name of ['getRegistration', 'register'])
-        Object.assign(serviceWorker, { [name]: () => console.error(`the frame called ${name}`) }); // fails the test
+        Object.assign(serviceWorker, { [name]: () => console.error(`the frame called ${name}`) }); // any console error fails the test
     });
     await page.goto(`${site.address}../frame.html`);
-    // A top-level page registers as soon as it holds its build's lock.
+    // Wait for the build's Web Lock: a top-level page would register the service worker as soon as it held that lock.
     const holdsLock = async () => (await navigator.locks.query()).held?.some(({ name }) => name?.includes('/build '));
     await expect.poll(() => page.evaluate(holdsLock)).toBe(true);
     await expect(page.frameLocator('iframe').locator(content)).toBeVisible();

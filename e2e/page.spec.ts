@@ -19,9 +19,9 @@ import {
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('after a put and a get by mouse during playback, the text, ring and versions agree', { tag: '@main' }, async ({
-  page,
-}) => {
+test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', {
+  tag: '@main',
+}, async ({ page }) => {
   await openPage(page);
   await putByHand(page, 'cart:bob', '["pen"]');
   const put = operations(page).first();
@@ -221,9 +221,9 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
 });
 
-test('a partition by lasso, a write on each side, and the siblings resolved in the dialog', { tag: '@main' }, async ({
-  page,
-}) => {
+test('writes on each side of a partition drawn by lasso create siblings that the dialog resolves', {
+  tag: '@main',
+}, async ({ page }) => {
   await openQuiet(page);
   await lasso(page, ['n1', 'n2']);
   await expect(page.locator('[data-cut=both]')).toHaveCount(6);

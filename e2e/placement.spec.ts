@@ -31,7 +31,7 @@ test('a simulated join and leave shows key movement per strategy without changin
   expect(await inPage(page, (lab) => lab.config.nodes.length)).toBe(5);
 });
 
-test('explains a key’s placement and a request’s responders, and an exported diagram preserves user text', async ({
+test('the page explains a key’s placement and which nodes responded, and an exported diagram preserves user text', async ({
   page,
 }) => {
   const key = 'a <b>&amp; "key" 名前';

@@ -24,7 +24,7 @@ test('the new cluster form offers every setting, validates while typing, and res
   expect(await dialog.locator('input, select').count()).toBeGreaterThan(names);
   await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W3 · AP sloppy · 5 nodes');
   await dialog.getByLabel('Consistency').selectOption('ca');
-  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // the form raises R
+  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // the form raises R automatically
   await dialog.getByLabel('Suspect after (ms)').fill('10');
   await expect(dialog.getByRole('status')).toContainText(
     '“Suspect after (ms)” must be more than “Gossip interval (ms)”',

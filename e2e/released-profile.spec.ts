@@ -30,7 +30,7 @@ async function withProfile(fixture: string, use: (profile: string) => Promise<vo
   }
 }
 
-/** Opens the page of this build at the released origin. */
+/** Opens the current build at the origin that the released profile's data belongs to. */
 async function openIn(
   profile: string,
   baseURL: string,
@@ -45,8 +45,8 @@ async function openIn(
 }
 
 /**
- * Asserts that all data from the first release is present. The profile's README also lists a hint, but that release
- * does not find it either.
+ * Asserts that all data from the first release is present. The hint listed in the profile's README is not checked,
+ * because the first release cannot find it either.
  */
 async function expectReleasedData(page: Page): Promise<void> {
   await expect(liveNodes(page)).toHaveCount(5);
@@ -118,7 +118,7 @@ test('a profile from the first release opens without data loss, can be shared, a
   });
 });
 
-test('the profile of b12e556 opens with its data, its history and its saved run', async ({ baseURL }) => {
+test('a profile from release b12e556 opens with its data, history and saved run', async ({ baseURL }) => {
   await withProfile('released/b12e556/profile.tgz', async (profile) => {
     const { page, close } = await openIn(profile, baseURL ?? '');
     await expect(liveNodes(page)).toHaveCount(5);
@@ -150,7 +150,7 @@ test('the profile of b12e556 opens with its data, its history and its saved run'
   });
 });
 
-test('the homework in the profile of 00dde93 keeps its points when the code moves to the work store', async ({
+test('homework saved by release 00dde93 keeps its points when the student’s code migrates to the work store', async ({
   baseURL,
 }) => {
   const link = (await readFile(fixturePath('released/00dde93/homework/link.txt'), 'utf8')).trim();
@@ -167,7 +167,7 @@ test('the homework in the profile of 00dde93 keeps its points when the code move
   });
 });
 
-test('the links of b12e556 open on the page', async ({ page }) => {
+test('links created by release b12e556 still open', async ({ page }) => {
   const links = (await readFile(fixturePath('released/b12e556/links.txt'), 'utf8')).trim().split('\n');
   for (const link of links.slice(0, 2)) {
     await page.goto(`/${new URL(link).hash}`);
@@ -180,7 +180,7 @@ test('the links of b12e556 open on the page', async ({ page }) => {
   await expect(page.getByText(JSON.parse(decodeLessonLink(lessonLink) ?? '').title).first()).toBeVisible();
 });
 
-/** A run is open, without the warning that its trace differs from the recorded one. */
+/** Asserts that a run is open, with no warning that its trace differs from the recorded one. */
 async function expectMatchingRun(page: Page): Promise<void> {
   const banner = page.getByRole('region', { name: 'Run', exact: true });
   await expect(banner).toBeVisible();

@@ -111,7 +111,7 @@ test('acknowledged writes survive an immediate reload and a closed tab', async (
   expect(await valuesOf(next, 'now')).toEqual([1]);
 });
 
-test('each replica’s own database has the value, and the cluster’s settings are as chosen', async ({ page }) => {
+test('a reload keeps the chosen settings, and the value in each replica’s own database', async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, { nodes: 4, r: 1, w: 3 }, { seed: 9 });

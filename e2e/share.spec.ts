@@ -50,7 +50,7 @@ async function share(page: Page, name: string): Promise<string> {
   return dialog(page, 'Share this run').getByRole('textbox', { name: 'Link' }).inputValue();
 }
 
-test('a link and its embed keep the view on the stage, which can be saved as an image', async ({ page }) => {
+test('a link and its embed restore the central view, which can be saved as an image', async ({ page }) => {
   await openLecture(page);
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Gossip' }).click();
   const headline = (await page.locator('[data-stage=gossip] [data-headline]').textContent()) ?? '';
@@ -114,7 +114,7 @@ test('a truncated link shows an error and opens the user’s own cluster', async
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a run file gives the same trace in the page and in Node, whichever editor saved it', async ({
+test('a run file gives the same trace in the page and in Node, even after a text editor has re-saved it', async ({
   page,
   browser,
 }, info) => {

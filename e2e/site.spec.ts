@@ -1,4 +1,4 @@
-// The zip of `npm run site`, unpacked under a sub-path of a web server.
+// Tests the zip built by `npm run site`, unpacked under a sub-path of a web server.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execaSync } from 'execa';
@@ -10,7 +10,7 @@ import { expect, ownOrigins, test } from './support/test';
 
 test.use({ serviceWorkers: 'allow', ownPage: true, allowedErrors: /Failed to load resource|fetching the script/ });
 
-test('the unpacked site runs an embed, and a lesson and an exercise with and without its server', async ({
+test('the unpacked site runs an embed, and runs a lesson and an exercise both online and offline', async ({
   page,
 }, info) => {
   const zip = info.outputPath('site.zip');

@@ -60,7 +60,7 @@ test.afterAll(() => {
 test('the startup scripts stay within their size budget', () => {
   const { ofPage, ofWorkers, gzippedBytes } = startupScripts(dist);
   expect([ofPage.length, ofWorkers.length]).toEqual([4, 5]);
-  expect(gzippedBytes).toBeLessThan(400_000); // the startup scripts' budget
+  expect(gzippedBytes).toBeLessThan(400_000); // the size budget of the start-up scripts
 });
 
 test('an unknown path opens the page', async ({ page, baseURL }) => {

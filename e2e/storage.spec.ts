@@ -48,7 +48,7 @@ test('rule 36: overwritten keys are compacted, and a key can be read from an SST
   await expect(engine.locator('[data-table] [data-step=found]')).toContainText(/Bloom bits (\d+, ){5}\d+ are 1/);
 });
 
-test('on the stage, a read fits without scrolling, and the past is inspected by replay', async ({ page }) => {
+test('the central Storage view shows a read without scrolling, and past states by replay', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openQuiet(page, { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();

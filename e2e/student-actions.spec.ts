@@ -33,7 +33,7 @@ class Student {
   /** The browser's history, with the current address last. */
   readonly history = [''];
   readonly #work = new Map<string, Work>();
-  /** The verdict of a check made by the last action. */
+  /** The verdict, if the last action checked a solution. */
   verdict: Verdict;
 
   constructor(

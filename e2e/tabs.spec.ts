@@ -110,7 +110,7 @@ test('a watching tab stops showing the old cluster when the owning tab replaces 
   await expect(second.getByRole('alert')).toContainText(/reload/i);
 });
 
-test('a waiting tab resumes the cluster when the owning tab closes, but not when it reloads', async ({
+test('a waiting tab takes over when the owning tab closes, but not when the owning tab reloads', async ({
   page: first,
   context,
 }) => {

@@ -75,7 +75,7 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   }
 });
 
-test('stepping back n and forward n restores the same view, for n up to 20 in every tab', async ({ page }) => {
+test('stepping back up to 20 events and forward again restores the same view in every tab', async ({ page }) => {
   await openBusyCluster(page);
   for (const tab of ['Versions', 'Gossip', 'Merkle', 'Storage', 'Events']) {
     await openInspectorTab(page, tab);
@@ -243,7 +243,7 @@ test('clicking an operation’s time jumps to it, and Escape returns to the pres
   await expect(operations(page)).toHaveCount(2);
 });
 
-/** Only messages in flight need every frame. At this speed a put takes more than ten seconds. */
+/** Only messages in flight are redrawn on every frame. At this speed a put lasts over ten seconds. */
 async function startSlowPut(lab: Lab): Promise<void> {
   await lab.speed(0.002);
   void lab.put('slow', 'motion');

@@ -1,2 +1,2 @@
-// The former name of disk-loss.ts, which earlier releases documented.
+// Keeps the former name of disk-loss.ts working, because earlier releases documented it.
 import './disk-loss';

@@ -1,2 +1,2 @@
-// The former name of replica-failures.ts, which earlier releases documented.
+// Keeps the former name of replica-failures.ts working, because earlier releases documented it.
 import './replica-failures';

@@ -1,5 +1,4 @@
-// Runs axe directly in the page. Its Playwright runner also serialises passing results, which takes three times as
-// long.
+// Runs axe directly in the page, because axe's Playwright runner also serialises passes and is three times slower.
 import type { Locator } from '@playwright/test';
 import axe from 'axe-core';
 

@@ -26,7 +26,7 @@ function writeBuild(folder: string, version: string): void {
     writeFileSync(join(folder, rename(file)), rename(readFileSync(join(dist, file), 'latin1')), 'latin1');
 }
 
-/** Deploys version `v1`. Nothing may be stored in the HTTP cache, which would hide gaps in the service worker's. */
+/** Deploys version `v1` with HTTP caching disabled, which would otherwise hide gaps in the service worker's cache. */
 export async function deploySite() {
   const root = mkdtempSync(join(tmpdir(), 'ringside-site-'));
   const folder = join(root, BASE);

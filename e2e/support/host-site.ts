@@ -20,7 +20,7 @@ export async function startHostSite() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   return {
-    /** Returns the page's address. Ringside is at `localhost`, so `127.0.0.1` is another site with separate storage. */
+    /** Returns the page's address. The default host is cross-site to Ringside's `localhost`, with its own storage. */
     publish(body: string, hostname: '127.0.0.1' | 'localhost' = '127.0.0.1'): string {
       const origin = `http://${hostname}:${port}`;
       ownOrigins.add(origin);

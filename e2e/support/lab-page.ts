@@ -24,8 +24,8 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
 }
 
 /**
- * Avoids starting five unneeded workers, which is half the cost of a test. Seeds localStorage with a format 1 record of
- * an in-process cluster and suppresses autoplay.
+ * Stores a format 1 record of an in-process cluster in localStorage and suppresses autoplay. This avoids starting five
+ * unneeded workers, which is half the cost of a test.
  */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
   const note = { format: 1, settings: config, seed, executor: 'in-process', session: 1, at: 0 };

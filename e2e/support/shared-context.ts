@@ -21,7 +21,7 @@ interface SharedContext {
 
 let shared: SharedContext | undefined;
 
-/** Returns the shared context, or a new one if the options key `madeFor` has changed. */
+/** Returns the shared context, or a new one if it was created with options other than `madeFor`. */
 export async function contextFor(
   make: () => Promise<BrowserContext>,
   madeFor: string,

@@ -5,16 +5,16 @@ import { create } from '../../src/lab/node-lab';
 const MINORITY = ['n1', 'n2'];
 const MAJORITY = ['n3', 'n4', 'n5'];
 const NODES = [...MINORITY, ...MAJORITY];
-/** Has one home replica in the minority and two in the majority. */
+/** This key has one home replica on the minority side of the partition and two on the majority side. */
 const KEY = 'cart:alice';
-/** The partition's start and end, as fractions of the additions begun. */
+/** When the partition starts and ends, as the fraction of all additions that have begun by then. */
 const PARTITION = { from: 0.05, to: 0.5 };
 const ERROR_BACKOFF_MS = 1000;
 const RECOVERY_MS = 30_000;
 
 export interface Setup {
   readonly conflicts: 'last-write-wins' | 'siblings';
-  /** An ideal global lock that survives partitions: the clients take turns. */
+  /** Makes the clients take turns, as if they shared a global lock that survives partitions. */
   readonly lock: boolean;
   readonly partition: boolean;
   readonly read: { readonly r: 'one' | 'quorum'; readonly pr?: 'quorum' };
@@ -25,7 +25,7 @@ export interface Counts {
   readonly acknowledged: number;
   /** The size of the final set. */
   readonly present: number;
-  /** Acknowledged, but missing from the final set. */
+  /** Numbers that were acknowledged but are missing from the final set. */
   readonly lost: number;
 }
 

@@ -80,7 +80,7 @@ describe.each([5, 6])('Keyv %i', (version) => {
     expect(await cart.deleteMany(['k', 'k'])).toEqual(version === 5 ? false : [true, false]);
   });
 
-  it('separates a namespace from those that start with its name', async () => {
+  it('does not mix up namespaces when one name is a prefix of the other', async () => {
     const cart = keyv({ namespace: 'cart' });
     const others = ['cart:old', 'cart%3Aold'].map((namespace) => keyv({ namespace }));
     for (const [i, other] of others.entries()) await other.set('k', i);
@@ -144,7 +144,7 @@ describe('during an outage', () => {
     expect(await Promise.all(calls(new Keyv5({ store })))).toEqual([undefined, false, false]);
   });
 
-  it('Keyv 6 passes the error to a listener instead', async () => {
+  it('Keyv 6 passes the error to a listener', async () => {
     const keyv = new Keyv({ store });
     const listener = vi.fn();
     keyv.on('error', listener);

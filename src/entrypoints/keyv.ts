@@ -14,9 +14,9 @@ export interface RingsideStoreOptions {
 export interface StoreEntry {
   readonly key: string;
   readonly value: unknown;
-  /** In ms since 1970. */
+  /** Expiry time in ms since 1970. */
   readonly expires?: number;
-  /** In ms from now. Keyv 5 passes this instead of `expires`. */
+  /** Time to live in ms. Keyv 5 passes this instead of `expires`. */
   readonly ttl?: number;
 }
 
@@ -73,8 +73,8 @@ export class RingsideStore {
   }
 
   /**
-   * Only Keyv 5 reads this, when it attaches the store, and nothing else reveals its version. It offers `iterator()` only for a
-   * fixed list of dialects, so the store names one of them.
+   * Only Keyv 5 reads this getter, when it attaches the store, so a read is how the store detects that version. Keyv 5
+   * offers `iterator()` only for a fixed list of dialects, so the store claims to be one of them.
    */
   get opts(): { readonly dialect: string } {
     this.#isKeyv5 = true;
@@ -144,7 +144,7 @@ export class RingsideStore {
   /** Leaves the cluster open, because the caller owns it. */
   async disconnect(): Promise<void> {}
 
-  /** The read gives the client the context that its write replaces. Writes to one key run in call order. */
+  /** Reads first, so that the write supersedes every sibling found. Writes to one key run in call order. */
   async #readThenWrite(
     key: string,
     write: (name: string, read: OperationResult) => Promise<boolean>,
@@ -164,7 +164,7 @@ export class RingsideStore {
     return this.#prefix + key;
   }
 
-  /** Escaped, so that the prefix of `cart` does not match the keys of `cart:old`. */
+  /** The namespace is escaped, so that namespace `cart` does not match the keys of namespace `cart:old`. */
   get #prefix(): string {
     return this.namespace === undefined ? '' : `${this.namespace.replace(/[%:]/g, encodeURIComponent)}:`;
   }

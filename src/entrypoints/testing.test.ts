@@ -46,7 +46,7 @@ it('adds the same details to a DOMException timeout', async () => {
   });
 });
 
-it.each([0, Number.NaN])('rejects %d seeds, which would test nothing', (seeds) => {
+it.each([0, Number.NaN])('rejects a seed count of %d, which would test nothing', (seeds) => {
   expect(() => withCluster({}, () => undefined, { seeds })).toThrow('at least 1');
 });
 

@@ -1,4 +1,4 @@
-// Twenty correct merges, each with one subtle bug planted, written from docs/merging.md without reading the checker.
+// Twenty correct merges and a subtly buggy variant of each, written from docs/merging.md without reading the checker.
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { checkMerge } from '../entrypoints/testing';

@@ -1,4 +1,4 @@
-// A disk that a released version exported (ca1b459, records of format 2) opens whole.
+// Tests that a disk exported by a release (commit ca1b459, record format 2) opens with all its data.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';

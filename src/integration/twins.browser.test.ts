@@ -91,22 +91,22 @@ async function expectTwins(play: typeof runFaults, seed: number): Promise<void> 
   expect(onWorkers.violations).toEqual([]);
 }
 
-describe('both executors: rules 10, 12, 17, 25–27 on real workers and disks', () => {
+describe('both executors give the same trace under faults (rules 10, 12, 17, 25–27)', () => {
   it.each(sweep({ whole: 10, sample: CONFLICTS.length }))('seed %i', (seed) => expectTwins(runFaults, seed));
 });
 
-describe('both executors: rules 32, 33 on real workers and disks, nodes that join and leave', () => {
+describe('both executors give the same trace as nodes join and leave (rules 32, 33)', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runChanges, seed));
 });
 
-describe('both executors: rules 8, 9 with programs of several clients', () => {
+describe('both executors give the same trace for concurrent clients (rules 8, 9)', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runPrograms, seed));
 });
 
-describe('both executors: manual message faults', () => {
+describe('both executors give the same trace with manual message faults', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runByHand, seed));
 });
 
-describe('both executors: load', () => {
+describe('both executors give the same trace under generated load', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runLoad, seed));
 });

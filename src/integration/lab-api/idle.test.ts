@@ -22,7 +22,7 @@ async function withHint(seed: number, isolate: (lab: ObservableLab) => Promise<v
 }
 
 describe('whenIdle', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7])('waits for the hint of a node that is up again, seed %i', async (seed) => {
+  it.each([1, 2, 3, 4, 5, 6, 7])('waits for hint delivery to a node that is up again, seed %i', async (seed) => {
     const lab = await withHint(seed, (one) => one.kill(OWNER));
     await lab.start(OWNER);
     await lab.whenIdle();
@@ -30,7 +30,7 @@ describe('whenIdle', () => {
     await lab.close();
   });
 
-  it('waits for a hint only after its link is healed', async () => {
+  it('ignores a hint whose owner is cut off, and waits for it once the partition heals', async () => {
     const lab = await withHint(1, (one) => one.partition([[OWNER]]));
     const before = lab.now();
     await lab.whenIdle();
@@ -59,7 +59,7 @@ describe('whenIdle', () => {
 });
 
 describe('a paused lab', () => {
-  it('warns once that an awaited call needs the clock, unless the caller advances it', async () => {
+  it('warns once if a call is awaited and the caller does not advance the clock', async () => {
     const lab = await create();
     const warnings: string[] = [];
     lab.on('warning', (message) => warnings.push(message));

@@ -61,7 +61,7 @@ describe('a load', () => {
     await lab.close();
   });
 
-  it('behaves the same in metrics-only mode, where no check claims success', async () => {
+  it('gives the same metrics in metrics-only mode, where checks that need the full trace do not pass', async () => {
     const [traced, metricsOnly] = [await create({}, { seed: 6 }), await create({}, { seed: 6 })];
     const { staleReads, ...figures } = await underFault(traced, LOAD);
     const result = await underFault(metricsOnly, { ...LOAD, trace: 'counts' });
@@ -79,7 +79,7 @@ describe('a load', () => {
     await metricsOnly.close();
   });
 
-  it('stops on request and returns its results so far', async () => {
+  it('can be stopped early and then returns its results so far', async () => {
     const lab = await create({}, { seed: 7 });
     const load = lab.load({ ...LOAD, durationMs: 60_000 });
     await lab.runFor(200);
@@ -87,7 +87,7 @@ describe('a load', () => {
     expect(await load).toMatchObject({ ms: 200 });
     await expect(lab.stopLoad('load1')).rejects.toThrow('No load "load1" is running');
     const second = lab.load(LOAD);
-    await lab.stopLoad(); // in the same tick
+    await lab.stopLoad(); // stops the load in the tick in which it started
     expect(await second).toMatchObject({ ms: 0 });
     await lab.close();
   });

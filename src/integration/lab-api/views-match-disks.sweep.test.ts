@@ -46,7 +46,7 @@ const isDiskTraced = (lab: ObservableLab, node: NodeId): boolean => {
   return state !== 'crashed' && imported === undefined && flipped === undefined;
 };
 
-/** Corrupts table blocks. This loses only replicas, because a node's own metadata is in its log. */
+/** Corrupts table blocks. Only user data is lost, because a node's own metadata is in its log. */
 async function damageTables(lab: ObservableLab): Promise<void> {
   for (const [node, { state }] of lab.view('nodes')) if (state === 'live') await lab.flipBit(node, 'table');
 }

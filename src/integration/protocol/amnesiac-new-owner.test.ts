@@ -25,7 +25,7 @@ it('a wiped new owner does not count as rebuilt just because it owns nothing in 
   await runUntilEvent(lab, 'RangesReceived', 'n4'); // the report takes three seconds to reach the claimant, n1
 
   for (const other of ['n2', 'n3']) await lab.cut('n4', other, { oneWay: true });
-  await lab.wipe('n4'); // n1 learns of the wipe only afterwards
+  await lab.wipe('n4'); // n1 receives n4's report before it learns of this wipe
   await lab.kill('n3'); // otherwise n3 would hand off its data
   await lab.runFor(3500);
   expect(lab.view('ring').members.map(({ id }) => id)).toEqual(['n1', 'n2', 'n4']);

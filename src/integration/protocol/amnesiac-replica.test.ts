@@ -24,7 +24,7 @@ async function lostOfTwo(more: SettingsInput = {}) {
   return { lab, first, second, third };
 }
 
-describe('rule 18: a wiped replica of cp', () => {
+describe('rule 18: a wiped replica in a cp cluster', () => {
   it('serves no reads, so a write acknowledged by a bare majority is never reported missing', async () => {
     const { lab, first, second, third } = await lostOfTwo();
     await lab.runFor(20_000);
@@ -87,7 +87,7 @@ describe('rule 18: a wiped replica of cp', () => {
     await lab.close();
   });
 
-  it('does not affect ap, where an empty node still serves reads', async () => {
+  it('still serves reads if the cluster is ap instead', async () => {
     const { lab, second } = await lostOfTwo({ consistency: 'ap', hintedHandoff: false });
     expect(await lab.get('k', { via: second })).toMatchObject({ outcome: 'ok', siblings: [] });
     expect(kindsIn(lab, 'CopiesForgotten')).toEqual([]);

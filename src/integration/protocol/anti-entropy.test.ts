@@ -1,4 +1,4 @@
-// Whole-cluster tests of anti-entropy: what it repairs unaided, what it costs, and that it transfers no data when
+// Whole-cluster tests of anti-entropy: what it repairs on its own, what it costs, and that it transfers no data when
 // replicas agree.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
@@ -89,7 +89,7 @@ describe('rule 30: when replicas agree', () => {
     await lab.close();
   });
 
-  it('does nothing when it is off', async () => {
+  it('no round starts if anti-entropy is disabled', async () => {
     const lab = await create({ antiEntropy: false, antiEntropyIntervalMs: 1000 }, { seed: 30 });
     await lab.runFor(10_000);
     expect(lab.events({ kind: 'AntiEntropyStarted' })).toEqual([]);
@@ -121,7 +121,7 @@ describe('rule 30: one differing key of a thousand', () => {
   });
 });
 
-describe('rule 30: messages are bounded', () => {
+describe('rule 30: to bound message size, anti-entropy', () => {
   it('lists at most 256 keys per node and exchanges 32 at a time', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3, merkleBuckets: 4 }, { seed: 4 });
     await fill(lab, 1300, (i) => `value ${i}`);
@@ -150,7 +150,7 @@ describe('rule 30: messages are bounded', () => {
   });
 });
 
-describe('rule 30: under message and node failures', () => {
+describe('rule 30: under message and node failures, anti-entropy', () => {
   it('converges despite message loss and duplication', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, link: { loss: 0.2, duplicate: 0.2 } }, { seed: 33 });
     await fill(lab, 60, (i) => `value ${i}`);
@@ -206,7 +206,7 @@ describe('rule 30: under message and node failures', () => {
 });
 
 // The scenarios of Riak's verify_aae (basho/riak_test): whatever copies are missing, the replicas agree in the end.
-describe('rule 30: the cases of Riak’s verify_aae test', () => {
+describe('rule 30: in the cases of Riak’s verify_aae test, anti-entropy', () => {
   it('restores all replicas that one node has lost', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 41 });
     await fill(lab, 60, (i) => `value ${i}`);

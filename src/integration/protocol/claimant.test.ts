@@ -40,7 +40,7 @@ describe('rule 33: the claimant', () => {
 });
 
 describe('rule 33: a claimant that was deposed', () => {
-  it('rejects no change, because its ring may be out of date', async () => {
+  it('does not reject a proposed change, because its own ring may be out of date', async () => {
     const nodes = [{ id: 'n1' }, { id: 'n2' }, { id: 'n3', capacity: 2 }];
     const lab = await create({ ...QUIET, nodes, placement: 'equal-partitions', partitions: 4 }, { seed: 11 });
     await lab.partition([['n1'], ['n2', 'n3']]);
@@ -49,7 +49,7 @@ describe('rule 33: a claimant that was deposed', () => {
     await lab.cut('n1', 'n5');
     await lab.runFor(15_000);
     expect(membersOf(lab)).toEqual(['n1', 'n2', 'n5']);
-    // n1's stale ring has no room for the new node, but n1 must not reject it on that basis.
+    // n1's stale ring has no room for the new node, but n1 must not reject the join based on a stale ring.
     const joins = await lab.addNode({ id: 'n6', seed: 'n1' });
     for (const other of ['n2', 'n3', 'n4', 'n5'])
       if (lab.view('nodes').has(other as NodeId)) await lab.cut('n6', other);
@@ -103,7 +103,7 @@ describe('rules 18, 33: an epoch that moves no ranges', () => {
 });
 
 describe('rules 31, 33: a lost disk', () => {
-  it('on the claimant: it continues only with a term that a majority of the other nodes has granted', async () => {
+  it('on the claimant: the node resumes that role only after a majority of the other nodes grant it a term', async () => {
     const lab = await createPopulatedLab({ nodes: 4 });
     await lab.addNode();
     await lab.whenIdle();
@@ -132,7 +132,7 @@ describe('rules 31, 33: a lost disk', () => {
     await lab.close();
   });
 
-  it("on a candidate that missed the current change: it also requests the joining node's vote (swarm seed 24)", async () => {
+  it('on a candidate that missed the current change: the candidate also requests the joining node’s vote (swarm seed 24)', async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     await lab.partition([['n3'], ['n1', 'n2']]);
     await lab.wipe('n3');
@@ -149,7 +149,7 @@ describe('rules 31, 33: a lost disk', () => {
   });
 });
 
-describe('rule 31: lost disks, one after the other', () => {
+describe('rule 31: when nodes lose their disks one after another', () => {
   it('each node regains its vote promptly, so the ring can change even after a majority was wiped', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     for (const node of ['n1', 'n2', 'n3', 'n4']) {

@@ -63,7 +63,7 @@ describe('rules 44, 45: with 80 ms between regions', () => {
     },
   );
 
-  it('local_quorum is rejected where it cannot be local or safe', async () => {
+  it('local_quorum is rejected with settings under which it would be unsafe or cross datacenters', async () => {
     const strict = await create({ ...SMALL, consistency: 'cp' });
     await expect(strict.get('k', { r: 'local_quorum' })).rejects.toThrow('waits for 1 of 2 replicas');
     expect((await strict.put('k', 1, { w: 'each_quorum' })).outcome).toBe('ok');
@@ -102,7 +102,7 @@ describe('rule 41: placement', () => {
     expect(() => settingsFrom({ ...SMALL, ...change })).toThrow(reason);
   });
 
-  it('survives ring changes, and rejects those that would break it', async () => {
+  it('is preserved by ring changes, and changes that would violate it are rejected', async () => {
     const lab = await create(SMALL);
     await lab.put('k', 1);
     await expect(lab.addNode()).rejects.toThrow('has no dc');

@@ -11,7 +11,7 @@ async function expectMembers(lab: ObservableLab, members: readonly string[]): Pr
 }
 
 describe('rule 32: a change does not depend on the node that accepted it', () => {
-  it('a node joins although its contact dies', async () => {
+  it('a node joins even if the member it contacted dies', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.addNode({ seed: 'n3' });
     await lab.kill('n3');
@@ -59,7 +59,7 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
 });
 
 describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own removal in %s', (consistency) => {
-  it('it is replaced ahead of the change that waits for it', async () => {
+  it('its replacement overtakes an earlier change that is waiting for the dead node', async () => {
     const lab = await createPopulatedLab({ nodes: 6, consistency });
     await lab.kill('n4');
     await lab.removeNode('n1');
@@ -68,7 +68,7 @@ describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own 
     await expectAllKeys(lab);
   });
 
-  it('it is skipped if the claimant has changed since that change began', { tags: 'long' }, async () => {
+  it('a waiting change skips the dead node even under a new claimant', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 6, consistency });
     await lab.kill('n4');
     await lab.removeNode('n6');
@@ -95,7 +95,7 @@ describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own 
 });
 
 describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
-  it('a removal that would leave no majority is suspended until they are replaced', async () => {
+  it('removing a live node, which would leave no live majority, waits until the dead nodes are replaced', async () => {
     const lab = await createPopulatedLab({ nodes: 5, w: 3 });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     await lab.removeNode('n3');
@@ -123,7 +123,7 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
 describe.each(['ap', 'cp'] as const)(
   'rule 33: a second removal excludes a dead node from the vote in %s',
   (consistency) => {
-    it('the last of three nodes replaces the other two', async () => {
+    it('the only survivor of three nodes can replace the other two', async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
       for (const node of ['n1', 'n2']) await lab.kill(node);
       for (const node of ['n1', 'n2']) await lab.replaceNode(node);
@@ -137,7 +137,7 @@ describe.each(['ap', 'cp'] as const)(
       await expectAllKeys(lab);
     });
 
-    it('a removal finishes although its claimant and a second of five nodes die', { tags: 'long' }, async () => {
+    it('a removal finishes even if the claimant and one more of five nodes die', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 5, w: 3, consistency });
       await lab.kill('n2');
       await lab.removeNode('n5');
@@ -151,7 +151,7 @@ describe.each(['ap', 'cp'] as const)(
       await expectAllKeys(lab);
     });
 
-    it('the abandoned majority cannot write a ring of its own when it returns', { tags: 'long' }, async () => {
+    it('abandoned nodes cannot commit a conflicting ring after they restart', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
       for (const node of ['n1', 'n2']) await lab.kill(node);
       for (const node of ['n1', 'n2']) await lab.replaceNode(node);

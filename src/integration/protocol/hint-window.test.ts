@@ -66,7 +66,7 @@ describe('rule 26: a write that only fallbacks have', () => {
     await lab.close();
   });
 
-  it('keeps accepting blind puts on its side of the partition', async () => {
+  it('is kept alongside later blind puts on the same side of the partition', async () => {
     const { lab, fallbackActors } = await writeToFallbacks(WINDOW);
     for (const value of ['w', 'x', 'y']) {
       await lab.runFor(15_000);
@@ -83,7 +83,7 @@ describe('rule 26: a write that only fallbacks have', () => {
   });
 
   const CASE = fixturePath('cases/hint-expired.json');
-  it('survives healing in the reported regression case', async () => {
+  it('is still readable after healing in a recorded regression script', async () => {
     const script = validateScript(JSON.parse(readFileSync(CASE, 'utf8')));
     const lab = await create(script.config, { seed: script.seed ?? 1 });
     const outcomes = await runScript(lab, script);
@@ -195,7 +195,7 @@ describe('rules 26 and 28: a tombstone', () => {
     await lab.close();
   });
 
-  it('does not wait for a removed node, whose hint cannot resurrect the value either', async () => {
+  it('is purged without waiting for a removed node, whose hint cannot resurrect the value', async () => {
     const { lab, fifth } = await hintForDeletedKey();
     await lab.removeNode(fifth);
     await lab.runFor(60_000);

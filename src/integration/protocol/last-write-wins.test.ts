@@ -61,7 +61,7 @@ describe('the later of two writes', () => {
 });
 
 describe('a node’s clock', () => {
-  it('can lose a delete when it is slow, and the response explains why', async () => {
+  it('can cause a delete to be lost if it runs behind, and the response explains why', async () => {
     const lab = await create({ conflicts: 'last-write-wins' }, { seed: 3 });
     const { context = '', coordinator: via } = await lab.put('k', 'v');
     await lab.setClock(via, { offsetMs: -60_000 });
@@ -79,7 +79,7 @@ describe('a node’s clock', () => {
       await lab.runFor(9000);
       const events = lab.events().filter(({ kind }) => kind !== 'NodeClockSet');
       await lab.close();
-      // A larger timestamp takes more bytes in the log.
+      // LogAppended is excluded because a larger timestamp takes more bytes in the log.
       return events.filter(({ kind }) => kind !== 'LogAppended').map((event) => ({ ...event, writtenMs: undefined }));
     };
     expect(await traceOf(-3000)).toEqual(await traceOf(0));

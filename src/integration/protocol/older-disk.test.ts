@@ -49,7 +49,7 @@ describe('rule 31: restoring an export from before a key was deleted and purged'
     await lab.runFor(40_000);
     expect((await lab.get('k', { via: 'n1' })).siblings).toEqual([]);
     expect((await lab.get('kept', { via: 'n1' })).siblings).toEqual(['value']);
-    expect(holdersOf(lab, 'k')).toEqual([]); // purged again
+    expect(holdersOf(lab, 'k')).toEqual([]); // the restored key was purged again
     await lab.whenIdle();
     expect(violationsOf(lab)).toEqual([]);
     await lab.close();

@@ -54,7 +54,7 @@ describe('rule 38: per-request R and W', () => {
     expect(lab.commandLog()).toEqual([]);
   });
 
-  it('the checks allow a lost write only after as many disk losses as its own W', async () => {
+  it('the checks excuse a lost write only if at least W disks were lost, using that write’s own W', async () => {
     const lab = await create(NO_REPAIR);
     await lab.partition([['n3']]);
     await lab.put('k', 1, { via: 'n3', w: 1 });

@@ -18,7 +18,7 @@ describe('rule 12: concurrent writes to one key are all kept', () => {
   });
 });
 
-describe('rules 16 and 18: many writes of one key at one cp coordinator', () => {
+describe('rules 16 and 18: many writes to one key at one cp coordinator', () => {
   it('all take effect, each answered once', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 18 });
     const puts = await Promise.all(Array.from({ length: 60 }, (_, i) => lab.put('k', `v${i}`, { via: 'n1' })));
@@ -60,8 +60,8 @@ describe('an operation result', () => {
   });
 });
 
-describe('rule 17: two copies for the same home replica count once', () => {
-  it('a quorum of hints covers distinct home replicas, and each has the write after healing', async () => {
+describe('rule 17: two hints for the same home replica count once', () => {
+  it('the hints in a quorum are for distinct home replicas, which all have the write after healing', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.partition([['n1', 'n2']]); // isolates both from the key's preference list, n5 n3 n4
     const put = await lab.put('torn', 'v', { via: 'n1' });
@@ -92,7 +92,7 @@ describe('rule 21: just after a partition heals, before gossip has caught up', (
     return siblings;
   };
 
-  it('a write after reading R replicas supersedes one sibling, and after reading all supersedes both', async () => {
+  it('a write supersedes one sibling after a read of R replicas, but both after a read of all replicas', async () => {
     expect([...(await valuesAfterDelete(false))].sort()).toEqual(['ink', 'pen and ink']);
     expect(await valuesAfterDelete(true)).toEqual(['pen and ink']);
   });
@@ -128,7 +128,7 @@ describe('rule 25: failure never moves ownership', () => {
 });
 
 describe('rule 27: read repair', () => {
-  it('repairs nothing when it is off', async () => {
+  it('repairs nothing when it is disabled', async () => {
     const lab = await create({ readRepair: false, hintedHandoff: false }, { seed: 29 });
     const [first, , third] = extendedPreferenceList(lab, 'k');
     await lab.cut(first, third);

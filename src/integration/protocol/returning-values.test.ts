@@ -1,4 +1,4 @@
-// Deleted values and nodes that leave, restart or return (rules 28, 32).
+// Tests that deleted values do not reappear unnoticed when nodes leave, restart or return (rules 28, 32).
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -11,7 +11,7 @@ async function deleteAll(lab: ObservableLab, keys: readonly string[]): Promise<v
 
 const SINGLE = { n: 1, r: 1, w: 1, tombstoneGraceMs: 1000 };
 
-describe('rule 28: with grace-only', () => {
+describe('rule 28: with grace-only purging', () => {
   it('a leaving node keeps a tombstone until it has handed it off', async () => {
     const lab = await create({ ...SINGLE, nodes: 3, tombstoneReap: 'grace-only', hintedHandoff: false }, { seed: 1 });
     const keys = Array.from({ length: 30 }, (_, i) => `k${i}`);
@@ -52,7 +52,7 @@ describe('rule 28: with grace-only', () => {
   });
 });
 
-describe('rule 28: with confirmed, a node that was removed while down resurrects nothing', { tags: 'long' }, () => {
+describe('rule 28: with confirmed purging, a node removed while down resurrects nothing', { tags: 'long' }, () => {
   it('after more purges than a node remembers', async () => {
     const config = { nodes: 3, n: 2, r: 1, w: 2, tombstoneGraceMs: 1000, antiEntropy: false };
     const lab = await create(config, { seed: 1 });
@@ -84,7 +84,7 @@ describe('rule 28: with confirmed, a node that was removed while down resurrects
     await lab.whenIdle();
     await lab.removeNode('n2');
     while (lab.view('ring').changes.length < 2) await lab.runFor(10);
-    await lab.kill('n2'); // before its handoff
+    await lab.kill('n2'); // dies before it can hand off its keys
     await deleteAll(lab, keys);
     await lab.runFor(20_000);
     for (const node of ['n1', 'n3']) await lab.replaceNode(node);

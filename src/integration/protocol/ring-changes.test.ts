@@ -75,7 +75,7 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
     await lab.close();
   });
 
-  it('reports which seed a joining node waits for, and uses another after a restart', async () => {
+  it('a joining node reports which seed it is waiting for, and uses another seed after a restart', async () => {
     const lab = await create(QUIET, { seed: 1 });
     const name = await lab.addNode();
     await lab.kill('n1');
@@ -88,7 +88,7 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
     await lab.close();
   });
 
-  it('reports that it is waiting for a majority and continues once there is one', async () => {
+  it('a ring change reports that it is waiting for a majority and continues once there is one', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     for (const node of ['n3', 'n4', 'n5']) await lab.kill(node);
     const name = await lab.addNode({ seed: 'n1' });
@@ -168,7 +168,7 @@ describe('rules 31, 32: a disk that is lost while its node gains ranges', () => 
     const received = () => lab.events({ kind: 'RangesReceived' }).map(({ node }) => node);
     expect(received().sort()).toEqual(['n1', 'n2', 'n4']);
     for (const other of ['n1', 'n3', 'n4', 'n5']) await lab.cut(other, 'n2', { oneWay: true });
-    await lab.wipe('n2'); // peers learn of its new incarnation, but it receives nothing
+    await lab.wipe('n2'); // peers learn of n2's new incarnation, but n2 receives nothing
     await lab.runFor(4000);
     expect(received()).toContain('n3');
     await lab.heal();

@@ -34,7 +34,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('purges a tombstone from all home replicas after the grace period, the first replica last', async () => {
+  it('purges a tombstone from all home replicas after the grace period, ending with the first replica', async () => {
     const lab = await create(CONFIG, { seed: 28 });
     await putAndDelete(lab, 'k');
     await lab.runFor(2900);
@@ -170,7 +170,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('confirms with every node after a ring change and still purges', async () => {
+  it('still purges tombstones written before and after a ring change', async () => {
     const lab = await create(CONFIG, { seed: 37 });
     await putAndDelete(lab, 'before');
     await lab.addNode({});

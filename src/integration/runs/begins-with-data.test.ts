@@ -70,7 +70,7 @@ describe('a run that begins with data on its disks', () => {
     await Promise.all([lab.close(), branch.close(), other.close()]);
   });
 
-  it('is unavailable without space for the snapshot; the cluster continues and retries at the next open', async () => {
+  it('cannot be saved if there is no space for a disk snapshot; the cluster continues and retries at the next open', async () => {
     const sessions = await closedCluster();
     await sessions.journal.destroy();
     sessions.freeBytes = 1000;

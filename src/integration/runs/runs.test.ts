@@ -88,7 +88,7 @@ describe('a run', () => {
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(run.trace);
     expect((await captureRun(again)).sessions).toEqual(parseRun(text).sessions);
-    await lab.runFor(0.001); // match the time that capturing a run adds
+    await lab.runFor(0.001); // capturing the run advanced the original lab by this much
     expect([await again.put('k', 1), await again.traceHash()]).toEqual([await lab.put('k', 1), await lab.traceHash()]);
     expect(decodeRunLink(encodeRunLink(run))?.sessions).toEqual(parseRun(text).sessions);
     const broken = text.replace(/"incarnation":\d+/, '"incarnation":"many"');

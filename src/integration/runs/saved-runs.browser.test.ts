@@ -85,7 +85,7 @@ describe('saved runs', () => {
     expect(await savedRunText(damaged?.id ?? 0)).toBe('{"format": "ringside-run", "vers');
   });
 
-  it('are not modified by an older release', async () => {
+  it('cannot be opened once a newer release has upgraded their database', async () => {
     const newer = await openDB(DATABASE, 9);
     newer.close();
     await expect(listSavedRuns()).rejects.toMatchObject({ code: 'newer-runs' });

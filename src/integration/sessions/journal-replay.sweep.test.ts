@@ -1,5 +1,5 @@
-// The sessions of a cluster, replayed from its journal alone, match the originals: the same trace, from the same disks, however each
-// of them ended. A failing seed: `npx vitest run --project sweep src/integration/sessions/journal-replay.sweep.test.ts -t 'seed 17$'`.
+// Replaying a cluster's journal reproduces each session's trace and starting disks, regardless of how the session
+// ended. A failing seed: `npx vitest run --project sweep src/integration/sessions/journal-replay.sweep.test.ts -t 'seed 17$'`.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
@@ -20,10 +20,7 @@ const CALLS = ['commit', 'run', 'start', 'kill', 'wipe', 'flipBit', 'importDisk'
 
 const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.now() });
 
-/**
- * `emitted` holds each session's original events. The replay must contain all that precede the start of the next
- * session.
- */
+/** Asserts that the replay contains each session's original events (`emitted`), up to the next session's start. */
 function expectSame(replayed: readonly (readonly LabEvent[])[], emitted: readonly (readonly LabEvent[])[]): void {
   expect(replayed.length).toBe(emitted.length - 1);
   for (const [i, played] of replayed.entries()) {
@@ -36,7 +33,7 @@ function expectSame(replayed: readonly (readonly LabEvent[])[], emitted: readonl
   }
 }
 
-/** Returns the violated guarantees that no fault, such as a lost disk, explains. */
+/** Returns the guarantee violations that are not explained by a fault such as a lost disk. */
 const violatedGuarantees = (trace: readonly LabEvent[]) =>
   evaluateGuarantees(trace).filter(({ state, because }) => state === 'broken' && because === undefined);
 

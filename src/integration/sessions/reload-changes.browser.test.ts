@@ -51,7 +51,7 @@ it('rules 32, 33: a ring change in progress resumes after a reload', async () =>
   await lab.close();
 });
 
-it('rule 33: a node stays abandoned across a reload', async () => {
+it('rule 33: a dead node that was excluded from the vote stays excluded after a reload', async () => {
   let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
   for (const node of ['n1', 'n2']) await lab.kill(node);
   for (const node of ['n1', 'n2']) await lab.replaceNode(node);

@@ -9,13 +9,13 @@ interface Preset {
   readonly keys: readonly string[];
   readonly steps: number;
   readonly weights: Readonly<Partial<Record<keyof typeof ACTIONS, number>>>;
-  /** Joins, leaves and replacements to attempt, at random steps. */
+  /** The number of joins, leaves and replacements to attempt, at random steps. */
   readonly ringChanges: number;
   /** `killOrStart` keeps at most this many nodes down. */
   readonly maxDown?: number;
-  /** Requests overlap, go through random nodes and cross slow links. REQUIRES: the lab is paused. */
+  /** If set, requests overlap, go through random nodes and cross slow links. REQUIRES: the lab is paused. */
   readonly concurrent?: true;
-  /** Lab time to converge after all faults end. Without it the cluster is left as it is, and any action may be rejected. */
+  /** Lab time allowed for convergence after healing. If omitted, nothing is healed and any action may be rejected. */
   readonly healMs?: number;
   /** Rounds of reading every key after healing. */
   readonly finalReads?: number;
@@ -82,7 +82,7 @@ interface Turn {
   readonly key: string;
   /** A value that is unique to this step. */
   readonly value: string;
-  /** Names the last read of `key`; undefined for a blind write. */
+  /** The name of the last read of `key`, whose context the write uses; undefined for a blind write. */
   readonly context: string | undefined;
   readonly via: string | undefined;
 }
@@ -190,7 +190,7 @@ function* healingSteps(
 ): Generator<ScriptStep> {
   if (healMs === undefined) return;
   yield { heal: [] };
-  // Concurrent histories keep their lossy links, so they need not become idle.
+  // Concurrent histories keep their lossy links and may never become idle, so they do not wait for that.
   const nodes = concurrent ? [] : nodesOf(lab);
   const settle: ScriptStep[] = concurrent ? [] : [{ whenIdle: true }];
   for (const [i, a] of nodes.entries())

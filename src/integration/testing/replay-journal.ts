@@ -8,7 +8,7 @@ import { checkJournal } from '../../lab/runs/command-schema';
 import type { Disk, DiskSession } from '../../storage/disk/disk';
 import type { LabEvent } from '../../trace/events/event';
 
-/** The events of every session but the last, in order. REQUIRES: no lab runs. */
+/** Returns the events of every session but the last, in order. REQUIRES: no lab is running. */
 export function replayJournal(journal: Disk): readonly (readonly LabEvent[])[] {
   const session = journal.open() as DiskSession; // in-memory disks are synchronous
   const pages = expectSync(runSteps(readPages(session)));

@@ -51,7 +51,7 @@ describe('invalid input is rejected with a message before anything is sent', () 
     await lab.close();
   });
 
-  it('rule 9: a context is rejected for another key and accepted for its own', async () => {
+  it('rule 9: a context is accepted only for the key that it came from', async () => {
     const lab = await create();
     const { context = '' } = await lab.put('cart:alice', 'milk');
     await expect(lab.put('cart:bob', 'milk', { context })).rejects.toMatchObject({

@@ -51,7 +51,7 @@ export function linksOf(nodes: readonly NodeId[], a?: unknown, b?: unknown): Lin
   return all.filter(({ from, to }) => from !== to && (node === undefined || from === node || to === node));
 }
 
-/** Every link between different groups; nodes not named form one more group. */
+/** Returns every link between different groups. Nodes not listed in any group form one extra group. */
 export function linksAcross(nodes: readonly NodeId[], groups: unknown): Link[] {
   const parsed = z.array(z.array(z.unknown())).min(1).safeParse(groups);
   if (!parsed.success)
@@ -71,13 +71,13 @@ export function linksAcross(nodes: readonly NodeId[], groups: unknown): Link[] {
   return linksOf(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
 }
 
-/** Validates a seed. Throws LabError `bad-seed`. */
+/** Throws LabError `bad-seed` if the seed is invalid. */
 export function parseSeed(input: unknown): number {
   if (Number.isSafeInteger(input)) return input as number;
   throw new LabError('bad-seed', `The seed must be a whole number of at most 15 digits; got ${textOf(input)}.`);
 }
 
-/** Validates an executor name. Throws LabError `bad-executor`. */
+/** Throws LabError `bad-executor` if the name is invalid. */
 export function parseExecutor(input: unknown): ExecutorName {
   if (input === 'workers' || input === 'in-process') return input;
   throw new LabError('bad-executor', `The executor must be 'workers' or 'in-process'; got ${textOf(input)}.`);
@@ -105,7 +105,6 @@ export function parseDiskPatch(patch: unknown): DiskLatency {
   );
 }
 
-/** Formats validation issues, one per field. */
 function reasonsText(issues: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[]): string {
   const reasons = new Map(issues.map(({ path, message }) => [path.join('.'), message]));
   return Array.from(reasons, ([path, message]) => (path === '' ? message : `${path}: ${message}`)).join('; ');

@@ -10,7 +10,7 @@ import { checkKey, valueFrom } from '../../protocol/value';
 import { decodeContext } from './context-token';
 import type { ClientPutOptions, GetOptions } from './lab-api';
 
-/** Builds the request for an id. Throws a LabError if the request is invalid. */
+/** Builds the request with the given id. Throws a LabError if the request is invalid. */
 export type RequestBuilder = (request: RequestId) => ClientRequest<GivenContext>;
 
 export const buildGet =

@@ -1,5 +1,5 @@
-// Encodes a causal context as an opaque, URL-safe token and validates it on return. The token includes a digest of its
-// key, because using it with another key would supersede versions that were never read.
+// Encodes a causal context as an opaque, URL-safe token, and validates tokens that clients send back. A token includes
+// a digest of its key, because using it with another key would supersede versions that were never read.
 
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
@@ -10,7 +10,7 @@ import type { Clock } from '../../protocol/versions/clock';
 
 const PREFIX = 'ctx1:';
 const MAX_TEXT = 100_000;
-/** Far above any counter or lab time, far below where sums lose precision. */
+/** This limit is far above any real counter or lab time, yet low enough that sums keep their precision. */
 const MAX_NUMBER = 2 ** 48;
 const contextSchema = z.object({
   key: z.string(),

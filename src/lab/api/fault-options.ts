@@ -19,13 +19,12 @@ export const clockPatchSchema = exactObject('field', { offsetMs: z.number(), dri
 
 const MAX_DELAY_MS = 3_600_000;
 
-/** Actions on an in-flight message. */
 export const fateSchema = z.union([
   z.enum(['deliver', 'drop', 'duplicate']),
   exactObject('field', { delayMs: z.number().positive().max(MAX_DELAY_MS) }),
 ]);
 
-/** Latency in lab ms: one number, a pair from–to, or {minMs, maxMs}; probabilities from 0 to 1. */
+/** Latency is in lab ms: a number, a [min, max] pair or {minMs, maxMs}. Probabilities range from 0 to 1. */
 export type LinkPatch = z.output<typeof linkPatchSchema>;
 /** Latency in lab ms, in the same forms as for a link. */
 export type DiskPatch = z.output<typeof diskPatchSchema>;

@@ -38,7 +38,7 @@ export interface OperationResult {
   readonly outcome: Outcome;
   /** Explains an outcome other than `ok`. */
   readonly reason?: string;
-  /** Identifies the reason. Unlike its text, the code never changes. */
+  /** A stable code for the reason; the reason's text may change between releases. */
   readonly reasonCode?: string;
   /** Set when a successful delete left values in place. */
   readonly note?: string;
@@ -49,7 +49,7 @@ export interface OperationResult {
   readonly siblings?: readonly PlainValue[];
   /** Opaque causal context to pass to the next put or delete of the key. Absent if the key has no known versions. */
   readonly context?: string;
-  /** `lab` if no node could accept the request. */
+  /** The coordinating node, or `lab` if no node could accept it. */
   readonly coordinator: NodeId | 'lab';
   /** The state of each participating replica. A fallback also names the home replica it replaces. */
   readonly replicas: readonly ReplicaState[];
@@ -81,8 +81,7 @@ export interface LabStatus {
   readonly now: LabTime;
   readonly executor: ExecutorName;
   /**
-   * Why the latest commands could not be journalled and would not survive a reload, if so. The nodes' disks are
-   * unaffected.
+   * Set if the latest commands could not be journalled, so a reload would lose them. The nodes' disks are unaffected.
    */
   readonly unsaved: string | undefined;
 }
@@ -196,7 +195,7 @@ export interface Lab {
   cut(a: string, b: string, options?: { readonly oneWay?: boolean }): Promise<void>;
   /** Heals both directions of a link, all links of `a` if `b` is omitted, or all links if both are omitted. */
   heal(a?: string, b?: string): Promise<void>;
-  /** Cuts every link between nodes of different groups; nodes not named form one more group. */
+  /** Cuts every link between different groups. Nodes not listed in any group form one extra group. */
   partition(groups: readonly (readonly string[])[]): Promise<void>;
   /** Kills every node of a datacenter. All four datacenter calls can reject with LabError `no-such-datacenter`. */
   killDatacenter(dc: string): Promise<void>;
@@ -220,7 +219,7 @@ export interface Lab {
    */
   addNode(options?: AddNodeOptions): Promise<NodeId>;
   /**
-   * The node streams its ranges out, leaves the ring and stops. If it is dead, the other replicas supply its ranges.
+   * Removes a node: it streams out its ranges, leaves the ring and stops. Other replicas supply a dead node's ranges.
    */
   removeNode(node: string): Promise<void>;
   /** Replaces a live or dead member with a new node and returns the new name. */
@@ -264,7 +263,7 @@ export interface ObservableLab extends Lab {
   readonly trace: TraceLog;
   /** Returns every journalled session, or undefined if the journal is incomplete or exceeds `maxBytes`. */
   sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined>;
-  /** Reads data that the trace lacks from the nodes as they are now, without changing the run. */
+  /** Queries the nodes' current state for data that the trace lacks, without changing the run. */
   inspect<Q extends Query>(query: Q): Promise<Inspected<Q>>;
 }
 

@@ -8,5 +8,5 @@ const level = z
 
 export const readQuorumFields = { r: level, pr: level };
 export const writeQuorumFields = { w: level, pw: level };
-/** In the order of `quorumField`, which the trace hash depends on. */
+/** The fields must be in the same order as in `quorumField`, because the trace hash depends on that order. */
 export const loadQuorumFields = { r: level, w: level, pr: level, pw: level };

@@ -75,7 +75,7 @@ function exposeGlobally(lab: ObservableLab | undefined): void {
 
 /**
  * Resumes the page's cluster or creates the default one, and starts playing. Calls `onOpening` once the conductor has
- * started to open it.
+ * begun opening the cluster.
  */
 export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () => void): Promise<PageLab> {
   try {
@@ -183,9 +183,9 @@ async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean
   }
 }
 
-// Handles losing the tab lock by stopping all nodes; their own locks make the other tab wait for the disks. Safari also
-// revokes the lock when a page enters the back/forward cache. If the lock is free when the page is visible again, the
-// cluster is reopened from disk, since another tab may have written to it meanwhile.
+// Stops all nodes when the tab lock is lost; the other tab waits on the nodes' own locks before it uses the disks.
+// Safari also revokes the tab lock when a page enters the back/forward cache. If that lock is free when the page is
+// visible again, the cluster is reopened from disk, since another tab may have written to it meanwhile.
 async function handleLockLost(name: string): Promise<void> {
   if (lock?.name === name) lock = undefined;
   if (owned?.name !== name) return;

@@ -58,7 +58,7 @@ describe('a run on the page', () => {
   });
 });
 
-describe('disks of runs', () => {
+describe('the temporary disks of replayed runs', () => {
   it('are removed when their tab is gone, and only then', async () => {
     const mine = await allocateRunDisks();
     const databases = [

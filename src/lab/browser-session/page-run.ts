@@ -28,7 +28,7 @@ export interface PageRun {
   readonly lab: ObservableLab;
   /** False if the replayed trace differs from the hash saved with the run. */
   readonly isSame: boolean;
-  /** Explains a different trace. */
+  /** Explains why the replayed trace differs from the recorded one, if it does. */
   readonly mismatch?: string | undefined;
   /** Stops the nodes and deletes their disks. */
   close(): Promise<void>;
@@ -94,7 +94,7 @@ async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
     const place = await allocateRunDisks();
     return await openLab(run, place.name, 'workers', place.leave);
   } catch {
-    return undefined; // an error in the run itself is reported by the in-process fallback
+    return undefined; // the in-process fallback will hit and report any error in the run itself
   }
 }
 

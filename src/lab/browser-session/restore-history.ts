@@ -29,7 +29,7 @@ export function onHistoryFailure(listener: (message: string) => void): void {
 
 /** Returns a function that cancels the replay. A failure goes to the lab's warnings and to `onHistoryFailure`. */
 export function restoreHistory(lab: RingLab): () => void {
-  // An unreadable journal has a notice of its own.
+  // An unreadable journal is reported elsewhere, so it needs no warning here.
   if (lab.opened.session === 1 || lab.opened.unreadable !== undefined) return () => undefined;
   const worker = new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module', name: 'past' });
   const client = connectWorker<HistoryWorker>(worker, { label: 'history', code: 'worker-error' });

@@ -1,5 +1,5 @@
 // Allocates temporary disks for a replayed run, under a reserved cluster name that this tab locks. The disks are
-// deleted when the run closes. Disks orphaned by a killed tab are recognised by their free lock.
+// deleted when the run closes. If no tab holds a name's lock, its disks are orphans.
 import { realClock } from '../../cluster/wall-clock';
 import { nodeResource } from '../../cluster/wire/worker-messages';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
@@ -10,7 +10,7 @@ const PREFIX = '.run-';
 
 export interface RunDisks {
   readonly name: string;
-  /** Removes the disks. REQUIRES: no node runs on them. */
+  /** Removes the disks. REQUIRES: no node is running on them. */
   leave(): Promise<void>;
 }
 

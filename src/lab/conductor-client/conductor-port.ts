@@ -1,6 +1,6 @@
 // The interface between the Lab façade and the conductor, which runs in the same thread or in a worker. The façade
-// calls methods by name and receives an ordered feed of events. Each result carries the number of the last feed part
-// that the call produced.
+// calls methods by name and receives an ordered feed of events. The feed arrives in numbered parts; each result names
+// the last part that its call produced.
 
 import type { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorState, OpenedSession } from '../../cluster/conductor/conductor-api';

@@ -23,7 +23,7 @@ it('applies backpressure: a run pauses until the page consumes its events', asyn
     },
   );
   const ran = service.call('runUntil', labTime(200_000_000));
-  for (let turns = 0; turns < 1000; turns++) await realClock.yieldToEventLoop(); // one turn per lab second
+  for (let turns = 0; turns < 1000; turns++) await realClock.yieldToEventLoop(); // enough event loop turns for the whole run, at one per lab second
   expect(fed).toBeLessThan(1500);
   take();
   await ran;

@@ -85,7 +85,7 @@ export class ConductorService implements ConductorPort {
       : undefined;
   }
 
-  /** Flushes and waits for all but the newest part, so the run continues while the façade processes that one. */
+  /** Sends a new part but waits only for earlier ones, so the run continues while the façade processes it. */
   private flushAndWait(): Promise<void> {
     const before = this.delivered;
     this.flush();

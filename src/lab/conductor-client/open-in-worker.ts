@@ -26,7 +26,7 @@ export const openInWorker = (
   });
 
 async function freeBytes(): Promise<number> {
-  const storage = navigator.storage as Partial<StorageManager> | undefined; // missing over plain http; no estimate() before Safari 17
+  const storage = navigator.storage as Partial<StorageManager> | undefined; // undefined over plain http; has no estimate() before Safari 17
   const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await storage?.estimate?.()) ?? {};
   return quota - usage;
 }

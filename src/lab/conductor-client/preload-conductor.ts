@@ -8,7 +8,7 @@ type StartedConductor = WorkerClient<ConductorWorker>;
 
 let ready: StartedConductor | undefined;
 
-/** Preloads a worker for the next `takeConductor` call, which reports any failure to start one. */
+/** Starts a worker for the next `takeConductor` call. If the worker fails to start, that call reports it. */
 export function prepareConductor(): void {
   try {
     ready ??= startConductor();

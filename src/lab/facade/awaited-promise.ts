@@ -34,7 +34,7 @@ export class AwaitedPromise<T> extends Promise<T> {
   }
 }
 
-/** Turns a synchronous error into a rejection. An async function would do so too, but would await the result. */
+/** Turns a synchronous error into a rejection. Not an async function, because that would await the result. */
 export function rejectOnThrow<T>(start: () => Promise<T>): Promise<T> {
   try {
     return start();

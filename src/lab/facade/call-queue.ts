@@ -8,7 +8,7 @@
 //    they arrive.
 // 6. The clock stops wherever a client program waits, and continues when all are blocked again (client-programs.ts).
 //
-// The conductor's own list of pending calls only keeps a call from running in the middle of a window.
+// The conductor's own list of pending calls only prevents a call from running in the middle of a time window.
 
 import { type LabTime, labTime, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -24,7 +24,7 @@ const SECOND_US = 1_000_000;
 
 type Work = (port: ConductorPort) => Promise<CallResult<CallName>>;
 type RunName = 'runUntil' | 'runUntilDone' | 'runUntilIdle';
-/** Advances the clock towards a target. The result is `false` if the run stopped earlier at one of `moments`. */
+/** Advances the clock towards a target. The result is `false` if a wake condition in `moments` stopped it early. */
 type Run<Name extends RunName> = (
   port: ConductorPort,
   moments: WakeConditions | undefined,
@@ -149,7 +149,7 @@ export class CallQueue {
       try {
         return await this.#runOn(port, run);
       } catch (thrown) {
-        await this.#catchUp().catch(() => undefined); // catching up fails if the lab is closed
+        await this.#catchUp().catch(() => undefined); // this rejects if the lab has been closed
         throw thrown;
       } finally {
         this.#runs--;
@@ -248,7 +248,7 @@ export class CallQueue {
     }
   }
 
-  // Submits requests that a listener made too late for the run that just ended.
+  // Submits requests that a listener queued too late for the clock run that just ended.
   #submitRemaining(): void {
     for (const command of this.#ports.programs.takeQueued()) {
       const { request } = command.request;

@@ -48,7 +48,6 @@ export class ClientPrograms {
     this.#queued.push(command);
   }
 
-  /** Returns and clears the queued requests. */
   takeQueued(): readonly RequestCommand[] {
     return this.#queued.splice(0);
   }
@@ -63,7 +62,6 @@ export class ClientPrograms {
     while ((this.#sleepers[0]?.at ?? Number.POSITIVE_INFINITY) <= now) this.#sleepers.shift()?.resolve();
   }
 
-  /** Rejects all pending sleeps. */
   abandon(reason: unknown): void {
     for (const { reject } of this.#sleepers.splice(0)) reject(reason);
   }

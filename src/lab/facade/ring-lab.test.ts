@@ -75,7 +75,7 @@ describe('calls to an on-demand lab', () => {
     await lab.close();
   });
 
-  it('made in the same tick are rejected individually', async () => {
+  it('fail independently when made in the same tick', async () => {
     const lab = await create();
     const zip = await lab.exportDisk('n1');
     const calls = [lab.kill('n1'), lab.importDisk('n1', zip), lab.message('m1', 'drop'), lab.put('k', 'v')];

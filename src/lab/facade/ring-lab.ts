@@ -69,14 +69,13 @@ import { PendingOperations } from './pending-operations';
 /** `whenIdle` gives up after this much lab time, because a hint for an unreachable owner may be retried forever. */
 const IDLE_LIMIT_MS = 120_000;
 
-/** Pending items listed in one warning; the rest are only counted. */
+/** The maximum number of pending items listed in one warning; the rest are only counted. */
 const MAX_LISTED = 5;
 const PAUSED =
   'The lab is paused, so the awaited call cannot finish. Call play() to resume, or step(), runFor() or whenIdle() to advance lab time.';
 
 type CallName = Parameters<typeof warnOnUnknownOptions>[1];
 
-/** Injectable dependencies. */
 export interface LabEnvironment {
   readonly clock: Pick<WallClock, 'yieldToEventLoop'>;
   readonly warn: (message: string) => void;
@@ -139,7 +138,7 @@ export class RingLab implements ObservableLab {
     this.queue = new CallQueue({
       port: () => this.requireOpenPort(),
       now: this.now,
-      // A paused lab emits nothing further, so listeners that read the command log would miss the last command.
+      // A paused lab emits no further events, so notify listeners now or they would miss the last logged command.
       onLogged: () => {
         if (this.current.transport === 'paused') this.listeners.emit('status', this.current);
       },
@@ -344,14 +343,13 @@ export class RingLab implements ObservableLab {
     return this.queue.query((port) => port.call('exportDisk', named));
   }
 
-  // Bypasses the call queue, where it would split batches of commands and wait for long runs of the clock.
+  // Bypasses the call queue, because a queued call would split command batches and wait behind long clock runs.
   inspect = async <Q extends Query>(query: Q): Promise<Inspected<Q>> =>
     (await this.requireOpenPort().call('inspect', query)).value as Inspected<Q>;
 
   sessions = (maxBytes: number): Promise<CallResult<'sessions'>['value']> =>
     this.queue.queryNonBlocking((port) => port.call('sessions', maxBytes));
 
-  /** Prepends the restored trace of earlier sessions. */
   prependHistory(earlier: TraceLog): void {
     if (this.trace.firstIndex === 0 && this.trace.prepend(earlier)) this.listeners.emit('status', this.current);
   }

@@ -3,16 +3,16 @@ import { checkRun, failedVerdicts, rulesText } from '../../checks/check-registry
 import type { Verdict } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../api/lab-api';
 
-/** Violations printed per check; the rest are only counted. */
+/** The maximum number of violations printed per check; the rest are only counted. */
 const MAX_PRINTED_VIOLATIONS = 5;
 
 export interface CheckReport {
   readonly verdicts: readonly Verdict[];
-  /** True if every guarantee of these settings holds. */
+  /** True if every guarantee that the settings provide holds. */
   readonly passed: boolean;
 }
 
-/** REQUIRES: the lab is idle if all faults are healed. Throws LabError `incomplete-trace`. */
+/** REQUIRES: if all faults have been healed, the lab is idle. Throws LabError `incomplete-trace`. */
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const verdicts = checkRun(lab.events());
   return { verdicts, passed: failedVerdicts(verdicts).length === 0 };

@@ -10,7 +10,7 @@ let calls = 0;
 let last: Promise<unknown> = Promise.resolve();
 
 const inspectionWorker = {
-  /** `run` replaces the run of earlier calls. Returns undefined if the call was cancelled. */
+  /** If given, `run` replaces the run that an earlier call loaded. Returns undefined if the call was cancelled. */
   inspect(run: ReplayedRun | undefined, query: Query, until: LabTime): Promise<Replayed<Query> | undefined> {
     if (run !== undefined) inspector = new ReplayInspector(run, realClock);
     const call = ++calls;

@@ -14,7 +14,7 @@ const REPLAY_LIMIT_S = 30;
 
 export class PastInspector {
   #worker: WorkerClient<InspectionWorker> | undefined;
-  /** The times that the worker's run covers, and the length of the command log that it was given. */
+  /** The time range of the run loaded in the worker, and the length of the command log when it was loaded. */
   #loaded: { readonly from: number; readonly to: number; readonly commands: number } | undefined;
   #calls = 0;
 

@@ -1,4 +1,4 @@
-// The types of read-only inspection, for the layers above the lab.
+// Re-exports the types of read-only node queries for the layers above the lab.
 export type {
   ComparedKey,
   Inspected,

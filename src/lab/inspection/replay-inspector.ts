@@ -1,4 +1,4 @@
-// Inspects a run's past by replaying it on memory disks. The replay is kept, so a later time costs only the difference.
+// Inspects a run's past by replaying it on in-memory disks. A query for a later time continues the same replay.
 import type { LabTime } from '../../base/ids';
 import { runSteps } from '../../base/maybe-promise';
 import { replayEarlierSessions } from '../../cluster/conductor/replay/replay-sessions';
@@ -17,7 +17,7 @@ export type ReplayedRun = Pick<Run, 'settings' | 'seed' | 'commands' | 'sessions
 
 export interface Replayed<Q extends Query> {
   readonly result: ResultOf<Q>;
-  /** The last event of any node, with which the caller can verify the replay. */
+  /** The last event that any node emitted. The caller compares it with its own trace to verify the replay. */
   readonly lastEvent: LabEvent | undefined;
 }
 
@@ -30,7 +30,7 @@ export class ReplayInspector {
     private readonly clock: Pick<WallClock, 'nowMs' | 'yieldToEventLoop'>,
   ) {}
 
-  /** Answers after all events before `until`, or returns undefined once cancelled. REQUIRES: one call at a time. */
+  /** Runs the query on the state just before `until`. Returns undefined if cancelled. REQUIRES: one call at a time. */
   async inspect<Q extends Query>(
     query: Q,
     until: LabTime,

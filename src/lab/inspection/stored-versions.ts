@@ -1,4 +1,4 @@
-// Combines the records that nodes store for a key with what the trace knows, which is less under a metrics-only load.
+// Merges a key's stored records into its traced history, which has gaps under a metrics-only load.
 import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import type { NodeRecords } from '../../cluster/wire/inspection';
 import { summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';

@@ -1,5 +1,5 @@
-// Paces the playback of a lesson step by its events instead of by lab time. Close events are spread out, long waits are
-// shortened and the total duration is capped.
+// Paces the playback of a lesson step by its events instead of by lab time. Closely spaced events are spread out, long
+// waits are shortened and the total duration is capped.
 import type { LabTime } from '../../base/ids';
 import { isFollowed } from '../../cluster/wire/envelope';
 import type { LabEvent } from '../../trace/events/event';

@@ -58,7 +58,7 @@ export function matchesParent(parent: Lab, branch: Lab): boolean {
   const { session } = branch.view('cluster');
   const theirs = parent.events({ from: events[0]?.at ?? 0, to: events.at(-1)?.at ?? 0 });
   const begin = theirs.findIndex((event) => event.kind === 'LabOpened' && event.session === session);
-  if (begin === -1) return true; // the parent's trace no longer reaches back that far
+  if (begin === -1) return true; // the parent has already dropped that part of its trace
   return events.every((event, i) => {
     const there = theirs[begin + i];
     return there === undefined || JSON.stringify(there) === JSON.stringify(event);

@@ -113,8 +113,8 @@ export const commandSchema = command.transform((read) => withAllFields(read as C
 
 export const loggedCommandSchema = exactObject('field', { at: wholeNumber.transform(labTime), command: commandSchema });
 
-// Restores the undefined fields that JSON omits. Command fields are copied into the trace, so a replay needs the same
-// ones.
+// Restores the undefined fields that JSON omits. Command fields are copied into the trace, so a replay needs exactly
+// the same fields.
 function withAllFields(read: Command): Command {
   if (read.kind === 'SetClock') return { ...read, offsetMs: read.offsetMs, driftPpm: read.driftPpm };
   if (read.kind !== 'Request') return read;

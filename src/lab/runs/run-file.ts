@@ -18,22 +18,22 @@ import { sessionsSchema, sessionToJson } from './session-schema';
 
 export const RUN_FORMAT = 'ringside-run';
 const FIRST_VERSION = 1;
-/** Adds sessions. */
+/** The format version that added sessions. */
 const SESSIONS_VERSION = 2;
-/** Adds gets with `all`. */
+/** The format version that added gets with `all`. */
 const GET_ALL_VERSION = 3;
-/** Adds generated load. */
+/** The format version that added generated load. */
 const LOAD_VERSION = 4;
-/** Adds initial disk snapshots. */
+/** The format version that added initial disk snapshots. */
 const SNAPSHOT_VERSION = 5;
-/** Adds per-request quorums and datacenters. */
+/** The format version that added per-request quorums and datacenters. */
 const QUORUMS_VERSION = 6;
-/** Adds the protocol revision and `shown.stage`. */
+/** The format version that added the protocol revision and `shown.stage`. */
 const REVISION_VERSION = 7;
 export const NEWEST_VERSION = REVISION_VERSION;
 /**
- * Increment this when a fix changes the trace of some runs. It only explains a different replay: the protocol never
- * reads it, and the trace hash does not cover it.
+ * Increment this when a fix changes the trace of some runs. It serves only to explain why a replay differs: the
+ * protocol never reads it, and the trace hash does not cover it.
  */
 export const PROTOCOL_REVISION = 2;
 const MAX_COMMANDS = 1_000_000;
@@ -52,8 +52,8 @@ export interface Run {
   readonly protocol?: number | undefined;
   readonly shown: RunSelection | undefined;
   /**
-   * All sessions, if the page was reloaded. The last session's commands are in `commands` instead. The first may
-   * include disk snapshots.
+   * All sessions, if the page was reloaded. The first may include disk snapshots. The last session's commands are
+   * stored in the run's `commands` field.
    */
   readonly sessions?: readonly ReplaySession[] | undefined;
 }
@@ -62,7 +62,7 @@ export interface Run {
 export interface RunSelection {
   /** The displayed time; undefined means the end of the run. */
   readonly at?: LabTime | undefined;
-  /** Event index in the trace, negative before the last reload. Default: after all events at `at`. */
+  /** The selected event's index, negative if it precedes the last reload. Default: after all events at `at`. */
   readonly index?: number | undefined;
   readonly key?: string | undefined;
   readonly node?: NodeId | undefined;

@@ -120,7 +120,7 @@ function unpackPayload(encoded: string): Uint8Array {
   const bytes = fromBase64(whole.replaceAll('-', '+').replaceAll('_', '/'));
   let text: Uint8Array;
   try {
-    // Output beyond the fixed buffer is dropped. One spare byte detects the overflow.
+    // Output beyond the fixed buffer is silently dropped, so one spare byte is added to detect an oversized payload.
     const out = new Uint8Array(Math.min(MAX_TEXT_BYTES, MAX_DEFLATE_RATIO * bytes.length) + 1);
     text = inflateSync(bytes.subarray(CHECK_BYTES), { dictionary: LINK_DICTIONARY, out });
   } catch (thrown) {

@@ -88,7 +88,7 @@ const sessionSchema = exactObject('field', {
   commands: z.array(loggedCommandSchema).max(1_000_000).default([]),
 });
 
-/** All sessions of a run, the last one without its commands. */
+/** All sessions of a run. The last session's commands are stored separately. */
 export const sessionsSchema = z
   .array(z.unknown())
   .min(1)
@@ -105,7 +105,6 @@ export const sessionsSchema = z
     }),
   );
 
-/** Converts a session to JSON-safe form. */
 export const sessionToJson = ({ session, standing: snapshot, disks, commands }: ReplaySession): unknown => ({
   session,
   standing: snapshot,

@@ -119,7 +119,6 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
 
 const KEYWORDS = Object.keys(STEPS) as StepKeyword[];
 
-/** Validates an untrusted step. */
 export function readStep(given: unknown, reject: RejectAt): ScriptStep {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     return reject([], 'a step must be an object, such as {"kill": "n1"}');

@@ -80,7 +80,7 @@ describe('an invalid script', () => {
   });
 });
 
-it('stores every field of a value, whatever it is called', async () => {
+it('stores every field of a value, regardless of the field’s name', async () => {
   const { script } = parseScript(
     withSteps('{ "put": ["k", { "__proto__": { "a": 1 }, "b": 1.50 }] }', '{ "get": "k" }'),
   );

@@ -1,4 +1,4 @@
-// The protocol's rules for per-request quorums, for forms and explanations.
+// Exposes the protocol's rules for per-request quorums to the UI's forms and explanations.
 export {
   checkQuorum,
   countsOnlyHomeReplicas,

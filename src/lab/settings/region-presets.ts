@@ -18,7 +18,7 @@ function regionPreset(regions: readonly string[]): SettingsInput {
     interDcLink: { latency: { minMs: 80, maxMs: 80 } },
     replicaTimeoutMs: 300,
     requestTimeoutMs: 2000,
-    // Gossip to an unreachable region is wasted, so heartbeats need more rounds to spread within one.
+    // Gossip sent to an unreachable region is wasted, so heartbeats spread more slowly and need a longer timeout.
     suspectAfterMs: 10_000,
   };
 }

@@ -1,4 +1,4 @@
-// Rejects a merge function that does not compile before a cluster is created with it.
+// Compiles a custom merge function before a cluster is created, so that invalid code is rejected early.
 import { LabError } from '../../base/lab-error';
 import { formatMergeError } from '../../protocol/versions/custom-merge';
 import { validateMergeSource } from '../../sandbox/merge-function';

@@ -81,7 +81,7 @@ describe('a node that was added', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('waits, with a warning, while a majority has lost its disks and another member is down', async () => {
+  it('waits and warns while most members have lost their disks and another member is down', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n5');
       for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);

@@ -22,7 +22,7 @@ const OPTIONS = {
   withCluster: ['seed', 'seeds', 'page'],
   RingsideStore: ['client', 'via'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
-/** Further distinct warnings are dropped. */
+/** Warnings beyond this number are dropped. */
 const MAX_WARNINGS = 100;
 
 export class Warnings {
@@ -52,7 +52,7 @@ export function warnOnMerges(warnings: Warnings, source: string, events: readonl
       );
 }
 
-/** Identifies a change across events. */
+/** Returns a name that is the same in all events about one ring change. */
 const changeKey = (change: RingChange): string =>
   `${change.kind === 'add' ? '' : change.node} ${change.kind === 'remove' ? '' : change.member.id}`;
 
@@ -90,7 +90,7 @@ export function warnOnUnknownOptions(warnings: Warnings, call: keyof typeof OPTI
       `${call} takes its options as an object, { ${known[0]}: … }, and ignores what it was given: ${String(given).slice(0, 40)}.`,
     );
   if (typeof given !== 'object' || given === null) return;
-  if ('outcome' in given) return; // a whole OperationResult, passed for its context
+  if ('outcome' in given) return; // the caller passed a whole OperationResult to supply its context
   for (const field of Object.keys(given)) {
     if (known.includes(field)) continue;
     const suggestion = suggestWord(field, known);

@@ -20,7 +20,7 @@ export interface WorkerClient<Api extends Methods> {
   isStopped(): boolean;
 }
 
-/** The worker's side: call it once, in the entry file. */
+/** Exposes the worker's methods to the page. Call it once, in the worker's entry file. */
 export function serveWorker(api: Methods): void {
   const dispatch: Dispatch = async (method, ...args) => {
     try {
@@ -33,8 +33,9 @@ export function serveWorker(api: Methods): void {
 }
 
 /**
- * The page's side. If the worker fails, calls reject with a LabError that has `code` and names the worker by `label`; `signal`
- * terminates it. The caller constructs the worker, because Vite only bundles a literal `new Worker(new URL(…))`.
+ * Connects the page to a worker. If the worker fails, calls reject with a LabError that has `code` and names the worker
+ * by `label`; `signal` terminates it. The caller constructs the worker, because Vite only bundles a literal `new
+ * Worker(new URL(…))`.
  */
 export function connectWorker<Api extends Methods>(
   worker: Worker,

@@ -2,7 +2,7 @@
 // there cannot mask itself.
 import type { Clock, Dot } from './event';
 
-/** The highest counter of the actor that the clock has seen; 0 for none. */
+/** Returns the clock's counter for the actor, or 0 if it has no entry. */
 export const counterOf = (clock: Clock, actor: string): number =>
   clock.find((pair) => pair.actor === actor)?.counter ?? 0;
 

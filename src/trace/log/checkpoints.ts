@@ -12,7 +12,7 @@ export interface CheckpointLimits {
   /** Initial number of events between checkpoints. */
   readonly spacing: number;
   readonly count: number;
-  /** Total entries across all checkpoints, which bounds memory when views are large. */
+  /** The limit on total entries across all checkpoints, which bounds memory when views are large. */
   readonly weight: number;
   /** Spacing and number of the finer checkpoints that each cursor keeps. */
   readonly trailSpacing: number;

@@ -47,7 +47,7 @@ export interface CutBar {
   until: LabTime | undefined;
 }
 
-/** Enough for a full trace: a message takes two events and a request at least four. */
+/** This limit covers a full trace, because a message produces two events and a request at least four. */
 const MAX_ARROWS = MAX_EVENTS / 2;
 const MAX_SPANS = MAX_EVENTS / 4;
 const MAX_OTHER_ITEMS = 4_000;
@@ -78,7 +78,7 @@ export class TimelineTracks {
   private readonly down = new Map<NodeId, Downtime>();
   /** Whether anti-entropy is enabled and so will rebuild an empty disk. */
   private hasAntiEntropy = false;
-  /** Tracked separately, because a paused node can also be rebuilding or full. */
+  /** Separate from `down`, because a paused node can also be rebuilding or have a full disk. */
   private readonly pauses = new Map<NodeId, Downtime>();
   /** Nodes whose replaced disks are not yet rebuilt. */
   private readonly replaced = new Set<NodeId>();

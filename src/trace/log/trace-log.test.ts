@@ -107,7 +107,7 @@ describe('TraceLog', () => {
     expect(log.at(0).counts.events).toBe(20);
   });
 
-  it('folds a long run eagerly without mutating a view still in use', () => {
+  it('applies a large backlog of events on arrival without mutating a view still in use', () => {
     const log = new TraceLog({ ...ROOMY, checkpoints: { ...ROOMY.checkpoints, spacing: 1000 } });
     const events = heartbeats(200);
     log.append(events.slice(0, 1));

@@ -16,8 +16,7 @@ export const MAX_EVENTS = 400_000;
 export interface TraceLimits {
   readonly events: number;
   /**
-   * Maximum backlog of unapplied events. Beyond it they are folded on arrival, so that the first view request stays
-   * fast.
+   * Maximum backlog of unapplied events. Further events are applied on arrival, so the first view request stays fast.
    */
   readonly unfolded: number;
   readonly checkpoints: CheckpointLimits;
@@ -40,7 +39,7 @@ export class TraceLog {
   /** Separate cursors for the present and for history, so that seeking does not disturb the live view. */
   private live: Cursor;
   private readonly past: Cursor;
-  /** Folds ahead while the live view may still be in use, and is swapped in by the next `latest` call. */
+  /** A spare cursor that applies new events without mutating the live view. The next `latest` call swaps it in. */
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
 
@@ -146,8 +145,8 @@ export class TraceLog {
   }
 
   /**
-   * Returns the current view. It is the same object until an event is appended, and stays valid until the next `latest`
-   * call after that.
+   * Returns the current view: the same object until an event is appended. It stays valid until the first `latest` call
+   * after that append.
    */
   latest(): ClusterView {
     if (this.lookahead.position > this.live.position) [this.live, this.lookahead] = [this.lookahead, this.live];

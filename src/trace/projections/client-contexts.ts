@@ -1,10 +1,10 @@
-// Tracks each named client's last response per key, which its next put or delete supersedes (rule 9).
+// Tracks each named client's last response per key. The client's next put or delete supersedes its versions (rule 9).
 import { dropOldest } from '../../base/collections';
 import type { ClientContextView, RequestsView, RequestView } from '../views/views';
 
 export type ClientContexts = Map<string, ClientContextView>;
 
-/** Matches the conductor's limit on remembered contexts, so that both evict the same entries. */
+/** Matches the conductor's limit on remembered contexts, so that this view and the conductor evict the same entries. */
 const MAX_CONTEXTS = 100_000;
 
 /** Records a client's response. Failed requests are ignored. */
@@ -22,5 +22,5 @@ export function lastResponseOf({ known }: RequestsView, client: string, key: str
   return shown?.context.length === 0 ? undefined : shown;
 }
 
-/** Unambiguous because client names cannot contain line breaks. */
+/** This key is unambiguous because client names cannot contain line breaks. */
 const contextKey = (client: string, key: string): string => `${client}\n${key}`;

@@ -76,7 +76,6 @@ const buildState = (part: <Name extends ViewName>(name: Name) => FoldState[Name]
   loads: part('loads'),
 });
 
-/** Returns the state for an empty trace. */
 export const initialState = (): FoldState => buildState((name) => PROJECTIONS[name].initial());
 
 /** Returns an independent copy. Containers are cloned and their immutable entries are shared. */
@@ -90,7 +89,6 @@ export const weightOf = (state: FoldState): number => NAMES.reduce((sum, name) =
 const weightOfPart = <Name extends ViewName>(name: Name, state: FoldState): number =>
   PROJECTIONS[name].weight(state[name]);
 
-/** Applies one event in place. */
 export function applyEvent(state: FoldState, event: LabEvent): void {
   for (const name of NAMES) applyPart(name, state, event);
 }

@@ -1,4 +1,4 @@
-// Totals since the trace began.
+// Projects cluster-wide totals since the trace began.
 import type { LabEvent } from '../events/event';
 import type { Projection } from './projection';
 

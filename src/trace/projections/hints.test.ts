@@ -79,14 +79,14 @@ describe('the hints view', () => {
       ['n4', 'other', ['n4:1'], 0],
       ['n3', 'older', ['n3:2'], 0],
     ]);
-    expect([...hints(trace).held.values()].at(-1)?.storedAt).toBe(3000); // its age outlives the restart
+    expect([...hints(trace).held.values()].at(-1)?.storedAt).toBe(3000); // the hint keeps its original timestamp across the restart
     expect(held(trace)).toBe(2);
     expect([...hints(trace.by('lab', { kind: 'DiskWiped', subject: node('n3') })).held.keys()]).toEqual([
       'n4 n1 other',
     ]);
   });
 
-  it('lists at most 20,000, while the node’s own count stays exact', () => {
+  it('lists at most 20,000 hints, while each node’s hint count stays exact', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_HINTS; i++) trace.by('n3', hintStored(`k${i}`, i + 1, 'n3:1'));
     expect([hints(trace).held.size, hints(trace).held.has('n3 n1 k0'), held(trace)]).toEqual([20_000, false, 20_001]);

@@ -84,7 +84,7 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
   }
 }
 
-/** `holder owner key`, which is unambiguous because node names contain no spaces. */
+/** Returns the map key `holder owner key`, which is unambiguous because node names contain no spaces. */
 export const hintKey = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
 
 const storeHint = (state: HintsState, hint: HintView): void =>

@@ -28,7 +28,7 @@ describe('the links view', () => {
     expect([cut.size, changed.size]).toEqual([0, 0]);
   });
 
-  it('names the directions that differ from the cluster’s setting', () => {
+  it('lists the link directions whose settings differ from the cluster’s default', () => {
     const trace = new TraceBuilder()
       .by('lab', { kind: 'LabOpened', settings, seed: 1, session: 1 })
       .by('lab', { kind: 'LinkChanged', from: n1, to: n2, link: slow });
@@ -38,7 +38,7 @@ describe('the links view', () => {
     ).toBe(0);
   });
 
-  it('keeps at most 100,000', () => {
+  it('keeps at most 100,000 links', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_LINKS; i++) trace.by('lab', { kind: 'LinkCut', from: n1, to: node(`m${i}`) });
     const { cut } = foldOf(trace.events).links;

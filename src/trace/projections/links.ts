@@ -7,7 +7,7 @@ import { setBounded } from '../views/bounded';
 import type { ClusterView } from '../views/views';
 import type { Projection } from './projection';
 
-/** Covers all directed links of 316 nodes. Larger clusters keep only the newest faults. */
+/** This limit covers all directed links of 316 nodes. Larger clusters keep only the newest link faults. */
 export const MAX_LINKS = 100_000;
 
 export interface LinksState {

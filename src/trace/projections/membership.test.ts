@@ -66,7 +66,7 @@ describe('the membership view', () => {
     expect(membership.get(node('n3'))?.get(node('n3'))).toMatchObject({ incarnation: 2, heartbeat: 8, status: 'up' });
   });
 
-  it('rule 23: does not attribute a gossiped verdict to earlier partial confirmations', () => {
+  it('rule 23: does not credit locally collected confirmations when a failure is learned through gossip', () => {
     const trace = start()
       .at(6001)
       .by('n1', { kind: 'NodeSuspected', of: node('n3'), lastRoseAt: ms(1) })
@@ -79,7 +79,7 @@ describe('the membership view', () => {
     const changes = [{ kind: 'remove', node: node('n3') }] as const;
     const ring = { term: 0, epoch: 2, claimant: node('n1'), changes, change: undefined, queue: [] };
     const trace = suspected().by('n2', { kind: 'RingAdopted', ...ring });
-    expect(memberStatus(trace)?.status).toBe('suspected'); // n1 follows the old ring
+    expect(memberStatus(trace)?.status).toBe('suspected'); // n1 has not adopted the new ring yet
     const view = foldOf(trace.at(7000).by('n1', { kind: 'RingAdopted', ...ring }).events);
     expect(view.membership.get(node('n1'))?.has(node('n3'))).toBe(false);
     expect(view.suspicions.suspicions[0]?.ended).toEqual({ at: 7_000_000, incarnation: undefined, gone: 'subject' });
@@ -95,7 +95,7 @@ describe('the membership view', () => {
     ).toBeUndefined();
   });
 
-  it('is limited to the first 512 observers and subjects', () => {
+  it('keeps only the first 512 observing nodes and the first 512 observed nodes', () => {
     const trace = new TraceBuilder();
     const rose = Array.from({ length: MAX_OBSERVERS + 1 }, (_, i) => [node(`s${i}`), 1, 1] as const);
     for (let i = 0; i <= MAX_OBSERVERS; i++)

@@ -65,7 +65,7 @@ export const merkleProjection: Projection<MerkleState> = {
   },
 };
 
-/** `node peer range`, which is unambiguous because none of them contains a space. */
+/** Returns the map key `node peer range`, which is unambiguous because no part contains a space. */
 export const pairKey = (node: NodeId, peer: NodeId, range: string): string => `${node} ${peer} ${range}`;
 
 // Reinserts the pair at the end of the map, so that the least recently active pair is evicted first.

@@ -50,7 +50,7 @@ describe('the nodes view', () => {
     expect(view(replaced.at(8).by('lab', { kind: 'DiskRebuilt', subject: n1 }))?.rebuilding).toBeUndefined();
   });
 
-  it('shows why a corrupt disk is kept until it is wiped', () => {
+  it('shows why a corrupt disk was not replaced, until the disk is wiped', () => {
     const kept = started()
       .at(6)
       .by('lab', { kind: 'NodeCrashed', subject: n1, code: 'corrupt', reason: 'log 3 has a hole' })
@@ -114,7 +114,7 @@ describe('the nodes view', () => {
     expect(view(trace.by('n1', { kind: 'SelfDoubtEnded', heardFrom: node('n2') }))?.selfDoubt).toBe(false);
   });
 
-  it('gives each node a stable number: unused ones at first, then the lowest free one', () => {
+  it('gives each node a stable number, and reuses the lowest free number only after all have been used', () => {
     const trace = opened();
     const add = (name: string) =>
       trace.by('lab', {

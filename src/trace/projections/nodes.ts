@@ -208,8 +208,8 @@ const initialNode = (node: NodeId, at: NodeView['since']): NodeView => ({
   rebuilding: undefined,
 });
 
-// Clears the full-disk and data-loss flags, which a node reports again on restart. `disk-replaced` is kept because only
-// the lab reports it.
+// Clears the full-disk and data-loss flags, which a node reports again on restart. `disk-replaced` is kept because the
+// node would not report it again.
 function stoppedFields(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
   const rebuilding = state.get(node)?.rebuilding;
   return {

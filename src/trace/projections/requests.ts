@@ -303,7 +303,7 @@ const waitingReplica = (target: Target, preference: readonly NodeId[]): Partial<
 function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): RequestView {
   if (!isToClient(view, event) && view.outcome !== 'running') return view;
   const { outcome, reason, needed, siblings, merged, context } = event;
-  // The lab or a forwarding node may report fewer acknowledgements than the coordinator's events already showed.
+  // The lab or a forwarding node may report fewer acknowledgements than the coordinator did, so keep the higher count.
   const count = Math.max(view.answered, event.answered);
   return {
     ...view,

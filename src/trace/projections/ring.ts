@@ -1,4 +1,4 @@
-// Projects ring membership, the change in progress and its data movement from the rings that nodes adopt.
+// Projects ring membership, the change in progress and its data movement. Follows the rings that nodes adopt.
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';

@@ -71,7 +71,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
   switch (event.kind) {
     case 'LogAppended': {
       const { logBytes, memtableBytes, memtableLimitBytes } = event;
-      // Metrics-only load omits most append events, so the log may have grown by more than this record.
+      // A metrics-only load omits most append events, so the log may have grown by more than this record's size.
       const grown = Math.max(event.bytes, logBytes - view.logBytes);
       const written = { ...view.written, logBytes: view.written.logBytes + grown };
       return {
@@ -123,7 +123,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
       return applyRecovery(view, event);
     case 'CorruptionFound': {
       const { where, detail, at } = event;
-      // Every read of a corrupt block reports it again.
+      // Every read of a corrupt block reports the corruption again, so duplicates are skipped.
       if (view.corruptions.some((known) => known.where === where && known.detail === detail)) return view;
       return { ...view, corruptions: [...view.corruptions, { where, detail, at }].slice(-MAX_CORRUPTIONS) };
     }
@@ -186,7 +186,7 @@ function applyRecovery(view: StorageView, event: Extract<LabEvent, { kind: 'Engi
   const { records: logRecords, logBytes, memtableBytes, memtableLimitBytes } = event;
   const known = new Map(view.tables.map((table) => [table.table, table.entries]));
   const tables = event.tables.slice(0, MAX_TABLES).map((table) => ({ ...table, entries: known.get(table.table) }));
-  // Count data logged before the trace began, because its flushes are counted too, including one during this recovery.
+  // Count data logged before the trace began as log bytes, because flushing it (even in this recovery) is counted.
   const { flushBytes } = view.written;
   const written = view.written.logBytes > 0 ? view.written : { ...view.written, logBytes: logBytes + flushBytes };
   return {

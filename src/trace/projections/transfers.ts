@@ -17,8 +17,7 @@ export const transfersProjection: Projection<TransfersState> = {
         state.clear();
         return;
       case 'RingAdopted':
-        // The change is complete for this node, so unfinished transfers (from a dead owner, for example) never will
-        // finish.
+        // This node has completed the change, so its unfinished transfers (e.g. from a dead owner) will never finish.
         if (event.change === undefined && event.node !== LAB) dropUnfinished(state, event.node);
         return;
       case 'RangeStreamStarted': {

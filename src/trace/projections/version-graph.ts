@@ -12,7 +12,7 @@ const TOTAL_VERSION_BUDGET = 10_000;
 export const maxVersionsPerKey = (keys: number): number =>
   Math.max(MIN_VERSIONS, Math.min(MAX_VERSIONS, Math.floor(TOTAL_VERSION_BUDGET / keys)));
 
-/** The maximal versions that the context covers: those that no other covered version had seen. */
+/** Returns the newest versions that the context covers: those that are not ancestors of another covered version. */
 export function parentsOf(id: string, context: Clock, versions: Iterable<VersionNode>): readonly string[] {
   let maximal: VersionNode[] = [];
   for (const version of versions) {
@@ -126,5 +126,5 @@ function withDot(context: Clock, dot: Dot, known: Clock): Clock {
   return [...others, { actor: dot.actor, counter, timeMs }].sort((a, b) => (a.actor < b.actor ? -1 : 1));
 }
 
-// An actor id is a node name with an optional suffix after disk loss or as a fallback: `n1~2`, `n1+1`.
+// An actor id is a node name, with a suffix after a disk loss (`n1~2`) or when acting as a fallback (`n1+1`).
 const nodeOfActor = (actor: string): NodeId => nodeId(/^[A-Za-z0-9_-]+/.exec(actor)?.[0] ?? actor);

@@ -108,7 +108,7 @@ describe('the version graph', () => {
     expect([versions.get('k5')?.versions.size, versions.get('k5')?.seen]).toEqual([20, 30]);
   });
 
-  it('keeps the siblings on both sides of a partition beyond that limit', () => {
+  it('keeps the siblings on both sides of a partition even if they exceed the per-key limit', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i < 1000; i++) mint(trace, `k${i}`, 'n1:1');
     for (let i = 1; i <= 15; i++)
@@ -121,7 +121,7 @@ describe('the version graph', () => {
     expect(versions.filter(({ request }) => request === undefined)).toEqual([]);
   });
 
-  it('applies the same limit to untraced versions but keeps all that a node holds', () => {
+  it('applies the per-key limit to untraced versions too, but keeps every version that a node holds', () => {
     const trace = new TraceBuilder();
     for (let i = 1; i < 500; i++) mint(trace, `k${i}`, 'n1:1');
     for (let i = 1; i <= 300; i++)
@@ -133,7 +133,7 @@ describe('the version graph', () => {
     expect(cart(trace)?.versions.size).toBe(32);
   });
 
-  it("keeps 10,000 keys and lowers a node's count when one is evicted", { tags: 'long' }, () => {
+  it('keeps 10,000 keys and lowers a node’s key count when a key is evicted', { tags: 'long' }, () => {
     const trace = new TraceBuilder();
     for (let i = 0; i < MAX_KEYS; i++) trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')]));
     expect(foldOf(trace.events).nodes.get(node('n1'))?.keys).toBe(10_000);
@@ -148,8 +148,8 @@ describe('the version graph', () => {
   });
 });
 
-describe('the holders of a key', () => {
-  it('keep their last stored versions when dead, and none after a wipe', () => {
+describe('the versions view', () => {
+  it('keeps a dead node’s last stored versions, and clears them after a wipe', () => {
     const trace = figureThree()
       .at(9)
       .by('n2', stored('cart', 'n1:3 n2:1 n3:1', [sibling('n1:3', 'D5')]))
@@ -168,7 +168,7 @@ describe('the holders of a key', () => {
     expect([...(cart(trace)?.holders.keys() ?? [])]).toEqual(['n1']);
   });
 
-  it('rule 37: lose keys in a corrupt block, whether found by a read or at start-up', () => {
+  it('rule 37: drops a node’s keys in a corrupt block, whether a read or start-up finds the corruption', () => {
     const copy = (key: string, cause: 'replicated' | 'recovered') => stored(key, 'n1:1', [sibling('n1:1', 'v')], cause);
     const trace = new TraceBuilder().at(1);
     for (const key of ['a', 'b', 'c']) trace.by('n1', copy(key, 'replicated'));
@@ -187,7 +187,7 @@ describe('the holders of a key', () => {
     expect(held()).toEqual(['c', 1]);
   });
 
-  it("keep unreported keys when a node's start-up report is truncated", () => {
+  it('still lists keys that a truncated start-up report omits', () => {
     const trace = new TraceBuilder().by('n1', stored('z', 'n1:1', [sibling('n1:1', 'v')])).at(9);
     for (let i = 0; i < MAX_TRACED_KEYS_AT_START; i++)
       trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')], 'recovered'));
@@ -196,7 +196,7 @@ describe('the holders of a key', () => {
     expect(nodes.get(node('n1'))).toMatchObject({ keys: 2001, hasMoreKeys: true });
   });
 
-  it('rule 14: show false siblings when clock truncation hides ancestry', () => {
+  it('rule 14: marks false siblings when clock truncation hides ancestry', () => {
     const trace = new TraceBuilder();
     put(trace, { request: 1, at: 'n1', key: 'cart', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     put(trace, { request: 2, at: 'n2', key: 'cart', text: 'b', dot: 'n2:1', context: 'n1:1', clock: 'n2:1' });
@@ -209,7 +209,7 @@ describe('the holders of a key', () => {
     expect(cart(trace)?.holders.get(node('n3'))?.falseSiblings).toEqual([]);
   });
 
-  it('may hold versions that predate the trace, with no request, an inferred context and parents linked later', () => {
+  it('shows a version that predates the trace with no request and an inferred context, and links its parents later', () => {
     const recovered = (clockText: string, siblings: readonly [string, string][]) =>
       ({
         ...stored(

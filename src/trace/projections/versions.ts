@@ -157,7 +157,7 @@ function applyVersionCreated(
     client: recent.get(request)?.client,
   };
   const versions = new Map(view.versions);
-  // Stored versions are the key's siblings, so no limit evicts them.
+  // Versions that nodes still store are the key's siblings, so the limit is raised to keep them.
   const needed = heldVersionIds(view.holders).size + MAX_WRITES_IN_FLIGHT;
   evictVersionsOverLimit(versions, view.holders, Math.max(limit, needed) - 1);
   versions.set(id, version);
@@ -207,7 +207,6 @@ function dropNode(state: VersionsState, node: NodeId): void {
   for (const key of state.keys()) dropReplica(state, key, node);
 }
 
-/** Removes the node from the key's holders. */
 function dropReplica(state: VersionsState, key: string, node: NodeId): void {
   const view = state.get(key);
   if (view === undefined || !view.holders.has(node)) return;

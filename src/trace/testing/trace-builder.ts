@@ -28,7 +28,6 @@ export class TraceBuilder {
     return this;
   }
 
-  /** Appends an event from a node or from the lab. */
   by(source: string, body: EventBody): this {
     const seq = this.seqs.get(source) ?? 0;
     this.seqs.set(source, seq + 1);

@@ -57,7 +57,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       return `${who} received its new ranges from enough previous owners (${event.sources.join(', ')})`;
     case 'KeyHandedOff': {
       const what = event.hintFor === undefined ? '' : `the hint for ${event.hintFor} of `;
-      return `${who} → ${event.to.join(', ')}: ${what}${event.key} handed off, deleted here`;
+      return `${who} handed off ${what}${event.key} to ${event.to.join(', ')} and deleted its own copy`;
     }
     case 'CopiesLeftBehind':
       return `${who} leaves without handing off all its data: the new owners have it only if another replica did; ${event.reason}`;

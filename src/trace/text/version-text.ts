@@ -113,7 +113,7 @@ export function describeHandoffEvent(event: Extract<LabEvent, HandoffEvent>): st
       return `${who} → ${event.owner}: hint for ${event.key} sent${attempt}`;
     }
     case 'HintDeleted':
-      return `${who} → ${event.owner}: hint for ${event.key} delivered, deleted here (${event.held} held)`;
+      return `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (${event.held} held)`;
     case 'HintExpired':
       return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${spanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (${event.held} held)`;
     case 'HintKept': {

@@ -23,7 +23,7 @@ export function recordAcknowledgedWrite(known: Acknowledged, key: string, write:
   setBounded(known, key, [...others, write], MAX_KEYS);
 }
 
-/** Drops writes that later contexts need not cover: purged keys, truncated clock entries and last-write-wins losers. */
+/** Drops writes that later reads need not cover because of a purge, clock truncation or last-write-wins. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
   switch (event.kind) {
     case 'TombstoneReaped':
@@ -50,7 +50,7 @@ function removeWrites(known: Acknowledged, key: string, gone: (write: Acknowledg
     );
 }
 
-/** The newest of `expected` that `context` does not cover; undefined when the read saw them all. */
+/** Returns the newest write in `expected` that `context` does not cover, or undefined if the read saw them all. */
 export function newestMissedWrite(
   context: Clock,
   expected: readonly AcknowledgedWrite[],

@@ -37,8 +37,8 @@ export interface SuspicionView {
     | { readonly at: LabTime; readonly incarnation: number; readonly from: NodeId | undefined }
     | undefined;
   /**
-   * How the suspicion ended. With `incarnation`, the subject was seen up again. Otherwise the observer stopped, or one
-   * of the two left the ring (`gone`).
+   * How the suspicion ended. `incarnation` is set if the suspected node was seen up again, and `gone` if either node
+   * left the ring. If neither is set, the observer stopped.
    */
   readonly ended:
     | {
@@ -60,7 +60,7 @@ export interface SelfDoubtView {
   readonly node: NodeId;
   readonly at: LabTime;
   readonly lastHeardAt: LabTime;
-  /** `heardFrom` is undefined if it ended because the node stopped. */
+  /** How the isolation ended. `heardFrom` is the peer that ended it, or undefined if the node stopped. */
   readonly ended: { readonly at: LabTime; readonly heardFrom: NodeId | undefined } | undefined;
 }
 

@@ -37,7 +37,7 @@ export interface MerkleRoundView {
 export interface MerkleView {
   /** The latest round for each `node peer range`, limited to the 1,000 most recently started. */
   readonly latest: ReadonlyMap<string, MerkleRoundView>;
-  /** Keyed by round: the last 100 whose roots differed, oldest first. */
+  /** The last 100 rounds whose root hashes differed, keyed by round, oldest first. */
   readonly differed: ReadonlyMap<string, MerkleRoundView>;
   /** This and the following fields are totals over all finished rounds. */
   readonly rounds: number;

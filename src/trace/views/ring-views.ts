@@ -7,12 +7,12 @@ import type { NodeSettings } from '../../protocol/settings';
 export interface RingView {
   readonly term: number;
   readonly epoch: number;
-  /** The node that writes the next epoch; undefined before the lab is open. */
+  /** The claimant, which writes the ring's next epoch; undefined before the lab is open. */
   readonly claimant: NodeId | undefined;
   /** Completed changes, oldest first. `ringOf(settings, changes)` is the ring that serves requests. */
   readonly changes: readonly RingChange[];
   /**
-   * The change in progress. New owners stream their ranges and receive all writes while the old ring serves requests.
+   * The change in progress. New owners fetch their ranges and receive all writes while the old ring serves requests.
    */
   readonly change: RingChange | undefined;
   readonly queue: readonly RingChange[];
@@ -20,7 +20,7 @@ export interface RingView {
   readonly members: readonly NodeSettings[];
   /** Nodes added after the cluster was created that have not left. */
   readonly added: readonly AddedHost[];
-  /** Names of hosts that have left. */
+  /** Nodes that have left the cluster. */
   readonly left: readonly NodeId[];
   /** Nodes that were added but are not yet members. */
   readonly joining: readonly NodeId[];

@@ -14,7 +14,6 @@ export interface TableView {
   readonly largest: string;
 }
 
-/** A memtable flush. */
 export interface FlushView {
   /** When the memtable filled up and was rotated. */
   readonly fullAt: LabTime;
@@ -24,7 +23,6 @@ export interface FlushView {
   readonly bytes: number;
 }
 
-/** A compaction in progress. */
 export interface RunningCompactionView {
   readonly because: 'level-0-full' | 'level-too-large';
   readonly level: number;
@@ -34,7 +32,6 @@ export interface RunningCompactionView {
   readonly since: LabTime;
 }
 
-/** A completed compaction. */
 export interface FinishedCompactionView {
   readonly at: LabTime;
   readonly outputLevel: number;
@@ -49,7 +46,7 @@ export interface FinishedCompactionView {
 export interface StorageView {
   /** An injected bit flip, shown until the node starts. */
   readonly flipped: { readonly file: string; readonly at: LabTime } | undefined;
-  /** The corrupt disk that this one replaced. */
+  /** The quarantined corrupt disk that the current disk replaced. */
   readonly putAside:
     | { readonly damage: string; readonly files: number; readonly bytes: number; readonly at: LabTime }
     | undefined;

@@ -11,13 +11,13 @@ export interface VersionNode {
   /** The display label: `D1`, `D2`, … in creation order. */
   readonly label: string;
   readonly dot: Dot;
-  /** The writer's causal context. This version supersedes exactly those whose dots it covers. */
+  /** The writer's causal context. This version supersedes exactly the versions whose dots the context covers. */
   readonly context: Clock;
   /** The context plus this version's dot, for display. */
   readonly clock: Clock;
   /** A summary of the value; undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
-  /** Ids of the versions it directly supersedes: the maximal ones its context covers. */
+  /** Ids of the versions that this one directly supersedes: the newest ones that its context covers. */
   readonly parents: readonly string[];
   /** When the version was created or, if it predates the trace, first seen. */
   readonly mintedAt: LabTime;
@@ -86,10 +86,7 @@ export interface HintView {
   /** When the hint's oldest version was stored, which determines its age. */
   readonly storedAt: LabTime;
   readonly sentAttempts: number;
-  /**
-   * Set if the hint is kept beyond the hint window: the home replicas that can confirm its data, and the number
-   * required.
-   */
+  /** Set if the hint is kept past the hint window: the home replicas that can confirm its data, and how many must. */
   readonly kept?: { readonly primaries: readonly NodeId[]; readonly needed: number } | undefined;
 }
 

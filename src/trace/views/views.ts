@@ -63,7 +63,7 @@ export interface ClusterInfoView {
 export interface NodeView {
   readonly node: NodeId;
   readonly state: 'live' | 'dead' | 'crashed';
-  /** Why a crashed node crashed. */
+  /** The cause of the crash, if the node crashed. */
   readonly reason: string | undefined;
   readonly since: LabTime;
   readonly capacity: number;
@@ -86,8 +86,8 @@ export interface NodeView {
   /** Set while a full disk makes the node read-only. */
   readonly full: { readonly reason: string; readonly since: LabTime } | undefined;
   /**
-   * Set while the node rebuilds lost data; in `cp` it serves no reads meanwhile. With `disk-replaced`, its disk was
-   * corrupt and it serves what it has.
+   * Set while the node rebuilds lost data; in `cp` it serves no reads meanwhile. `disk-replaced` means that its corrupt
+   * disk was replaced with an empty one, and it keeps serving the data it has.
    */
   readonly rebuilding: { readonly because: DataLossCause | 'disk-replaced'; readonly since: LabTime } | undefined;
 }
@@ -133,7 +133,6 @@ export interface RequestView {
   readonly request: RequestId;
   readonly op: Operation;
   readonly key: string;
-  /** The client's name, if it has one. */
   readonly client: string | undefined;
   readonly value: ValueSummary | undefined;
   /** The context that the client supplied; undefined for a blind write or a read. */
@@ -175,7 +174,7 @@ export interface RequestView {
   readonly context: Clock;
   /** The version that a write created; the latest one if a second coordinator created another. */
   readonly minted: Dot | undefined;
-  /** Under last-write-wins, the version that discarded this write without having seen it. */
+  /** Under last-write-wins, the concurrent version that caused this write to be discarded. */
   readonly overruledBy: TimedDot | undefined;
   /** For a stale get, the newest previously acknowledged write that it missed. */
   readonly missed: AcknowledgedWrite | undefined;
@@ -190,11 +189,10 @@ export type ClientContextView = Pick<RequestView, 'request' | 'op' | 'context' |
 export interface RequestsView {
   /** The last 500 requests, oldest first. */
   readonly recent: ReadonlyMap<RequestId, RequestView>;
-  /** The last such response per client and key. Use `lastResponseOf` to look one up. */
+  /** The last response that carried a context, per client and key. Use `lastResponseOf` to look one up. */
   readonly known: ReadonlyMap<string, ClientContextView>;
 }
 
-/** Totals since the trace began. */
 export interface CountsView {
   readonly events: number;
   readonly messagesSent: number;
@@ -202,7 +200,7 @@ export interface CountsView {
   readonly messagesLost: number;
   /** Messages on this cluster's channels that came from outside the cluster. */
   readonly foreignIgnored: number;
-  /** Repairs that arrived and were stored. */
+  /** Read repairs that reached a replica and were stored. */
   readonly readRepairs: number;
   readonly readRepairsSent: number;
 }

@@ -1,4 +1,4 @@
-// A worker with one method for each way a call can end.
+// A test worker with one method for each way an RPC call can end.
 import { LabError } from '../../../base/lab-error';
 import { serveWorker } from '../worker-rpc';
 

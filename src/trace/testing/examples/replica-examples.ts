@@ -74,7 +74,7 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
   [
     'n3',
     { kind: 'HintDeleted', key, owner: node('n1'), held: 0 },
-    'n3 → n1: hint for cart:alice delivered, deleted here (0 held)',
+    'n3 → n1: hint for cart:alice delivered and deleted (0 held)',
   ],
   [
     'n3',

@@ -81,7 +81,7 @@ export const RING_EXAMPLES: readonly Example[] = [
   [
     'n3',
     { kind: 'KeyHandedOff', key, to: nodes('n1 n2 n4'), hintFor: undefined },
-    'n3 → n1, n2, n4: cart:alice handed off, deleted here',
+    'n3 handed off cart:alice to n1, n2, n4 and deleted its own copy',
   ],
   [
     'n1',
