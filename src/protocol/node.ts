@@ -73,6 +73,8 @@ export interface ProtocolNode {
    * is in progress.
    */
   busy(): boolean;
+  /** True if the node's only work is the comparison of Merkle roots that starts a scheduled anti-entropy round. */
+  isOnlyComparingRoots(): boolean;
 }
 
 /**
@@ -118,17 +120,20 @@ export function createProtocolNode(
       return core.outputs;
     },
     isOver: (request) => !core.coordinated.has(request) && !core.forwarded.has(request),
-    busy: () =>
-      core.coordinated.size > 0 ||
-      core.forwarded.size > 0 ||
-      core.storageWaiters.size > 0 ||
-      core.antiEntropy.round !== undefined ||
-      core.purges.inProgress.size > 0 ||
-      core.hints.inFlight > 0 ||
-      (isAmnesiac(core) && !isDiskFull(core)) ||
-      isRingBusy(core),
+    busy: () => core.antiEntropy.round !== undefined || hasOtherWork(core),
+    isOnlyComparingRoots: () =>
+      core.antiEntropy.round?.step === 1 && core.antiEntropy.urgentPairs.length === 0 && !hasOtherWork(core),
   };
 }
+
+const hasOtherWork = (core: Core): boolean =>
+  core.coordinated.size > 0 ||
+  core.forwarded.size > 0 ||
+  core.storageWaiters.size > 0 ||
+  core.purges.inProgress.size > 0 ||
+  core.hints.inFlight > 0 ||
+  (isAmnesiac(core) && !isDiskFull(core)) ||
+  isRingBusy(core);
 
 function onInput(core: Core, input: Input): void {
   switch (input.kind) {

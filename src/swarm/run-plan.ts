@@ -332,7 +332,8 @@ class PlanRun implements PlanOutcome {
     const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
     for (let quiet = 0; quiet < 2; ) {
       if (this.now >= limit) {
-        const why = [...(this.#run.working ? ['work is still in progress'] : []), ...this.#unsettledReasons()];
+        const why = [...this.#run.pendingWork(), ...this.#unsettledReasons()];
+        if (why.length === 0 && this.#run.working) return; // only overlapping anti-entropy rounds remain
         const span = `${(limit / 1000).toFixed(0)} ms`;
         this.findings.push(
           newFinding('liveness', this.now, `timed out at ${span} waiting until ${what}: ${why.join('; ')}`),

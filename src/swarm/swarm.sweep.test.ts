@@ -31,6 +31,10 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
   });
 
+  it('rule 30: a cluster settles although its anti-entropy rounds always overlap, seed 3203944', () => {
+    expect(runSeed(3203944, { operations: 60, quorums: true }).findings).toEqual([]);
+  });
+
   it('rule 28: with grace-only, a register replica that missed a delete may keep the value, seed 300321', () => {
     expect(runSeed(300321, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

@@ -73,6 +73,7 @@ function hostOf(
         merkleIndex: undefined,
         isOver: () => false,
         busy: () => false,
+        isOnlyComparingRoots: () => false,
       },
     }),
   };

@@ -429,7 +429,9 @@ export class NodeHost {
     this.#replies = [];
     const nextAt = clampToNow(this.#queue.nextAt, this.#now);
     const busy = this.#node?.busy() ?? false;
-    return { events, replies, loads: this.#loads.takeTallies(), sent, nextAt, busy, foreign, failure };
+    const isOnlyComparingRoots = busy && this.#node?.isOnlyComparingRoots();
+    const loads = this.#loads.takeTallies();
+    return { events, replies, loads, sent, nextAt, busy, isOnlyComparingRoots, foreign, failure };
   }
 }
 

@@ -97,6 +97,7 @@ export interface HostReport {
   readonly nextAt: LabTime | undefined;
   /** The node has a request, a storage access or a hint delivery under way. */
   readonly busy: boolean;
+  readonly isOnlyComparingRoots?: boolean | undefined;
   readonly foreign: ForeignTraffic | undefined;
   /** Set if the node went down during this grant. The rest of the report covers the time before. */
   readonly failure: HostFailure | undefined;

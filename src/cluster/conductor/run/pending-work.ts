@@ -5,15 +5,28 @@ import type { HintCount } from '../state/held-hints';
 import type { ClusterState } from './cluster-state';
 
 /** Whether a load, request, message, storage access, hint delivery or automatic restart is pending. */
-export const isWorking = ({ router, inFlight: flights, roster, restarts: revivals, loads }: ClusterState): boolean =>
-  !loads.isEmpty || router.openCount > 0 || flights.work > 0 || roster.busy || revivals.length > 0;
+export const isWorking = ({ router, inFlight: flights, roster, restarts, loads }: ClusterState): boolean =>
+  !loads.isEmpty || router.openCount > 0 || flights.work > 0 || roster.busy || restarts.length > 0;
 
 export const isIdle = (state: ClusterState): boolean =>
   !isWorking(state) && !state.hints.counts().some((hint) => isDeliverable(state, hint));
 
+// On slow links the scheduled anti-entropy rounds of different nodes can overlap forever, although they repair nothing.
+function isOnlyComparingRoots(state: ClusterState): boolean {
+  const { router, inFlight, roster, restarts, hints, loads } = state;
+  return (
+    loads.isEmpty &&
+    router.openCount + restarts.length === 0 &&
+    inFlight.hasOnlyMerkleWork &&
+    roster.records.every((record) => !record.busy || (record.isOnlyComparingRoots && !record.paused)) &&
+    !hints.counts().some((hint) => isDeliverable(state, hint))
+  );
+}
+
 /** Describes the pending work for timeout messages. Empty when the run is idle. */
 export function describePendingWork(state: ClusterState): readonly string[] {
-  const { router, inFlight: flights, roster, restarts: revivals, hints, ring, loads } = state;
+  if (isOnlyComparingRoots(state)) return [];
+  const { router, inFlight: flights, roster, restarts, hints, ring, loads } = state;
   return [
     ...loads.names.map((load) => `${load} is still running`),
     ...router.openRequests.map(
@@ -28,7 +41,7 @@ export function describePendingWork(state: ClusterState): readonly string[] {
     ...roster.records
       .filter(({ busy }) => busy)
       .map(({ node, paused }) => `${node} has pending work${paused ? ' and is paused' : ''}`),
-    ...revivals.map(({ record }) => `${record.node} is about to be started again`),
+    ...restarts.map(({ record }) => `${record.node} is about to be started again`),
     ...(flights.work > 0 ? [`${flights.work} messages are in flight`] : []),
   ];
 }

@@ -27,6 +27,13 @@ export class InFlightMessages {
     return this.#work;
   }
 
+  /** Whether all in-flight messages other than gossip compare Merkle hashes. */
+  get hasOnlyMerkleWork(): boolean {
+    return [...this.#messages.values()].every(
+      ({ type }) => !isWorkMessage(type) || type === 'CompareMerkle' || type === 'AnswerMerkle',
+    );
+  }
+
   add(message: InFlightMessage, receiverLives: boolean): void {
     this.#messages.set(message.id, message);
     this.#adjustCounts(message, 1);

@@ -30,6 +30,7 @@ export interface NodeRecord {
   /** Commands to send with the next grant. */
   pending: HostCommand[];
   busy: boolean;
+  isOnlyComparingRoots?: boolean | undefined;
   /** The last message number used for each destination. */
   readonly lastNumbers: Map<NodeId, number>;
 }
@@ -155,6 +156,7 @@ export class Roster {
   applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;
+    record.isOnlyComparingRoots = report.isOnlyComparingRoots;
     for (const { to, lastNumber } of report.sent) record.lastNumbers.set(to, lastNumber);
   }
 
