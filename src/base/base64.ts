@@ -1,4 +1,4 @@
-// Base64 for bytes inside commands, which must be plain JSON so that a command log can be stored, shared and replayed.
+// Encodes the bytes in commands as base64. Commands must be plain JSON so that logs can be stored, shared and replayed.
 
 const CHUNK_BYTES = 0x8000;
 

@@ -20,7 +20,7 @@ export class ByteWriter {
     return this.used;
   }
 
-  /** Empties the writer and reuses its buffer, unless the buffer is large. REQUIRES: no view of it is in use. */
+  /** Empties the writer and reuses its buffer unless it is large. REQUIRES: no view of the buffer is in use. */
   restart(): this {
     this.used = 0;
     if (this.bytes.length > MAX_KEPT_BYTES) this.bytes = new Uint8Array(64);
@@ -76,12 +76,12 @@ export class ByteWriter {
     return this;
   }
 
-  /** The length as a varint, then the bytes. */
+  /** Writes the length as a varint, then the bytes. */
   lengthPrefixed(value: Uint8Array): this {
     return this.varint(value.length).raw(value);
   }
 
-  /** Text in UTF-8, like `lengthPrefixed`. */
+  /** Writes the text's UTF-8 length as a varint, then its bytes. */
   text(text: string): this {
     return this.varint(utf8Length(text)).characters(text);
   }
@@ -95,7 +95,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** Bytes given as hex digits. REQUIRES: an even number of them. */
+  /** Writes the bytes that a hex string encodes. REQUIRES: an even number of digits. */
   hex(digits: string): this {
     this.reserve(digits.length / 2);
     for (let i = 0; i < digits.length; i += 2)

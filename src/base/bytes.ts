@@ -33,7 +33,7 @@ export const utf8Into = (text: string, bytes: Uint8Array): number => encoder.enc
 /** Throws a TypeError on bytes that are not UTF-8. */
 export const textOf = (bytes: Uint8Array): string => strictDecoder.decode(bytes);
 
-/** Bytewise order, a shorter prefix first: negative, zero or positive. */
+/** Compares bytewise and returns a negative number, zero or a positive number. A prefix sorts first. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i++) {

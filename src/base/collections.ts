@@ -6,8 +6,8 @@ export function append<Item>(list: Item[], more: Iterable<Item>): void {
 }
 
 /**
- * Counts the leading items that satisfy `isEarly`, by binary search. REQUIRES: all such items come first, and so do
- * those before index `from`.
+ * Counts the leading items that satisfy `isEarly`, by binary search. REQUIRES: matching items come first, and every
+ * item before index `from` matches.
  */
 export function countWhile<Item>(items: ArrayLike<Item>, isEarly: (item: Item) => boolean, from = 0): number {
   let low = from;
@@ -30,7 +30,7 @@ export function insertByTime<Item extends { readonly at: number }>(list: Item[],
   list.splice(index, 0, item);
 }
 
-/** Returns the map's value for a key, after creating it if there is none. */
+/** Returns the map's value for a key, creating and storing the value if it is missing. */
 export function getOrInsert<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: NoInfer<Key>, value: NoInfer<Value>): unknown },
   key: Key,
@@ -74,12 +74,12 @@ export const omitUndefined = <Given extends object>(
 ): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
   Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;
 
-/** Takes the oldest entries out of a set or map until it has no more than `limit`. */
+/** Evicts the oldest entries of a set or map until at most `limit` remain. */
 export function dropOldest<K>(
   collection: { readonly size: number; keys(): Iterable<K>; delete(key: K): boolean },
   limit: number,
 ): void {
-  if (collection.size <= limit) return; // an iterator would first skip every deleted entry
+  if (collection.size <= limit) return; // avoids an iterator, which must scan past deleted entries
   for (const oldest of collection.keys()) {
     if (collection.size <= limit) return;
     collection.delete(oldest);

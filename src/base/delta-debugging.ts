@@ -1,5 +1,5 @@
-// Shrinks a failing list by delta debugging (ddmin, Zeller and Hildebrandt 2002): removes ever smaller chunks while it
-// still fails.
+// Shrinks a failing list by delta debugging (ddmin, Zeller and Hildebrandt 2002): removes ever smaller chunks as long
+// as the rest still fails.
 
 /**
  * Returns a failing sublist after trying to remove every chunk, down to single items. `fails` may have side effects.

@@ -1,5 +1,5 @@
-// The text under which the reasons of release 00dde93 are hashed, so that its saved runs keep their trace hash. Users
-// never see it. Do not edit or extend this table: a reason that is not listed is hashed by its code.
+// The failure reasons as worded in release 00dde93. The trace hash uses these texts, so saved runs keep their hash.
+// Users never see them. Do not edit or extend this table: a reason that is not listed is hashed by its code.
 import { type Reason, type ReasonTexts, renderReason, type UnmetCondition } from './reasons';
 
 const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>

@@ -1,11 +1,11 @@
-// Branded names and numbers, so that a key can never be passed where a node is meant.
+// Branded types, so that the compiler rejects, for example, a key passed as a node ID.
 
 export type Brand<T, Name extends string> = T & { readonly __brand: Name };
 
 /** A node's name, for example `n1`. */
 export type NodeId = Brand<string, 'NodeId'>;
 
-/** One client request, numbered by the lab in the order of the command log: `r1`, `r2`, … */
+/** The ID of a client request, numbered in command log order: `r1`, `r2`, … */
 export type RequestId = Brand<string, 'RequestId'>;
 
 /** Identifies one message transmission: `n1>n3#12`. A duplicate created by the network is `n1>n3#12'`. */

@@ -5,7 +5,7 @@ import { describeReason, type Reason, reasonFor } from './reasons';
 
 export class LabError extends Error {
   readonly code: ErrorCode;
-  /** Set if the error can appear in a reproducible trace. */
+  /** The failure reason for the trace; set if the error can appear in a reproducible run. */
   declare readonly reasonData?: Reason;
 
   constructor(code: ErrorCode, message: string | Reason, options?: { cause?: unknown }) {
@@ -19,7 +19,7 @@ export class LabError extends Error {
 /** Returns the message of any thrown value. */
 export const thrownMessage = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
 
-/** Returns any thrown value as a reason for the trace. */
+/** Converts any thrown value to a failure reason for the trace. */
 export const thrownReason = (thrown: unknown): Reason =>
   (thrown instanceof LabError && thrown.reasonData) || reasonFor('error', thrownMessage(thrown));
 

@@ -20,7 +20,7 @@ it('returns quantiles within 1.6 % of the exact values, also after merging histo
   expect(quantileUs([], 0.5)).toBeUndefined();
 });
 
-it('has no gap between its buckets', () => {
+it('the latency histogram has no gaps between its buckets', () => {
   const buckets = new Set(Array.from({ length: 100_000 }, (_, us) => bucketOf(us)));
   expect([...buckets]).toEqual(Array.from(buckets, (_, i) => i));
 });

@@ -24,7 +24,7 @@ export const histogramOf = (counts: ReadonlyMap<number, number>): Histogram => [
 
 export const addHistograms = (histograms: readonly Histogram[]): Histogram => histograms.reduce(addTwoHistograms, []);
 
-/** Adds two histograms. Unchanged pairs are shared to save memory, because every state snapshot keeps its own sum. */
+/** Adds two histograms. The result reuses unchanged buckets to save memory, since each state snapshot keeps a sum. */
 function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   const pairs = new Map(one.map((pair) => [pair[0], pair]));
   for (const pair of other) {

@@ -4,15 +4,15 @@ import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { assert } from './assert';
 
 export interface RandomStream {
-  /** A whole number, `low` and `high` included. */
+  /** Returns an integer from `low` to `high`, inclusive. */
   integer(low: number, high: number): number;
   /** True with the given probability, 0 to 1, in steps of 2⁻³⁰. */
   chance(probability: number): boolean;
-  /** `count` distinct items in random order (all of them when there are fewer). Does not change `items`. */
+  /** Returns `count` distinct items (or all, if there are fewer) in random order. Does not change `items`. */
   sample<T>(items: readonly T[], count: number): T[];
 }
 
-/** The stream of one seed and one purpose, for example `randomStream(7, 'link n1>n2')`. Streams of different purposes are independent. */
+/** Returns the random stream for a seed and a purpose, such as `link n1>n2`. Each purpose has an independent stream. */
 export const randomStream = (seed: number, purpose: string): RandomStream =>
   new SeededStream(xoroshiro128plus(hashSeed(seed, purpose)));
 
@@ -56,7 +56,7 @@ class SeededStream implements RandomStream {
   }
 }
 
-// FNV-1a over the purpose, folded with the seed: only has to spread purposes apart; the generator does the rest.
+// Hashes the purpose and seed with FNV-1a. A weak hash is enough, because the generator mixes the bits further.
 function hashSeed(seed: number, purpose: string): number {
   let hash = 0x811c9dc5 ^ (seed | 0) ^ Math.floor(seed / 2 ** 32);
   for (let i = 0; i < purpose.length; i++) hash = Math.imul(hash ^ purpose.charCodeAt(i), 0x01000193);

@@ -9,7 +9,7 @@ export interface Reason {
   readonly notes?: readonly Reason[];
 }
 
-/** A condition of a per-request quorum, such as PW=quorum, that only `count` replicas satisfy. */
+/** An unmet per-request quorum condition, such as PW=quorum. Only `count` replicas count towards it. */
 export interface UnmetCondition {
   readonly option: string;
   readonly level: string | number;
@@ -32,7 +32,7 @@ const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
 const WITHOUT_MAJORITY = '; if too many nodes have failed permanently, remove or replace each and then remove it again';
 
 const TEXTS = {
-  // Requests. A code starts with `unavailable` or `conflict` exactly if its text does.
+  // Why a request failed. A code starts with `unavailable` or `conflict` if and only if its text does.
   unavailable: (needed: number, among: Names | null, reached: Names) =>
     `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-majority': (needed: number, among: Names, reached: Names) =>
@@ -233,7 +233,7 @@ export const reasonFor = <Code extends ReasonCode>(code: Code, ...args: ReasonAr
 export const withNotes = (reason: Reason, ...notes: readonly Reason[]): Reason =>
   notes.length === 0 ? reason : { ...reason, notes: [...(reason.notes ?? []), ...notes] };
 
-/** Renders a reason and its notes with the given texts. A reason that has none is rendered as its code. */
+/** Renders a reason and its notes using the given texts. A reason without a text is rendered as its code. */
 export function renderReason(texts: ReasonTexts, { code, args, notes = [] }: Reason): string {
   const text = (texts as Readonly<Record<string, (...args: readonly unknown[]) => string>>)[code];
   return [text?.(...args) ?? code, ...notes.map((note) => renderReason(texts, note))].join('; ');

@@ -5,7 +5,7 @@ import { textHasher } from './text-hasher';
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 describe.each(['built-in', 'portable'])('the %s text hasher', (kind) => {
-  it('hashes all text so far as UTF-8, and can continue', () => {
+  it('returns the hash of all UTF-8 text so far, and accepts more text afterwards', () => {
     if (kind === 'portable') vi.stubGlobal('process', undefined);
     const hasher = textHasher();
     vi.unstubAllGlobals();

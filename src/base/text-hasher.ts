@@ -1,5 +1,5 @@
 // Incremental SHA-256 of UTF-8 text. Node's built-in hash is used where it exists, because it is several times faster.
-// Browsers have no synchronous or incremental one.
+// Browsers have no synchronous or incremental hash API.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hexOf, utf8 } from './bytes';
 

@@ -166,7 +166,7 @@ describe('checkRun', () => {
     expect(reported(run.events)).toContain(`linearizability: ${because} the smaller of R and W is 2`);
   });
 
-  it('requires linearizability during a ring change unless half of N lose their disks', () => {
+  it('requires linearizability during a ring change unless at least half of N disks are lost', () => {
     const changed = opened({ consistency: 'cp', r: 3, w: 3 }).by('n1', {
       kind: 'RingAdopted',
       term: 0,

@@ -71,7 +71,7 @@ const exemptAfterDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses 
 
 /**
  * Linearizability survives fewer than min(R, W) disk losses, because a node rebuilds before serving reads. A lost disk
- * also loses the ring state, so if the ring changes, only a minority of N may be lost.
+ * also loses the ring state, so during a ring change fewer than half of N disks may be lost.
  */
 const exemptIfNotLinearizable: Exemption = ({
   settings: { consistency, n, r, w },

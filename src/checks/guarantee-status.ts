@@ -84,7 +84,7 @@ function stateOf(
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
   const wrong = [
     ...now.flatMap(({ violations }) => violations),
-    // Waiting does not resolve an undecided result, so report it now.
+    // An inconclusive check will not become conclusive later, so report it now.
     ...due.flatMap(({ violation, because }) => (because === undefined || violation.undecided ? [violation] : [])),
   ];
   const state = { name, meaning };
@@ -107,7 +107,7 @@ function stateOf(
 const guaranteedChecks = (checks: readonly string[], settings: Settings): readonly string[] =>
   checks.filter((check) => isGuaranteed(check, settings));
 
-/** Returns why a difference may still be repaired. Even in a healthy cluster the key may have changed only just now. */
+/** Returns why replicas that differ may still converge. Even in a healthy cluster, the key may have just changed. */
 const pendingReason = (
   { key = '', at }: Violation,
   { events, settings, unsettled: because }: Run,

@@ -1,7 +1,7 @@
 // The only access to real time in src/cluster. Other modules receive a WallClock.
 
 export interface WallClock {
-  /** Milliseconds from some fixed moment; never goes back. */
+  /** Monotonic time in milliseconds, from an arbitrary origin. */
   nowMs(): number;
   /** Milliseconds since 1970. */
   epochMs(): number;

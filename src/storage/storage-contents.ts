@@ -16,7 +16,7 @@ export interface ListedEntry<Value> {
 /** Consecutive entries: the newest of a log, or those nearest to the inspected key in a memtable or table. */
 export interface Listing<Value> {
   readonly entries: readonly ListedEntry<Value>[];
-  /** Undefined for a table that is listed only in part. */
+  /** The total number of entries; undefined for a table that is listed only in part. */
   readonly total: number | undefined;
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
@@ -46,7 +46,7 @@ export interface TableContents<Value> extends TableSummary {
   readonly listing: Listing<Value> | Unlisted;
   /** Undefined if the key is outside the table's range. */
   readonly search: TableSearch | Unlisted | undefined;
-  /** False until the table is committed, and for a table that only the recovery of a stopped disk would write. */
+  /** False for an uncommitted table, including one built in memory by recovery while inspecting a stopped node. */
   readonly isDurable: boolean;
 }
 

@@ -8,6 +8,6 @@ declare module 'vitest' {
   }
 }
 
-/** The seeds from 1 to `whole`, or to `sample`. */
+/** Returns the seeds 1 to `whole` in a full sweep, and 1 to `sample` otherwise. */
 export const sweep = ({ whole, sample }: { readonly whole: number; readonly sample: number }): readonly number[] =>
   Array.from({ length: inject('sweeps') === 'whole' ? whole : sample }, (_, i) => i + 1);

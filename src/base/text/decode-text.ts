@@ -41,8 +41,8 @@ export function decodeText(bytes: Uint8Array, { encoding, option = 'the encoding
 }
 
 /**
- * Detects UTF-16 by its zero bytes: data files start with an ASCII character, which has one in UTF-16. UTF-8 text has
- * none.
+ * Detects UTF-16 by its zero bytes. Data files start with an ASCII character, which includes a zero byte in UTF-16.
+ * UTF-8 text has no zero bytes.
  */
 function detectEncoding(bytes: Uint8Array): string | undefined {
   if (!bytes.includes(0)) return 'utf-8';

@@ -1,7 +1,7 @@
 // "Did you mean" suggestions for misspelt fields, script steps, settings and options.
 import { closestMatch } from 'leven';
 
-/** Shorter words give false matches: `set` is not a typo of `get`. */
+/** Shorter words get no suggestion, because matches would be false: `set` is not a typo of `get`. */
 const MIN_TYPO_LENGTH = 4;
 
 /** Returns the word in `known` that `given` probably means, or undefined if none is close. */
@@ -27,9 +27,7 @@ const correctTypo = (word: string, known: string[]): string | undefined =>
     ? undefined
     : closestMatch(word, known, { maxDistance: word.length < 8 ? 2 : Math.floor(word.length / 3) });
 
-/**
- * Expands `ctx` to `context`: finds the word that has the same first letter and contains `word` as a subsequence.
- */
+/** Expands `ctx` to `context`: finds the word that has the same first letter and contains `word` as a subsequence. */
 function expandAbbreviation(word: string, byFolded: ReadonlyMap<string, string>): string | undefined {
   if (word.length < 2) return undefined;
   const isAbbreviationOf = (long: string): boolean => {
@@ -38,7 +36,7 @@ function expandAbbreviation(word: string, byFolded: ReadonlyMap<string, string>)
     return long[0] === word[0] && at === word.length;
   };
   const found = [...byFolded].filter(([long]) => isAbbreviationOf(long));
-  // One missing letter beats an abbreviation: `kil` means `kill`, not `killDatacenter`.
+  // Prefer a one-letter typo to an abbreviation: `kil` means `kill`, not `killDatacenter`.
   const closest = found.length > 1 ? found.filter(([long]) => long.length === word.length + 1) : found;
   return closest.length === 1 ? closest[0]?.[1] : undefined;
 }

@@ -107,7 +107,7 @@ describe('number precision', () => {
     );
   });
 
-  it('is preserved for exactly the integers that match their BigInt value', () => {
+  it('is preserved for an integer if and only if the parsed value equals its BigInt value', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 69n), max: 2n ** 69n }), (value) => {
         const shortest = BigInt(Number(value)) === value || String(Number(value)) === String(value);

@@ -155,9 +155,7 @@ const positionText = (line: number, column: number): string => `line ${line + 1}
 
 const jsonError = (at: string, why: string): LabError => new LabError('bad-json', `${at}: ${why}`);
 
-/**
- * Describes the parser error `code` at `offset` in `text`, and how to fix it.
- */
+/** Describes the parser error `code` at `offset` in `text`, and how to fix it. */
 function describeJsonError(text: string, code: ParseErrorCode, offset: number): string {
   const next = text.charAt(offset);
   const kind = printParseErrorCode(code);

@@ -6,7 +6,7 @@ const DECLARATION =
 
 const withoutComments = (source: string): string => source.replace(/\/\/.*|\/\*[\s\S]*?\*\//g, '').trim();
 
-/** The parameters at the start of a function's text, each with its type and default value. */
+/** Returns the parameters at the start of a function's text, each with its type and default value. */
 export function parametersAt(text: string): readonly string[] {
   const code = withoutComments(text);
   const [, bare] = /^\s*(?:async\s+)?([\w$]+)\s*=>/.exec(code) ?? [];
@@ -23,8 +23,8 @@ export function parametersAt(text: string): readonly string[] {
 }
 
 /**
- * Returns the name of the file's only exported function. Returns undefined if that is only a helper of the default
- * choice, which is `merge` or else the last function.
+ * Returns the name of the file's only exported function. Returns undefined if that export is just a helper of the
+ * function chosen by default (`merge`, or else the last function).
  */
 export function soleExport(source: string): string | undefined {
   const code = withoutComments(source);
@@ -51,7 +51,7 @@ export function soleExport(source: string): string | undefined {
   return isPreferred && !exported.isHelper ? exported.name : undefined;
 }
 
-/** The parameters of the function that the sandbox calls. */
+/** Returns the parameters of the merge function that the sandbox will call. */
 export function mainParameters(source: string): readonly string[] {
   const code = withoutComments(source);
   if (code.startsWith('(')) return parametersAt(code);

@@ -13,11 +13,11 @@ it.each([
   ['(b, s) => s[0]', undefined],
   ['(base) => base', undefined],
   ['() => 1', undefined],
-])('%j looks like %s', (source, likely) => {
+])('infers that %j has the signature %s', (source, likely) => {
   expect(signatureWarning(source)?.match(/look like (\(.*?\))/)?.[1]).toBe(likely);
 });
 
-it('a chosen signature replaces the previous one and suppresses the warning', () => {
+it('choosing a signature replaces the previous one and suppresses the signature warning', () => {
   const source = withSignature('// @signature (a,b)\n(all) => all[0]', '(siblings)');
   expect([declaredSignature(source), signatureWarning(source)]).toEqual(['(siblings)', undefined]);
 });

@@ -1,5 +1,5 @@
-// How a merge function takes its arguments and returns its result. The choice is a comment in the source, so it travels
-// with runs and links.
+// A signature describes how a merge function takes arguments and returns its result. It is stored as a comment in the
+// function's source, so saved runs and shared links include it.
 import { mainParameters } from './main-function';
 
 /** The signatures that the page offers. `parseSignature` accepts more. */
@@ -49,7 +49,7 @@ const wordsOf = (name: string): string =>
 export const roleOf = (name: string): Role | undefined =>
   ROLE_WORDS.find(([, words]) => words.test(wordsOf(name)))?.[0];
 
-/** True if the name says which side it is, as `local` and `server` do and `a` does not. */
+/** True if a parameter name identifies a side of the merge, such as `local` or `server` (but not `a`). */
 export const isSideName = (name: string): boolean =>
   /\b(ours?|theirs?|local|remote|mine|client|server|device|cloud|master|upstream|incoming|existing)\b/.test(
     wordsOf(name),
@@ -62,7 +62,7 @@ export const rolesIn = (args: readonly Argument[]): readonly Role[] =>
       : rolesIn('items' in one ? one.items : 'fields' in one ? one.fields.map(([, part]) => part) : []),
   );
 
-/** Ends the signature of a module's function that takes times as Date objects. */
+/** The signature suffix for a module's function that receives times as Date objects. */
 export const WITH_DATES = ' with dates';
 
 const MAX_SIGNATURE_LENGTH = 500;
@@ -109,10 +109,10 @@ export function parseSignature(text: string): Signature | undefined {
 
 const DIRECTIVE = /^[ \t]*\/\/ *@signature *(\S.*?)[ \t]*$\r?\n?/m;
 
-/** Undefined unless the source declares a valid signature. */
+/** Returns the signature declared in the source; undefined if it is missing or invalid. */
 export function declaredSignature(source: string): string | undefined {
   const [, line = ''] = DIRECTIVE.exec(source) ?? [];
-  // A remark may follow the arguments.
+  // Ignore any free text after the arguments.
   const text = parseSignature(line) ? line : line.slice(0, line.lastIndexOf(')') + 1);
   const removeSpaces = (one: string) => one.replaceAll(' ', '');
   return parseSignature(text) && (SIGNATURES.find((known) => removeSpaces(known) === removeSpaces(text)) ?? text);
@@ -120,13 +120,13 @@ export function declaredSignature(source: string): string | undefined {
 
 export const withoutSignature = (source: string): string => source.replace(DIRECTIVE, '\n').trimEnd();
 
-/** Appends the comment, which keeps line numbers unchanged. */
+/** Declares the signature in a comment at the end of the source, so that line numbers do not change. */
 export const withSignature = (source: string, signature: string): string =>
   `${withoutSignature(source)}\n// @signature ${signature}\n`;
 
 const parameterName = (parameter: string): string => /^[\w$.]*/.exec(parameter)?.[0] ?? '';
 
-/** The signature that a function's parameters and source suggest. */
+/** Infers a signature from a function's parameters and source. */
 export function likelySignature(parameters: readonly string[], source: string): string {
   const names = parameters.map(parameterName);
   const [first = '', second = ''] = parameters;
@@ -160,7 +160,7 @@ export function likelySignature(parameters: readonly string[], source: string): 
   return text === '(local, remote)' && !names.some(isSideName) ? '(a, b)' : text;
 }
 
-/** Returns a warning if the source declares no signature and its parameters suggest one other than the default. */
+/** Returns a warning if the source declares no signature but its parameters suggest a non-default signature. */
 export function signatureWarning(source: string): string | undefined {
   if (declaredSignature(source) !== undefined) return undefined;
   const invalid = DIRECTIVE.exec(source)?.[1];

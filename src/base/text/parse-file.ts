@@ -18,7 +18,7 @@ export const createRejecter =
   };
 
 /**
- * Returns the valid value, or passes one issue to `reject`. A wrong format or version comes first, then an unknown
+ * Returns the valid value, or passes one issue to `reject`. It prefers a wrong format or version, then an unknown
  * field, because these often cause the other issues. `message` is a clause about `field`, such as "must be a list".
  * There is no `field` for the whole value, or for an unknown field, whose message names it.
  */
@@ -54,5 +54,5 @@ export function parseFile<Schema extends z.ZodType>(
   });
 }
 
-/** Returns `result` for a `ringside-result` file and so on, even if the rest of the text is damaged. */
+/** Returns a file's kind, such as `result` for `ringside-result`, even if the rest of the text is damaged. */
 export const formatOf = (text: string): string | undefined => /"format"\s*:\s*"ringside-([a-z]{1,20})"/.exec(text)?.[1];

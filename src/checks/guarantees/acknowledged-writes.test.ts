@@ -32,7 +32,7 @@ describe('checkAcknowledgedWritesPresent', () => {
     ).toEqual([]);
   });
 
-  it('rule 18: accepts an overwritten register write, and catches one newer than the stored version', () => {
+  it('rule 18: accepts an overwritten register write, but catches a missing write newer than the stored version', () => {
     const cp = { consistency: 'cp' } as const;
     const overruled = written('n2 n3', cp);
     for (const holder of nodes('n1 n2 n3')) overruled.by(holder, stored('k', 'n1:1 n2:1', [sibling('n2:1', 'b')]));
@@ -54,13 +54,13 @@ describe('checkAcknowledgedWritesPresent', () => {
     expect(violationsIn(wiped, checkAcknowledgedWritesPresent).map((violation) => violation.node)).toEqual(['n2']);
   });
 
-  it('catches the lost update of last-write-wins: the clock covers a sibling that nothing superseded', () => {
+  it('catches a lost update under last-write-wins, where the clock covers a dropped sibling', () => {
     const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent);
     expect(verdict.map((violation) => violation.node)).toEqual(['n1', 'n2', 'n3']);
     expect(verdict.map(({ sentence }) => sentence)[0]).toContain('put r1 of k (n1:1) was acknowledged');
   });
 
-  it('catches an ok without a stored version, and ignores unacknowledged writes', () => {
+  it('catches an acknowledged write that created no version, and ignores unacknowledged writes', () => {
     expect(violationMessages(opened().by('n1', answered(1, 'k')), checkAcknowledgedWritesPresent)[0]).toContain(
       'no version was ever created',
     );

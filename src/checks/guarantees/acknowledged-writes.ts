@@ -75,7 +75,7 @@ function violationsOf(
   const { request, op, key, at } = response;
   const versions = history.byRequest.get(request);
   if (versions === undefined) return [missingVersionViolation(response)];
-  // A re-forwarded write may have two versions. Either one is enough.
+  // A write that was forwarded twice may have created two versions. Storing either is enough.
   const missing = [...has].filter(([, hasDot]) => !versions.some(({ dot }) => hasDot(dot)));
   return missing.map(([node]) => ({ at, node, key, sentence: lossMessage(history, op, request, versions, node) }));
 }

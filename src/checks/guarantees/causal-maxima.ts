@@ -1,7 +1,7 @@
-// Checks that siblings are exactly the causally maximal versions among those their clock covers (rules 9–13): no
-// superseded version is present and no concurrent one is missing. The expected set is recomputed from the write
-// contexts for every stored replica and read response. In `cp` mode only the newest version may be present. Must hold
-// at all times, except that clock truncation can cause false siblings (rule 14).
+// Checks that a set of siblings omits every superseded version and includes every other version that its clock covers
+// (rules 9–13). The expected set is recomputed from the write contexts for every stored replica and read response. In
+// `cp` mode only the newest version may be present. Must hold at all times, except that clock truncation can cause
+// false siblings (rule 14).
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
@@ -91,7 +91,7 @@ function checkSiblings(
       });
     }
   }
-  // Versions deleted by a purged tombstone are rightly absent, although the actor's next counter covers them.
+  // A version deleted by a purged tombstone may be absent, even though a later counter of its actor covers it.
   const seenByPurged = ancestry.seenBy(reaped);
   for (const { actor, counter } of clock) {
     const gone = Math.max(seen.get(actor) ?? 0, seenByPurged.get(actor) ?? 0);
@@ -118,7 +118,7 @@ function checkRegister({ ancestry }: KeyHistory, { clock, siblings }: ObservedSi
       { dot: observed.dot, what: `is a register and shows ${siblings.map(({ dot }) => versionId(dot)).join(', ')}` },
     ];
   }
-  // Only each actor's last version can be the newest.
+  // In a register, only each actor's last version can be the newest.
   const newest = clock
     .flatMap(({ actor, counter }) => ancestry.versionsBetween(actor, 0, counter).slice(-1))
     .reduce((best, { dot }) => (isLater(dot, best) ? dot : best), observed.dot);

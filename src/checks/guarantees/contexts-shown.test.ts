@@ -1,4 +1,4 @@
-// A context covers only what its reader was shown.
+// A returned context must cover only versions that the client has seen.
 import { describe, expect, it } from 'vitest';
 import { answered, clock, put, sibling } from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn } from '../testing/run-check';
@@ -11,7 +11,7 @@ describe('checkContextsShown', () => {
     return put(trace, { request: 2, at: 'n1', key: 'k', text: 'b', dot: 'n1:2', clock: 'n1:2', siblings: both });
   };
 
-  it('passes the contexts of a read of both siblings, a resolving put, and a put that does not cover the other sibling', () => {
+  it('passes when a read, a resolving put and a concurrent put return contexts covering only seen versions', () => {
     const read = blind().by(
       'n1',
       answered(9, 'k', { op: 'get', context: clock('n1:2'), siblings: [sibling('n1:1', 'a'), sibling('n1:2', 'b')] }),

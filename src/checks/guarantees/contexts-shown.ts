@@ -24,8 +24,8 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
   return violations;
 }
 
-// Returns covered versions that were not returned, written by this request, already known to the client, or superseded
-// by a covered version.
+// Returns versions that the context covers although the client never saw them. Versions that were returned, written by
+// this request, already known to the client or superseded by a covered version count as seen.
 function coveredButUnseenVersions(
   { request, context, siblings }: ResponseEvent,
   ancestry: Ancestry,

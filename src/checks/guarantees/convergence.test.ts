@@ -35,7 +35,7 @@ describe('checkConvergence', () => {
     expect(violationMessages(written('n2 n3').by('n3', unreadable).by('n3', repaired), checkConvergence)).toEqual([]);
   });
 
-  it('does not report missing keys on a node that recovered more keys than it traced', () => {
+  it('does not report missing keys on a node whose start-up report was truncated', () => {
     const countViolations = (otherKeys: number): number => {
       const trace = put(opened({}, 2), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       for (const holder of ['n1', 'n2']) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));

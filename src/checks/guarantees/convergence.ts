@@ -19,7 +19,7 @@ export function checkConvergence(run: Run): readonly Violation[] {
   );
 }
 
-/** Returns the nodes that hit the limit of traced keys at start-up. They may hold keys that the trace does not show. */
+/** Returns the nodes whose start-up report was truncated. They may hold keys that the trace does not show. */
 function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<string> {
   const tracedKeys = new Map<string, number>();
   for (const event of olderThanTrace ? events : []) {

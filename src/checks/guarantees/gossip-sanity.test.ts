@@ -52,7 +52,7 @@ const markedDown = (): TraceBuilder =>
     .by('n1', declared('n2', 'n4'));
 
 describe('rules 22–24: gossipSanity', () => {
-  it('resets the state of a member that reappears when a ring without it is superseded (swarm seed 565)', () => {
+  it('resets a member’s state when the ring that omitted it is superseded (swarm seed 565)', () => {
     const adopted = (epoch: number, changes: readonly RingChange[]): EventBody => ({
       kind: 'RingAdopted',
       term: 0,
@@ -72,7 +72,7 @@ describe('rules 22–24: gossipSanity', () => {
     ).toHaveLength(1);
   });
 
-  it('passes a node that is suspected, confirmed, marked down everywhere, and up again after refuting', () => {
+  it('passes when a node is suspected, confirmed and marked down, then refutes this and is marked up', () => {
     const trace = markedDown()
       .by('n4', { kind: 'VerdictLearned', of, incarnation: 1, from: node('n1') })
       .by('n3', { kind: 'SuspicionRefuted', incarnation: 2, heardFrom: node('n1') })

@@ -10,7 +10,7 @@ import { nodeOf, type Violation } from '../trace-model/verdict';
 interface CheckState {
   readonly olderThanTrace: boolean;
   readonly views: MembershipViews;
-  /** AnswerSuspicion messages whose sender considered itself isolated. */
+  /** The AnswerSuspicion messages sent by nodes that considered themselves isolated. */
   readonly sentInDoubt: Set<MessageId>;
   /** By node: the sender of the message being handled, if that message is in `sentInDoubt`. */
   readonly handlingDoubt: Map<NodeId, NodeId>;

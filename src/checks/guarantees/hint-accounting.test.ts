@@ -15,7 +15,7 @@ describe('checkHintAccounting', () => {
     hints: [{ key: 'k', owner, storedAtMs: 0, siblings: [sibling('n3:1', 'v')] }],
   };
 
-  it('passes a hint that is stored, recovered, sent and deleted, and one lost with its disk', () => {
+  it('passes a hint that is stored, recovered, sent and deleted, and a hint lost with its disk', () => {
     const trace = opened()
       .by('n3', kept)
       .by('n3', recovered)

@@ -88,7 +88,7 @@ function onHintSent({ kept }: Ledger, event: EventOf<'HintSent'>, node: NodeId):
   return [];
 }
 
-// The event has no key, so every hint sent to this owner counts as acknowledged.
+// The acknowledgement event names no key, so treat every hint sent to this owner as acknowledged.
 function onHintAcknowledged(kept: Ledger['kept'], holder: NodeId, owner: NodeId): void {
   for (const [id, hint] of kept) {
     const isTheirs = hint.holder === holder && hint.owner === owner;

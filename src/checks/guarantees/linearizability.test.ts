@@ -80,7 +80,7 @@ describe('a register’s history is not linearizable', () => {
     expect(linearizabilityOfHistory(history)[0]?.violation?.at).toBe(6);
   });
 
-  it('siblings are never a register’s value', () => {
+  it('if a get returns siblings', () => {
     const [verdict] = linearizabilityOfHistory([
       operation('put a', 1),
       operation('put b', 2),
@@ -95,7 +95,7 @@ describe('linearizability of a trace', () => {
   const opened = (session: number, more: Partial<Settings> = {}) =>
     new TraceBuilder().by('lab', { kind: 'LabOpened', settings: { ...sampleSettings(5), ...more }, seed: 1, session });
 
-  /** Adds a 1 ms request through n1: a put that writes `text`, or a get that returns it. */
+  /** Adds a request through n1 that takes 1 ms: a put that writes `text`, or a get that returns `text`. */
   const addRequest = (trace: TraceBuilder, request: number, op: 'put' | 'get', key: string, text: string) => {
     const [asked, siblings] = op === 'put' ? [value(text), undefined] : [undefined, [sibling('n1:1', text)]];
     return trace
@@ -126,7 +126,7 @@ describe('linearizability of a trace', () => {
     ]);
   });
 
-  it('rule 28: with grace-only, exempts a key only from the time of its traced resurrection', () => {
+  it('rule 28: with grace-only, checks a key up to its traced resurrection and ignores the rest', () => {
     const withResurrection = (settings: Partial<Settings>, toldAt: number) => {
       const trace = addRequest(addRequest(opened(1, settings), 1, 'put', 'k', 'a'), 2, 'put', 'k', 'b');
       trace.at(toldAt).by('n2', { kind: 'KeyResurrected', key: 'k', dots: [], reapedAt: 0 });

@@ -13,7 +13,7 @@ import type { Violation } from '../trace-model/verdict';
 
 /** Limits the search to a few seconds. A linearizable history usually needs a few steps per operation. */
 const STEP_LIMIT = 2_000_000;
-/** A lower limit for settings that do not guarantee linearizability. */
+/** A smaller step limit, for settings that do not guarantee linearizability. */
 const INFORMATIONAL_STEP_LIMIT = 100_000;
 
 export interface KeyVerdict {

@@ -37,7 +37,7 @@ describe('checkPhantomValues', () => {
     expect(violationMessages(later, checkPhantomValues)).toHaveLength(1);
   });
 
-  it('does not accept a stored value as written unless the lab was reloaded', () => {
+  it('treats a value that is stored without a put as a phantom, unless the lab was reloaded', () => {
     const trace = opened()
       .by('n1', stored('k', 'n1:1', [sibling('n1:1', 'made up')]))
       .by('n1', read(sibling('n1:1', 'made up')));

@@ -19,7 +19,7 @@ const read = (): readonly (readonly [string, boolean])[] => {
 describe('the etcd histories of Porcupine', () => {
   const verdicts = read();
 
-  it('are available', (test) => {
+  it('are present in the corpus folder', (test) => {
     if (verdicts.length === 0) {
       const reason = `SKIPPED: Porcupine's verdicts on etcd are not reproduced, for there is no ${VERDICTS}`;
       process.stderr.write(`${reason}\n`);

@@ -100,8 +100,8 @@ function checkRegister(
   ];
 }
 
-// Register versions are totally ordered, so a context with a later version supersedes this one even if its clock was
-// truncated.
+// Register versions are totally ordered, so a context that contains any later version supersedes `dot`, even if the
+// context was truncated.
 const hasReplaced = (context: Clock, dot: Dot): boolean =>
   covers(context, dot) || context.some((pair) => isLater(pair, dot));
 

@@ -18,12 +18,12 @@ interface RequestTally {
   readonly via: LabEvent['node'];
   readonly received: ReceivedEvent;
   readonly primaries: Set<NodeId>;
-  /** Maps each contacted node to the home replica that it represents. */
+  /** Maps each contacted node to the home replica that it is, or stands in for as a fallback. */
   readonly ownerOf: Map<NodeId, NodeId>;
   readonly answeredFor: Set<NodeId>;
-  /** The nodes that responded, as opposed to the home replicas that they represent. */
+  /** The nodes that actually responded. A fallback is listed under its own name. */
   readonly responders: Set<NodeId>;
-  /** The request's versions, with the home replicas for which (`owners`) and on which (`homes`) it is durable. */
+  /** Per version: home replicas that store it (`homes`), and those that store it or have a hint waiting (`owners`). */
   readonly durable: Map<string, { readonly dot: Dot; readonly owners: Set<NodeId>; readonly homes: Set<NodeId> }>;
   answer: ResponseEvent | undefined;
 }
@@ -126,7 +126,7 @@ function onVersionCreated(
     const sentence = `${versionId(dot)} of ${key} was created for ${request}, which was reported as failed with nothing stored`;
     return [{ at, node: nodeOf(node), key, sentence }];
   }
-  // A replica may already hold a newer register write, which counts as having this one.
+  // A replica that already holds a newer register version counts as having stored this write.
   const owners = [...tally.primaries].filter((primary) => {
     const own = copies.replicaOn(primary, key);
     return own !== undefined && accounted.inReplica(key, own, dot);

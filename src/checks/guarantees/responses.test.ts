@@ -22,7 +22,7 @@ import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees';
 
 const A = sibling('n1:1', 'a');
 
-/** r1 puts `a` at n1, which is then stored at the nodes named. */
+/** Request r1 puts `a` through n1, and the named nodes store it. */
 const written = (holders = ''): TraceBuilder => {
   const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
   for (const holder of nodes(holders).filter((name) => name !== '')) trace.by(holder, stored('k', 'n1:1', [A]));
@@ -48,14 +48,14 @@ const asked = (request: number, op: 'put' | 'get' | 'delete'): EventBody => ({
 });
 
 describe('rules 16, 17, 20: quorumAccounting', () => {
-  it('passes an ok backed by two replicas, or by one replica and a hint for another', () => {
+  it('passes a write acknowledged by two replicas, or by one replica and a fallback', () => {
     expect(violationMessages(written('n2').by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([]);
     expect(
       violationMessages(written().by('n5', hintFor('n3')).by('n1', answered(1, 'k')), checkQuorumAccounting),
     ).toEqual([]);
   });
 
-  it('catches an ok backed by one replica, by the same home replica twice, or by a node outside the preference list', () => {
+  it('catches an ok response backed by one replica, by the same home replica twice, or by a node outside the preference list', () => {
     expect(violationsIn(written().at(6).by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([
       {
         at: 6000,
@@ -69,14 +69,14 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
     expect(violationMessages(written('n4').by('n1', answered(1, 'k')), checkQuorumAccounting)).toHaveLength(1);
   });
 
-  it('catches a replica that became durable only after the ok', () => {
+  it('catches an ok response sent before a required replica was durable', () => {
     const late = written()
       .by('n1', answered(1, 'k'))
       .by('n2', stored('k', 'n1:1', [A]));
     expect(violationMessages(late, checkQuorumAccounting)).toHaveLength(1);
   });
 
-  it('catches a version created before or after its write was reported as failed', () => {
+  it('catches a write that is reported as failed but creates a version, before or after the response', () => {
     expect(
       violationMessages(written().by('n1', answered(1, 'k', { outcome: 'failed' })), checkQuorumAccounting),
     ).toEqual(['put r1 of k returned failed, meaning nothing was stored, but n1:1 was created for it']);
@@ -172,8 +172,8 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
     expect(violationMessages(wiped, checkDurableBeforeResponse)).toHaveLength(1);
   });
 
-  it('under last-write-wins, accepts only a later write in place of the acknowledged one', () => {
-    // The hint holds n1:3, which does not descend from n1:1: it won by timestamp over n1:2, which had replaced n1:1.
+  it('under last-write-wins, accepts a stored write in place of the acknowledged one only if its timestamp is later', () => {
+    // The hint holds n1:3, a sibling of n1:2. Both replaced n1:1, and n1:3 won by timestamp.
     const times = (second: number, third: number): TraceBuilder => {
       const trace = opened({ conflicts: 'last-write-wins' });
       const at = { at: 'n1', key: 'k', text: 'a', clock: 'n1:3' };

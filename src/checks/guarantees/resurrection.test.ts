@@ -52,7 +52,7 @@ describe('rule 28: resurrection', () => {
     expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
   });
 
-  it('allows a resurrected value as a sibling of the purging node’s next version, but not of a descendant', () => {
+  it('allows a resurrected value beside the purging node’s next version, unless that version descends from it', () => {
     const withResurrection = (settings: object) => {
       const reaped = { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'grace-only' } as const;
       const trace = deleted('ok', settings).by('n2', reaped);
@@ -74,7 +74,7 @@ describe('rule 28: resurrection', () => {
     ]);
   });
 
-  it('rule 26: makes no exception for a hint that a fallback dropped', () => {
+  it('rule 26: catches a resurrection even if a fallback dropped a hint', () => {
     const hint = { key: 'k', owner: node('n1'), held: 1 };
     const deletedAtFallback = () => {
       const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });

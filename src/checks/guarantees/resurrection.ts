@@ -17,7 +17,7 @@ type Deletion = CreatedVersion;
 export function checkNoResurrection(run: Run): readonly Violation[] {
   const exempt = permittedResurrections(run);
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
-  // A register read stops at a majority, so a replica that missed a purged tombstone may never be compared with one.
+  // A register read stops at a majority, so a replica that missed a since-purged tombstone may never be repaired.
   const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy && !run.ringChanges;
   return [...acknowledgedDeletions(run)]
     .filter(([{ reaped }]) => !mayStayUnnoticed || reaped.length === 0)

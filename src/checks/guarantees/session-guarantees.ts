@@ -25,7 +25,7 @@ export function checkReadYourWrites(run: Run): readonly Violation[] {
   return checkSessions(run, (response) => {
     if (response.op === 'get') return [];
     const versions = run.histories.get(response.key)?.byRequest.get(response.request) ?? [];
-    // Skip a write that created two versions: seeing either is enough, and the client cannot know which it got.
+    // Skip a write that created two versions: a read may return either, and the client cannot tell them apart.
     return versions.length === 1 ? versions.map(({ dot }) => dot) : [];
   });
 }

@@ -11,7 +11,7 @@ const A = sibling('n1:1', 'a');
 const B = sibling('n2:1', 'b');
 const C = sibling('n1:2', 'c');
 
-/** r1 puts `a` at n1, r2 puts `b` at n2 without having seen it. */
+/** r1 puts `a` through n1, and r2 concurrently puts `b` through n2. */
 const twoBlind = (settings = {}) => {
   const trace = put(opened(settings), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
   return put(trace.at(1), { request: 2, at: 'n2', key: 'k', text: 'b', dot: 'n2:1', clock: 'n2:1' });
@@ -81,7 +81,7 @@ describe('rules 9–13: causalMaxima', () => {
     expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
-  it('catches a version that its own clock does not cover', () => {
+  it('catches a stored version that its replica’s clock does not cover', () => {
     expect(violationMessages(twoBlind().by('n3', stored('k', 'n1:1', both)), checkCausalMaxima)).toEqual([
       'n3’s copy of k shows n2:1, which its clock does not cover',
     ]);
@@ -124,7 +124,7 @@ const mintedAs = (named: string, covers: string) =>
     replaced: [],
   }) as const;
 
-/** n1 holds `a` and `b`; r3 puts `c` there. */
+/** n1 holds `a` and `b`; r3 then puts `c` through n1. */
 const withThirdPut = (more: {
   readonly given?: string;
   readonly minted?: Clock;
@@ -144,7 +144,7 @@ const withThirdPut = (more: {
     .by('n1', stored('k', 'n1:2 n2:1', more.left, 'coordinated'));
 
 describe('rules 9, 10: putReplacesCovered', () => {
-  it('passes a blind put, one that has seen one sibling, and one that has seen both', () => {
+  it('passes puts whose contexts cover no sibling, one sibling or both', () => {
     expect(violationMessages(withThirdPut({ left: [...both, C] }), checkPutReplacesCovered)).toEqual([]);
     const one = withThirdPut({ given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
     expect(violationMessages(one, checkPutReplacesCovered)).toEqual([]);
@@ -175,7 +175,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
     ).toEqual(['n1:2 of k, created for r3, was based on [n1:1], but its client sent []']);
   });
 
-  it('learns an untraced version from a hint recovered after a crash (swarm seed 351 of 2,000 operations)', () => {
+  it('accounts for an untraced version that appears in a hint recovered after a crash (swarm seed 351 of 2,000 operations)', () => {
     const owner = node('n1');
     const kept = { kind: 'HintStored', key: 'k', owner, held: 1 } as const;
     const both = [sibling('n3+1:1', 'b'), sibling('n3+1:2', 'c')];

@@ -28,7 +28,7 @@ export function* shrinkCounterexample(
 /** Relaxes ever smaller chunks of operations while the window stays non-linearizable. */
 function* shrink(originals: HistoryWindow): Generator<readonly Operation[]> {
   const all = [...originals.keys()];
-  // Reads are removed first, because writes explain more.
+  // Try removing reads first, because writes make a counterexample easier to understand.
   let needed = new Set(all.toSorted((a, b) => Number(isWrite(a)) - Number(isWrite(b))));
   for (let size = Math.ceil(all.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const candidates = [...needed];

@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { type EventOf, LAB, type LabEvent, type ValueSummary } from '../../trace/events/event';
 import { collectRequests, responseValues, type TracedRequest } from '../../trace/events/traced-requests';
 
-/** A value's digest; undefined where nothing is stored. */
+/** A value's digest; undefined for an empty register. */
 export type RegisterValue = string | undefined;
 
 export type Input =
@@ -25,7 +25,7 @@ export interface Operation {
   /** Undefined if the outcome is unknown: the operation may take effect at any later time, or never. */
   readonly returnedAt: number | undefined;
   readonly input: Input;
-  /** Undefined exactly when `returnedAt` is. */
+  /** Undefined if the outcome is unknown, like `returnedAt`. */
   readonly output: Output | undefined;
   /** The node that the client contacted; undefined if no node received the request. */
   readonly node?: NodeId | undefined;

@@ -64,7 +64,9 @@ describe('linearization search', () => {
     { maxLength: 120 },
   );
 
-  it('accepts every history of a real register, including overlapping and open operations', { tags: 'long' }, () => {
+  it('accepts histories generated from a real register, even with overlapping operations and unknown outcomes', {
+    tags: 'long',
+  }, () => {
     fc.assert(
       fc.property(executed, (steps) => {
         let held = '-';
@@ -78,7 +80,7 @@ describe('linearization search', () => {
           return operation(`cas ${expected} ${value} ${swaps ? 'ok' : 'no'}`, called, returned);
         });
         expect(outcomeOf(history) ?? 'linearizable').toBe('linearizable');
-        // A window must never refute a linearizable history.
+        // No window cut from a linearizable history may be reported as non-linearizable.
         history.sort((a, b) => a.calledAt - b.calledAt);
         for (const last of history.filter(({ returnedAt }) => returnedAt !== undefined))
           for (const size of [0, 1, 3])
@@ -95,7 +97,7 @@ describe('linearization search', () => {
     expect(outcomeOf([...open, ...reads, operation('get v7', 300, 301)], 5000)).toBe('not-linearizable');
   });
 
-  it('refutes a late stale read without backtracking through the whole history', () => {
+  it('finds a stale read late in a long history without backtracking through all of it', () => {
     const puts = Array.from({ length: 1600 }, (_, i) => operation(`put v${i % 8}`, (i >> 3) * 2, (i >> 3) * 2 + 1));
     const stale = operation('get v1', 502, 503);
     const history = [...puts, operation('put new', 500, 501), stale];

@@ -25,9 +25,7 @@ interface Frame {
   readonly next: Iterator<Choice>;
 }
 
-/**
- * Examines operations about `stepLimit` times at most. REQUIRES: one key's operations, starting from an empty register.
- */
+/** Gives up after examining about `stepLimit` operations. REQUIRES: one key's operations and an empty register. */
 export const searchLinearization = (operations: readonly Operation[], stepLimit: number): SearchResult =>
   new LinearizationSearch(operations).run(stepLimit);
 
@@ -132,7 +130,7 @@ export class LinearizationSearch {
       const closed = operationAt(entry);
       const { input, output } = this.#operationAt(closed);
       if (input.kind === 'put') {
-        // A put cannot observe the preceding open write.
+        // An open write is placed only if the next operation observes it, and a put observes nothing.
         if (!unseen) choices.push({ closed });
       } else if (output?.kind === 'found') {
         if (output.values.length <= 1) wanted.add(output.values[0]);
@@ -166,7 +164,7 @@ export class LinearizationSearch {
   }
 }
 
-/** A get that returned the register's value, or a compare-and-set that rightly failed. */
+/** True for a get that returned the register's value, or a compare-and-set that correctly failed. */
 function isValidRead({ input, output }: Operation, value: RegisterValue): boolean {
   if (output?.kind === 'found') return output.values.length <= 1 && output.values[0] === value;
   return output?.kind === 'compared' && !output.swapped && input.kind === 'compare-and-set' && input.expected !== value;
@@ -247,8 +245,9 @@ class OpenWrites {
   }
 
   /**
-   * Returns the effects, called no later than `until`, that change `from` to a wanted value or to one that an unplaced
-   * compare-and-set expects. With `anything`, any change qualifies, as a failed compare-and-set requires.
+   * Returns the open writes, grouped by effect, that were called by `until` and can be placed next. Each changes `from`
+   * to a `wanted` value or to a value that an unplaced compare-and-set expects. If `anything` is set, any change
+   * qualifies, which can explain a failed compare-and-set.
    */
   candidates(from: RegisterValue, wanted: ReadonlySet<RegisterValue>, anything: boolean, until: number): Effect[] {
     const hasUnusedWrite = ({ calledAt, used }: Effect): boolean =>

@@ -36,7 +36,7 @@ export class Timeline {
     this.#link(last, this.#head);
   }
 
-  /** The number of operations in the list. While it is positive, iterating from `first` reaches a return. */
+  /** The number of operations in the list. If it is positive, the list contains at least one return entry. */
   get size(): number {
     return this.#size;
   }

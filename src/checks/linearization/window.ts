@@ -1,5 +1,5 @@
-// Cuts a short window out of a long register history. Every change only weakens the history, so a window that is not
-// linearizable proves that the whole history is not.
+// Cuts a short window out of a long register history. Cutting only removes constraints, so if the window is not
+// linearizable, neither is the whole history.
 import type { Operation, RegisterValue } from './history';
 
 /** Maps each operation of a window to its original. */

@@ -1,5 +1,5 @@
-// Decides long histories. To reject one, the plain search must backtrack through every order of all earlier operations.
-// Most violations are local, so whenever the search stalls this tries to refute a window that ends at the stall.
+// Checks long histories. To reject a history, the plain search must try every order of all earlier operations. Most
+// violations are local, so whenever the search stalls, this looks for one in a short window that ends at the stall.
 import type { Operation } from './history';
 import { LinearizationSearch, type SearchResult, searchLinearization } from './search';
 import { windowBefore } from './window';
@@ -7,7 +7,10 @@ import { windowBefore } from './window';
 const STEPS_PER_ROUND = 5000;
 const FIRST_WINDOW = 4;
 
-/** Windows use at most another `stepLimit` steps. REQUIRES: one key's operations in call order, starting from an empty register. */
+/**
+ * The search and its windows each get `stepLimit` steps. REQUIRES: one key's operations, in call order, starting from
+ * an empty register.
+ */
 export function searchWithWindows(operations: readonly Operation[], stepLimit: number): SearchResult {
   const search = new LinearizationSearch(operations);
   let steps = STEPS_PER_ROUND;

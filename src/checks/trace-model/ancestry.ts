@@ -11,7 +11,7 @@ export interface CreatedVersion {
   readonly request: RequestId;
 }
 
-/** The highest counter seen of each actor. */
+/** The highest counter seen for each actor. */
 export type SeenCounters = ReadonlyMap<string, number>;
 
 interface ActorVersions {
@@ -25,7 +25,7 @@ interface ActorVersions {
 export class Ancestry {
   readonly #byActor = new Map<string, ActorVersions>();
 
-  /** Ignores a version whose counter does not exceed the actor's last one. That is a separate violation (rule 15). */
+  /** Ignores a version whose counter does not exceed its actor's last. Another check reports that (rule 15). */
   add(version: CreatedVersion): void {
     const { actor, counter } = version.dot;
     const line = getOrInsert(this.#byActor, actor, () => ({ counters: [], versions: [], joined: [] }));
@@ -40,7 +40,7 @@ export class Ancestry {
     return line !== undefined && line.counters[countUpTo(line.counters, counter) - 1] === counter;
   }
 
-  /** The versions of an actor with counters above `after`, up to `upTo`. */
+  /** Returns an actor's versions with counters in (`after`, `upTo`]. */
   versionsBetween(actor: string, after: number, upTo: number): readonly CreatedVersion[] {
     const line = this.#byActor.get(actor);
     if (line === undefined || after >= upTo) return [];

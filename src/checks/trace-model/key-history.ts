@@ -112,8 +112,8 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
   event.siblings.some((one) => versionId(one.dot) === versionId(dot));
 
 /**
- * Returns a predicate for versions that are among the siblings, were purged, or are superseded by either. The replica's
- * clock is not used: a store that drops a sibling but keeps the clock has lost that write.
+ * Returns a predicate for versions that are among the siblings, were purged, or are superseded by either. It ignores
+ * the replica's clock, which would still cover a sibling that was wrongly dropped.
  */
 function coverageBySiblings(
   { ancestry, reaped }: KeyHistory,

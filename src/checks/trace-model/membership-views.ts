@@ -106,8 +106,8 @@ export class MembershipViews {
     }
   }
 
-  // Drops the state of non-members. An uncommitted ring can be replaced by one with other members, and a member that
-  // reappears starts afresh.
+  // Forgets nodes that are no longer members. If an uncommitted ring is replaced and such a node becomes a member
+  // again, its state starts afresh.
   #dropNonMembers(view: PeerView, { changes, change }: EventOf<'RingAdopted'>): void {
     const known = change === undefined ? changes : [...changes, change];
     const members = new Set([

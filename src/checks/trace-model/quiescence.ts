@@ -30,7 +30,7 @@ export function unsettledReason(
 }
 
 /**
- * Reports a key that has not been requested since the ring changed, so that the trace does not show its current owners.
+ * Reports a key whose current owners the trace does not show, because no request has used it since the ring changed.
  */
 function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
   const ringChange = events.findLastIndex(({ kind }) => kind === 'RingAdopted');

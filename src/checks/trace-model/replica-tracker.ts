@@ -87,7 +87,7 @@ export class ReplicaTracker {
     }
   }
 
-  /** Drops keys that the node did not report at start-up, unless its report hit the limit of traced keys. */
+  /** Drops keys that the node did not report at start-up, unless the report was truncated. */
   #dropUnrecovered(node: NodeId, startedAt: LabTime): void {
     const { own } = this.#diskOf(node);
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);

@@ -66,7 +66,7 @@ describe('rule 28: resurrection under grace-only', () => {
     expect(dotsBack(trace.by('n1', since))).toEqual([]);
   });
 
-  it('excludes a register that regresses from a newer version or from the tombstone', () => {
+  it('is not reported when a register goes back to the value from a newer version or from the tombstone', () => {
     const settings = { ...GRACE_ONLY, consistency: 'cp' };
     for (const newer of [stored('k', 'n1:3', [sibling('n1:3', 'c')]), TOMBSTONE]) {
       expect(dotsBack(deleted(settings).by('n1', reaped()).by('n1', newer).by('n1', AGAIN))).toEqual([]);

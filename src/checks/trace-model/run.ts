@@ -14,8 +14,8 @@ export interface Run {
   /** Each key's versions and final replicas. */
   readonly histories: ReadonlyMap<string, KeyHistory>;
   /**
-   * The number of nodes that lost durable data through a wipe, a disk import, a truncated log, an unreadable record or an
-   * expired removal.
+   * The number of nodes that lost durable data through a wipe, a disk import, a truncated log, an unreadable record or
+   * a removal that left its replicas behind.
    */
   readonly diskLosses: number;
   /** True if a ring change was made or attempted. */

@@ -3,7 +3,6 @@ import type { LabTime, NodeId } from '../../base/ids';
 import type { Run } from './run';
 
 export interface Violation {
-  /** When the violation occurred. */
   readonly at: LabTime;
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
@@ -22,7 +21,6 @@ export interface Verdict {
   readonly kind: 'must' | 'report';
   /** Why the result is only informational. */
   readonly because: string | undefined;
-  /** True if the check found no violation. */
   readonly ok: boolean;
   /** The first `MAX_VIOLATIONS` violations. */
   readonly violations: readonly Violation[];

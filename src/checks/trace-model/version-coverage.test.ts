@@ -5,7 +5,7 @@ import { opened } from '../testing/run-check';
 import { runOf } from './run';
 import { VersionCoverage } from './version-coverage';
 
-it('an older version stops covering a newer one once the trace reveals its timestamp', () => {
+it('under last-write-wins, a replica stops covering a version once the trace shows that version is newer', () => {
   const [held, later, lost] = [dot('n1:1'), dot('n2:1'), dot('n3:1')];
   const accounted = new VersionCoverage(runOf(opened({ conflicts: 'last-write-wins' }).events));
   const copy = { clock: [], siblings: [sibling('n1:1', 'v')] };

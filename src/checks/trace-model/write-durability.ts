@@ -9,7 +9,7 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
   const keysWithExpiredHints = new Set(run.events.flatMap((event) => (event.kind === 'HintExpired' ? event.key : [])));
   for (const event of run.events) {
     if (event.kind !== 'RequestReceived' || event.op === 'get' || event.quorum === undefined) continue;
-    // Hint expiry and range transfers preserve only the cluster's W.
+    // After a hint expires or the ring changes, only the cluster's W replicas are guaranteed.
     const limit = run.ringChanges || keysWithExpiredHints.has(event.key) ? run.settings.w : run.settings.n;
     copies.set(event.request, Math.min(quorumSize(run, event), limit));
   }
@@ -17,8 +17,8 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
 }
 
 /**
- * Returns the run without the acknowledgements of writes whose W the disk losses have reached, and with no disk losses
- * left to excuse the other writes. Returns undefined if all writes use the cluster's W or no disk was lost.
+ * Returns a copy of the run without acknowledgements for writes that lost at least their own W disks. The copy counts
+ * no disk losses, so all other writes must survive. Returns undefined if no write sets W or no disk was lost.
  */
 export function withoutExcusedWrites(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;

@@ -13,13 +13,10 @@ import type { ReplaySession } from './replay/replay-sessions';
 import type { Speed } from './scheduling/pacer';
 
 export interface OpenOptions {
-  /** Names the databases, channels and locks of workers. */
+  /** The lab's name, used to name the workers' databases, channels and locks. */
   readonly name: string;
   readonly cluster: Cluster;
-  /**
-   * If set, resumes the stored cluster and uses `cluster` only if there is none. Otherwise `cluster` replaces the
-   * stored one.
-   */
+  /** If set, a stored cluster is resumed and `cluster` is only the fallback. Otherwise `cluster` replaces it. */
   readonly resume?: ResumeOptions;
   /** Opens no journal, so an in-process cluster leaves browser storage untouched. */
   readonly transient?: boolean;
@@ -47,16 +44,15 @@ export interface ResumeOptions {
   readonly earlier: LegacyCluster | undefined;
   /** The error message if a legacy cluster was stored but could not be read. */
   readonly unreadable: string | undefined;
-  /** The latest lab time shown to the user, and the creation time of the cluster it belongs to. */
+  /** The latest lab time shown to the user, and the creation time of the cluster that was shown. */
   readonly seen: { readonly created: number; readonly at: LabTime } | undefined;
 }
 
-/** Describes the cluster that was opened. */
 export interface OpenedSession {
   readonly cluster: Cluster;
   /** Creation time in epoch milliseconds; distinguishes clusters with the same name. */
   readonly created: number;
-  /** 1 for a new cluster, one more for each later session on the same disks. */
+  /** The session number: 1 for a new cluster, incremented each time the same disks are reopened. */
   readonly session: number;
   /** The error message if the saved state was unreadable. The cluster then continues with default settings. */
   readonly unreadable: string | undefined;
@@ -73,7 +69,7 @@ export interface ConductorPorts {
   /** Wall-clock time after which an unresponsive host counts as stalled. Default 10 s. */
   readonly stallAfterMs?: number;
 }
-/** Promises returned by listeners are awaited, so the run never gets ahead of its listeners. */
+/** The conductor awaits promises that listeners return, so the run never gets ahead of its listeners. */
 export interface ConductorListeners {
   /** Receives events in trace order. */
   readonly events: (events: readonly LabEvent[]) => MaybePromise<void>;
@@ -96,10 +92,7 @@ export interface ConductorState {
   readonly unsaved: string | undefined;
 }
 
-/**
- * Conditions that other concurrent programs are waiting for. A run towards another goal also stops at these and returns
- * `false`.
- */
+/** Conditions that concurrent programs are waiting for. If one is met first, the call stops and returns `false`. */
 export interface WakeConditions {
   /** Stop when any of these requests has a response. */
   readonly answered: readonly RequestId[];

@@ -120,7 +120,7 @@ describe('an on-demand clock', () => {
     expect(ends[2]).toEqual(ends[0]);
   });
 
-  it('opens with a log and replays it', async () => {
+  it('replays the command log that the lab was opened with', async () => {
     const log = [{ at: labTime(SECOND), command: put(1, 'cart', 'milk') }];
     const { conductor } = await openConductor(inProcess(), { log });
     await conductor.runUntil(labTime(3 * SECOND));
@@ -130,7 +130,7 @@ describe('an on-demand clock', () => {
 });
 
 describe('a playing clock', () => {
-  it('lab time follows the wall clock at the given speed, in about eight reports a second while idle', async () => {
+  it('lab time follows the wall clock at the given speed, and is reported about eight times a second while idle', async () => {
     const { conductor, clock, states } = await openConductor();
     await conductor.play(0.5);
     await clock.pass(1000);
@@ -162,7 +162,7 @@ describe('a playing clock', () => {
     expect(conductor.state().pace).toBe(1);
   });
 
-  it('a frozen tab causes no suspicions and no catch-up burst', async () => {
+  it('a frozen tab neither makes nodes suspect each other nor causes a catch-up burst', async () => {
     const { conductor, clock, events } = await openConductor();
     await conductor.play(1);
     await clock.pass(3000);
@@ -215,7 +215,7 @@ describe('rejected calls', () => {
     expect(conductor.commandLog()).toEqual([]);
   });
 
-  it('a speed must be more than 0', async () => {
+  it('a speed of 0 or less is rejected', async () => {
     const { conductor } = await openConductor();
     await expect(conductor.play(0)).rejects.toMatchObject({ code: 'bad-speed' });
     await expect(conductor.setSpeed(Number.NaN)).rejects.toMatchObject({ code: 'bad-speed' });
@@ -254,7 +254,7 @@ function hinderedExecutor(hinder: (report: MaybePromise<HostReport>) => MaybePro
 }
 
 describe('failures', () => {
-  it('an unresponsive host stalls the lab and is named; the lab continues when it responds', async () => {
+  it('an unresponsive host stalls the lab with a message naming it, and the lab continues when it responds', async () => {
     let answer = (): void => {};
     let stuck = true;
     const executor = hinderedExecutor((report) =>

@@ -101,7 +101,7 @@ export class Conductor {
     const isDone = (request: RequestId): boolean =>
       stage === 'closed' ? !run.isOpen(request) : run.isAnswered(request);
     const drivesClock = (): boolean => driver.transport === 'on-demand';
-    // A program that is waiting for a time may resume the node when it wakes.
+    // A request at a paused node is not stuck while another program is sleeping, since it may resume the node.
     const isStuck = (request: RequestId): boolean =>
       drivesClock() && wakeConditions?.at === undefined && run.pausedFor(request) !== undefined;
     const limit = addTime(run.now, STUCK_AFTER_US);
@@ -141,7 +141,7 @@ export class Conductor {
     );
   }
 
-  /** Lab time follows the wall clock at the given speed, or at the last one. */
+  /** Makes lab time follow the wall clock at the given speed, by default the previous speed. */
   play(speed: Speed = this.#driver.speed): Promise<void> {
     return this.#driver.call(
       () => checkSpeed(speed),
@@ -197,7 +197,7 @@ export class Conductor {
     return this.#driver.state();
   }
 
-  /** SHA-256 in hex over the trace so far: one JSON line per event, foreign messages left out. */
+  /** Returns the hex SHA-256 of the trace so far, as one JSON line per event, excluding foreign messages. */
   hash(): string {
     return this.#driver.run.hash();
   }
@@ -219,7 +219,7 @@ export class Conductor {
     await this.#opened?.close();
   }
 
-  /** Returns true if the goal is met or reaches its limit, false if a wake condition holds first. */
+  /** Returns true when the goal is met or times out, and false if a wake condition is met first. */
   async #runTowards(
     goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>,
     wakeConditions: WakeConditions | undefined,

@@ -15,11 +15,11 @@ import { PendingCalls } from './scheduling/pending-calls';
 
 /** How long to run windows before yielding to the event loop. */
 const SLICE_MS = 10;
-/** How often a paced clock moves while a request or repair is in progress: about once a frame. */
+/** The tick interval during playback while a request or repair is in progress: about one frame. */
 const MIN_TICK_MS = 16;
 /** The tick interval at other times. The page interpolates between ticks. */
 const MAX_TICK_MS = 125;
-/** Maximum lab time per slice. Slices end at multiples of it. */
+/** Maximum lab time per slice (the windows run between two yields). Slices end at multiples of this value. */
 const MAX_SLICE_US = 1_000_000;
 /** How long a closing lab waits for its journal. */
 const JOURNAL_CLOSE_TIMEOUT_MS = 3000;
@@ -46,7 +46,7 @@ export class Driver {
   #pace = 0;
   #pacer: Pacer;
   readonly #speedup = new RepetitionSpeedup();
-  /** Number of closed requests when the speed-up was last updated. */
+  /** The number of closed requests when the playback speed-up was last updated. */
   #seenRequests = 0;
   /** The state last sent to listeners. */
   #reportedState: ConductorState | undefined;
@@ -188,7 +188,7 @@ export class Driver {
     return Math.min(MAX_TICK_MS, Math.max(MIN_TICK_MS, (nextAt - now) / 1000 / pace));
   }
 
-  // Runs windows up to `limit`, or until the main loop has other work. Returns true if the last attempt ran something.
+  // Runs windows up to `limit`, or until the main loop has other work. Returns false if nothing was left to run.
   async #runTo(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();

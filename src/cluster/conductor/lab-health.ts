@@ -16,7 +16,7 @@ export class LabHealth {
   phase: ConductorState['phase'] = 'open';
   /** The error message with advice, when the phase is not `open`. */
   problem: string | undefined;
-  /** The error that calls are rejected with once the lab has ended. */
+  /** The error with which calls are rejected after the lab has failed or closed. */
   endError: LabError | undefined;
 
   constructor(ports: HealthPorts) {

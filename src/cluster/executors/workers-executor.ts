@@ -134,7 +134,7 @@ export class WorkersExecutor implements Executor {
     return this.#diskAt(nodeResource(this.#options.lab, node));
   }
 
-  // The lab's other databases start with a dot, which node names cannot.
+  // Skip the lab's other databases. Their names start with a dot, which a node name cannot.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
     const prefix = nodeResource(this.#options.lab, '');
     const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');

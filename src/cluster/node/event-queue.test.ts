@@ -27,7 +27,7 @@ describe('a host’s queue', () => {
     );
   });
 
-  it('returns nothing at or after the limit', () => {
+  it('returns no event scheduled at or after the time limit', () => {
     const queue = new EventQueue();
     queue.push(event(10, 1, 0));
     expect(queue.popBefore(10)).toBeUndefined();
@@ -36,7 +36,7 @@ describe('a host’s queue', () => {
     expect(queue.nextAt).toBeUndefined();
   });
 
-  it('drops obsolete events from a lane to make room for live ones', () => {
+  it('drops obsolete events from a FIFO lane to make room for new ones', () => {
     const queue = new EventQueue(1000, ({ order }) => order % 100 > 0);
     for (let order = 0; order < 5000; order++) queue.push(event(order, 1, order), 'time-outs');
     expect(() => queue.checkLoad()).not.toThrow();

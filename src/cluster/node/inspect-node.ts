@@ -168,7 +168,7 @@ function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
   };
 }
 
-// A record that cannot be decoded is listed by its size; the node reports it when it reads it (rule 37).
+// An undecodable record is listed only by size. The node reports the corruption on its next read (rule 37).
 function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
   if (prefix !== 'd/' && prefix !== 'h/') return [];
   return unlessLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];

@@ -4,7 +4,7 @@ import { createKeyChooser, exponentialGap } from './load-clients';
 
 const DRAWS = 100_000;
 
-it('zipf picks the second key half as often as the first, and reaches the last key', () => {
+it('the Zipf distribution picks the second key half as often as the first, and can pick the last key', () => {
   const random = randomStream(1, 'keys');
   const choose = createKeyChooser({ skew: 'zipf', keys: 50 });
   const drawn = new Array<number>(51).fill(0);

@@ -44,7 +44,7 @@ interface OpenRequest {
 export interface LoadPorts {
   readonly self: NodeId;
   readonly seed: number;
-  /** The cluster's session number, and the node's start count within it. */
+  /** The cluster's session number, and how many times the node has started in that session. */
   readonly session: number;
   readonly start: number;
   /** Schedules a client's turn at the given time. */
@@ -177,7 +177,7 @@ const uniformFraction = (random: RandomStream): number => random.integer(0, STEP
  */
 let sums: Float64Array = new Float64Array(0);
 
-/** Sums of 1/1, 1/2, 1/3, … */
+/** The harmonic numbers: running sums of 1/1, 1/2, 1/3, … */
 function harmonicSums(count: number): Float64Array {
   if (sums.length === count) return sums;
   sums = new Float64Array(count);

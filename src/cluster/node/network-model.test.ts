@@ -83,7 +83,7 @@ describe('the sender-side network model', () => {
     expect(networkOf(plain, { lastNumbers: [[n2, 11]] }).send()[0]?.id).toBe('n1>n2#12');
   });
 
-  it('loses messages on a cut link but consumes the same random numbers', () => {
+  it('loses messages on a cut link but draws the same random numbers as on a healthy link', () => {
     const { network, events, send } = networkOf(plain);
     const other = networkOf(plain);
     network.change({ from: n1, to: n2, state: { settings: plain, cut: true } });

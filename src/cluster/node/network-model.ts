@@ -1,6 +1,5 @@
-// The network as its senders model it: one seeded random stream per directed link decides loss, duplication and
-// latency, so that what happens on one link never depends on the traffic of another. Receivers know only which of
-// their incoming links are cut.
+// Simulates the network on the sending side. Each directed link has its own seeded random stream for loss, duplication
+// and latency, so traffic on one link never affects another. Receivers know only which of their incoming links are cut.
 import { assert } from '../../base/assert';
 import { addTime, type LabTime, type MessageId, messageId, type NodeId } from '../../base/ids';
 import { type RandomStream, randomStream } from '../../base/random';
@@ -13,7 +12,7 @@ export interface NetworkOptions {
   readonly self: NodeId;
   readonly seed: number;
   readonly session: number;
-  /** The node's start count. A restarted node continues its message numbers but gets new random streams. */
+  /** How many times the node has started. A restart keeps message numbering but uses new random streams. */
   readonly start: number;
   readonly defaults: LinkSettings;
   /** Links to or from this node that differ from `defaults`. */
@@ -22,7 +21,7 @@ export interface NetworkOptions {
   readonly lastNumbers: readonly (readonly [NodeId, number])[];
 }
 
-/** The ID of every untraced message. */
+/** The placeholder ID that all untraced messages share. */
 const UNTRACED_ID = messageId('');
 
 const envelopeOf = (id: MessageId, order: number, due: LabTime, message: Message, untraced: boolean): Envelope =>

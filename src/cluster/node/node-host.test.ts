@@ -49,7 +49,7 @@ interface Scripted {
   posted: Batch[];
 }
 
-/** A host whose node does what `script` says. */
+/** Creates a host whose node responds to each input with the outputs of `script`. */
 function hostOf(
   script: (input: Input, at: LabTime) => Output[],
   { first = [], wrap = (engine) => engine }: { first?: Output[]; wrap?: (engine: Engine) => Engine } = {},
@@ -108,7 +108,7 @@ const write = (op: number, key: string, release: Output[] = []): Output => ({
 });
 
 describe('a node’s host', () => {
-  it('handles commands, then its own timers, then messages by sender, at one instant', () => {
+  it('orders simultaneous inputs: commands, then its own timers, then messages by sender', () => {
     const { host, inputs } = hostOf(() => [], { first: [tick] });
     expectSync(host.start());
     host.receive(from(n3, 1, 100));
@@ -165,7 +165,7 @@ describe('a node’s host', () => {
     expect(host.missingMessageCount(grant(101, { window: 9, expect: 1 }))).toBe(1);
   });
 
-  it('performs a write’s deferred outputs just before reporting its completion', () => {
+  it('sends the messages that depend on a write only when that write completes', () => {
     const { host, inputs, posted } = hostOf((input) => (input.kind === 'Client' ? [write(1, 'a', [toN2])] : []));
     expectSync(host.start());
     expectSync(host.run(grant(500, { commands: [client(r1)] })));

@@ -63,7 +63,7 @@ export class NodeHost {
   #node: ProtocolNode | undefined;
   #engine: Engine | undefined;
   #storage: NodeStorage | undefined;
-  /** The time of the event being handled: every event of the trace gets this stamp. */
+  /** The time of the event being handled, used as the timestamp of the trace events that it emits. */
   #now: LabTime;
   #nextSeq: number;
   #clock: NodeClock;
@@ -71,7 +71,7 @@ export class NodeHost {
   #handled = 0;
   /** The start of the current window, and the number of commands applied by then. */
   #window: Pick<Watermark, 'from' | 'commands'>;
-  /** Numbers the conductor's commands and the node's own events in its queue. */
+  /** The sequence counter that orders queued commands and the node's own events. */
   #nextOrder = 0;
   readonly #arrivals = new Arrivals();
   /** A fatal error that occurred between grants. */
@@ -116,7 +116,7 @@ export class NodeHost {
     return expect - this.#arrivals.countBefore(window);
   }
 
-  /** Queues a batch. Returns false if it was sent before this start of the node. */
+  /** Queues a batch. Returns false if the batch was sent before the node last started. */
   receive(batch: Batch): boolean {
     if (batch.session !== this.#spec.session || batch.window < this.#spec.window) return false;
     const { source } = batch;

@@ -163,7 +163,7 @@ class NodeChannels {
     };
     this.#open = open;
     this.#pairs = new Map([...pairs].map(([other, name]) => [other, listenOn(name)]));
-    this.#own = listenOn(own); // opened last, so that the hello implies all channels are connected
+    this.#own = listenOn(own); // opened last, so Hello implies all are connected
     const hello: Hello = { hello: own };
     this.#own.postMessage(hello);
   }

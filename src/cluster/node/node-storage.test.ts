@@ -9,7 +9,7 @@ import { type Engine, openEngine } from '../../storage/engine/engine';
 import { expectSync } from '../testing/scripts';
 import { NodeStorage } from './node-storage';
 
-it('rule 34: a write whose compaction fails midway never becomes durable, since it was never reported', () => {
+it('rule 34: a write is never made durable if its compaction step fails before the write is reported', () => {
   const disk = faultyDisk(memoryDisk());
   const kinds: string[] = [];
   const open = (): Engine =>

@@ -42,15 +42,15 @@ export class NodeStorage {
   #lastCompletion: LabTime;
   /** Whether the last commit failed on a full disk. */
   #isFull = false;
-  /** The free space that the disk must have before it stops counting as full. */
+  /** The free space required before the disk is no longer treated as full. */
   #neededBytes = 0;
   /** True if small commits succeed but `#neededBytes` do not fit. */
   #isNearlyFull = false;
   /** True if there are uncommitted appends. */
   #uncommitted = false;
   /**
-   * The error of a partly failed append. It blocks commits, because the batch may be in the log without ever being
-   * reported.
+   * The error of an append that failed partway. It blocks further commits, because the batch may be in the log although
+   * its write was never reported.
    */
   #failure: { readonly thrown: unknown } | undefined;
 
@@ -163,7 +163,7 @@ export class NodeStorage {
     return { kind: 'Scanned', records, next: ended ? undefined : found.at(-1)?.key, damage };
   }
 
-  // A scan that skipped a corrupt block may return values that the block had overwritten. A point read detects this.
+  // A scan that skips a corrupt block may miss newer values in it, so confirm each returned value with a get.
   *#verifyByGet(found: readonly StoredRecord[]): Steps<StoredRecord[]> {
     const records: StoredRecord[] = [];
     for (const { key } of found) {
@@ -191,9 +191,9 @@ export class NodeStorage {
   }
 
   /**
-   * Appends and commits immediately, on a disk that may be full. If it is, returns a failure; the batch stays readable
-   * and becomes durable with the next successful commit. All writes then take this path until one succeeds. REQUIRES:
-   * no other writes are uncommitted.
+   * Appends and commits immediately, on a disk that may be full. If the disk is full, returns a failure; the batch
+   * stays readable and becomes durable with the next successful commit. All writes then take this path until one
+   * succeeds. REQUIRES: no other writes are uncommitted.
    */
   *tryCommit(batch: readonly WriteEntry[]): Steps<StorageResult> {
     try {
@@ -214,7 +214,7 @@ export class NodeStorage {
     }
   }
 
-  /** The node's first `tryCommit`. It and its retries also fail until `neededBytes` more would fit. */
+  /** The first `tryCommit` after a start. It and its retries fail unless another `neededBytes` would also fit. */
   tryFirstCommit(batch: readonly WriteEntry[], neededBytes = 0): Steps<StorageResult> {
     this.#neededBytes = neededBytes;
     return this.tryCommit(batch);

@@ -35,8 +35,8 @@ export class TraceFilter {
   }
 
   /**
-   * A request-class message without a request ID belongs to the request being handled. Hint deliveries are always
-   * traced, because the next hint may come from any client's write.
+   * A message of class `request` that has no request ID belongs to the request being handled. Hint deliveries are
+   * always traced, because the next hint may come from any client's write.
    */
   hidesMessage(message: Message): boolean {
     if (!this.#hasSeenUntraced || message.kind === 'DeliverHint' || message.kind === 'AcknowledgeHint') return false;

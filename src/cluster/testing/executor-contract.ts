@@ -10,7 +10,6 @@ import { cut, get, heal, kill, put, randomLog, runOptions, start, wipe } from '.
 
 const SECOND = 1_000_000;
 
-/** Describes the executor under test. */
 export interface ExecutorContract {
   readonly name: string;
   /** Creates a new executor with empty disks. */
@@ -71,7 +70,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
 
     disksContract(async () => ({ run: await runOf([]), executor: executor as Executor }));
 
-    it('keeps what a killed node had made durable, and nothing after a wipe', async () => {
+    it('keeps a node’s durable data after a kill, and deletes it on a wipe', async () => {
       const run = await runOf([]);
       await run.apply([put(1, 'cart', 'milk', 'n1')]);
       await runTo(run, SECOND);
@@ -100,7 +99,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
       expect(events.filter((event) => event.kind === 'VersionStored')).toEqual([]);
     });
 
-    it('steps one event at a time to the same trace', async () => {
+    it('produces the same trace when stepped one event at a time', async () => {
       const untilUs = Math.round(1.5 * SECOND * share);
       const log = randomLog(5, options.settings, Math.round(12 * share), untilUs);
       const run = await runOf(log);

@@ -36,7 +36,7 @@ export class FakeClock implements WallClock {
     }
   }
 
-  /** Nothing runs for `ms`, as in a hidden tab; then what was due runs late. */
+  /** Simulates a hidden tab: skips `ms` without running timers, then runs the overdue ones. */
   async freeze(ms: number): Promise<void> {
     await this.yieldToEventLoop();
     this.#nowMs += ms;

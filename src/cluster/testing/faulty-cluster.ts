@@ -1,4 +1,4 @@
-// A cluster in process whose disks fail on demand.
+// An in-process cluster whose disks fail on demand.
 import { prepareBoot } from '../../protocol/boot';
 import type { SettingsInput } from '../../protocol/settings';
 import type { Disk } from '../../storage/disk/disk';

@@ -21,7 +21,7 @@ export function openRun(options = runOptions(), log: readonly LoggedCommand[] = 
   return run;
 }
 
-/** Boots the real protocol, but throws at a random one of its first `steps` × 2 steps. */
+/** Starts the real protocol, but makes it throw at a random step among the first 2 × `steps`. */
 export const crashingBoot =
   (steps: number): typeof prepareBoot =>
   (spec) => {
@@ -44,7 +44,7 @@ export function runTo(run: ClusterRun, timeUs: number): void {
   while (expectSync(run.advance(labTime(timeUs))));
 }
 
-/** A run in which `r1`, a put of `cart` through n1, has been under way for `us`. */
+/** Returns a run in which request `r1`, a put of `cart` through n1, was sent `us` µs ago. */
 export function putInProgress(us: number): ClusterRun {
   const run = openRun();
   runTo(run, 1_000_000);
@@ -121,7 +121,7 @@ function linkOf(text: string): Link {
   return { from: nodeId(from), to: nodeId(to) };
 }
 
-/** Requests and faults of every kind over `lengthUs`, several of them at the same times. */
+/** Generates random requests and faults of every kind over `lengthUs`, some of them simultaneous. */
 export function randomLog(seed: number, settings: Settings, commands: number, lengthUs: number): LoggedCommand[] {
   const random = randomStream(seed, 'test log');
   const times = Array.from({ length: commands }, () => random.integer(0, lengthUs)).sort((a, b) => a - b);

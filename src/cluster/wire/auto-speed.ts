@@ -3,9 +3,7 @@
 
 /** The visible activity at one moment. */
 export interface Scene {
-  /**
-   * Mean latency in ms of the fastest link carrying a message that playback slows down for; undefined if there is none.
-   */
+  /** The lowest mean latency (ms) among links that carry a message worth slowing down for; undefined if none does. */
   readonly followedMs: number | undefined;
   /** Whether other work is pending: a request waiting for a disk or timeout, anti-entropy, or a range transfer. */
   readonly busy: boolean;

@@ -17,7 +17,7 @@ export interface StartSpec extends RingBootSpec {
   readonly settings: Settings;
   readonly seed: number;
   readonly session: number;
-  /** The node's start count in this session, from 1. */
+  /** How many times the node has started in this session, including this start. */
   readonly start: number;
   /** The incarnation issued to the node. It increases with every start, across sessions. */
   readonly incarnation: number;
@@ -37,7 +37,7 @@ export interface StartSpec extends RingBootSpec {
   readonly lastNumbers: readonly (readonly [NodeId, number])[];
   /** The node's rank for ordering events at the same instant: configured nodes first, then added ones. */
   readonly source: number;
-  /** Running loads that the node's clients continue. */
+  /** The running loads for which the node's clients must resume sending. */
   readonly loads: readonly HostLoad[];
   /** After a crash on a full disk: the size of the commit that did not fit. */
   readonly neededBytes?: number | undefined;
@@ -53,11 +53,11 @@ export interface Grant {
   readonly maxEvents: number | undefined;
   /** How many commands of this session have taken effect. */
   readonly logged: number;
-  /** How many messages of earlier windows the host must have received since its start before it may run. */
+  /** The host may run only after receiving this many messages from earlier windows, counted since it started. */
   readonly expect: number;
   /**
-   * Commands stamped no later than `from`, a time that this host's events have not reached yet. Their times differ only
-   * after a pause.
+   * Commands to apply, stamped no later than `from` and ahead of the host's events. They all have the same time, unless
+   * they queued up while the node was paused.
    */
   readonly commands: readonly HostCommand[];
 }
@@ -99,7 +99,7 @@ export interface HostReport {
   readonly busy: boolean;
   readonly isOnlyComparingRoots?: boolean | undefined;
   readonly foreign: ForeignTraffic | undefined;
-  /** Set if the node went down during this grant. The rest of the report covers the time before. */
+  /** Set if the node went down during this grant. The rest of the report covers the time up to the failure. */
   readonly failure: HostFailure | undefined;
 }
 

@@ -8,7 +8,7 @@ import type { EngineContents } from '../../storage/storage-contents';
 
 /** One inspection asks at most this many nodes. */
 export const MAX_INSPECTED_NODES = 64;
-/** A larger range is compared by its hashes only. Also the limit for building trees from a node's disk. */
+/** Ranges with more keys are compared only by hash. Also limits the keys read to build trees from a disk. */
 export const MAX_INSPECTED_KEYS = 20_000;
 
 /** The queries that a cluster answers, by kind. */
@@ -23,7 +23,7 @@ interface Queries {
   Merkle: { query: MerkleQuery; result: MerkleSurvey };
 }
 
-/** The queries that one node answers, from which the conductor composes the above. */
+/** The queries that one node answers. The conductor combines their results to answer cluster queries. */
 interface NodeQueries {
   Records: { query: { readonly key: string }; result: Pick<NodeRecords, 'replica' | 'hints'> };
   Engine: { query: { readonly key: string }; result: StorageContents };
@@ -71,10 +71,7 @@ export interface NodeTree {
   readonly buckets: readonly (readonly (readonly [key: string, digest: string])[])[] | undefined;
 }
 
-/**
- * Selects the replicas to compare. Where an option is omitted or impossible on this ring, replicas that differ are
- * preferred.
- */
+/** Selects the replicas to compare. If an option is omitted or invalid on this ring, prefers replicas that differ. */
 export interface MerkleQuery {
   /** The completed ring changes, which determine the ranges. */
   readonly changes: readonly RingChange[];
@@ -82,7 +79,7 @@ export interface MerkleQuery {
   readonly nodes: readonly NodeId[];
   readonly range?: string | undefined;
   readonly pair?: readonly [NodeId, NodeId] | undefined;
-  /** Among equally interesting pairs, prefers those with this node, and the range of this key. */
+  /** Breaks ties between pairs of replicas: prefers pairs that include this node, and this key's range. */
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
   /** A bucket to list even if it matches. */
@@ -109,7 +106,7 @@ export interface MerkleSurvey {
 export interface MerkleComparison extends ReplicaPair {
   /** Each replica's hashes, as in NodeTree. */
   readonly hashes: readonly [readonly string[], readonly string[]];
-  /** Keys held by either replica. Without `counts`, those of the larger replica. */
+  /** The number of keys held by either replica, or by the larger replica if `counts` is undefined. */
   readonly keys: number;
   /** The number of keys and of differing keys in each bucket; undefined above MAX_INSPECTED_KEYS. */
   readonly counts: { readonly keys: readonly number[]; readonly differing: readonly number[] } | undefined;
@@ -120,7 +117,7 @@ export interface MerkleComparison extends ReplicaPair {
 export interface ComparedKey {
   readonly key: string;
   readonly differs: boolean;
-  /** What each replica holds, if anything. Undefined as a whole if a disk could not be read. */
+  /** Each replica's record of the key, if it has one. The whole field is undefined if a disk is unreadable. */
   readonly versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined] | undefined;
 }
 
@@ -128,7 +125,7 @@ export interface RecordSummary {
   readonly bytes: number;
   /** The number of versions in a replica's record or a hint; 0 for other records. */
   readonly versions: number;
-  /** The first few versions. One without a value is a client's delete. */
+  /** The first few versions. A version without a value is a client's delete. */
   readonly siblings: readonly SiblingSummary[];
 }
 

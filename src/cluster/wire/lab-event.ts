@@ -20,19 +20,16 @@ export const LAB = 'lab';
 export interface Stamp {
   readonly at: LabTime;
   readonly node: NodeId | typeof LAB;
-  /**
-   * Sequence number per source, from 0 and across restarts. Events outside the hash count down from -1.
-   */
+  /** Sequence number per source, from 0 and across restarts. Events outside the hash count down from -1. */
   readonly seq: number;
 }
 
-/** One event of the trace. */
 export type LabEvent = Stamp & EventBody;
 export type EventBody = ProtocolEvent | StorageEvent | NetworkEvent | LoadEvent | ConductorEvent;
 
 /**
- * Stamps an event body in place, because copying cost more than most protocol steps. REQUIRES: the emitter does not
- * keep the object.
+ * Adds the stamp to an event in place, because a copy costs more than most protocol steps. REQUIRES: the emitter does
+ * not keep the object.
  */
 export function stampEvent(body: EventBody, at: LabTime, node: Stamp['node'], seq: number): LabEvent {
   const event = body as { -readonly [Field in keyof Stamp]: Stamp[Field] } & EventBody;
@@ -53,7 +50,7 @@ export type NetworkEvent =
       readonly due: LabTime;
       readonly key: string | undefined;
       readonly request: RequestId | undefined;
-      /** Set on the copy that a duplicating link made. */
+      /** Set on the second copy of a message that the network duplicated. */
       readonly copyOf: MessageId | undefined;
     }
   | {
@@ -133,7 +130,7 @@ export type ConductorEvent =
       readonly kind: 'LabOpened';
       readonly settings: Settings;
       readonly seed: number;
-      /** 1 for a new cluster, one more after every reload. */
+      /** The session number: 1 for a new cluster, incremented on every reload. */
       readonly session: number;
     }
   | {

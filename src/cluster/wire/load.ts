@@ -21,7 +21,7 @@ export interface LoadPlan {
   readonly reads: number;
   /** Whether writes skip the read and carry no context, making them concurrent with existing versions. */
   readonly blind: boolean;
-  /** The keys are `prefix` and a number from 1. */
+  /** Each key is `prefix` followed by a number, starting at 1. */
   readonly keys: number;
   readonly prefix: string;
   /** With `zipf`, key k is chosen 1/k times as often as the first key. */
@@ -34,7 +34,7 @@ export interface LoadPlan {
   readonly quorum?: QuorumOptions;
 }
 
-/** One node's part of a load. */
+/** One node's share of a load. */
 export interface HostLoad {
   readonly plan: LoadPlan;
   readonly until: LabTime;

@@ -16,7 +16,7 @@ describe('a node’s own clock', () => {
     expect(clockUsAt(clock, s(0))).toBeLessThan(0);
   });
 
-  it('keeps the offset or drift that a change omits', () => {
+  it('keeps its current offset or drift if a change does not specify one', () => {
     const fast = changedClock(ACCURATE_CLOCK, { offsetMs: 0, driftPpm: 1000 }, s(0));
     const right = changedClock(fast, { offsetMs: undefined, driftPpm: 0 }, s(100));
     expect(clockUsAt(right, s(100))).toBe(clockUsAt(fast, s(100)));

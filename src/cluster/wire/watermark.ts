@@ -6,12 +6,12 @@ import { ByteReader } from '../../storage/format/byte-reader';
 
 export interface Watermark {
   readonly session: number;
-  /** The node's start count in that session. */
+  /** How many times the node had started in that session. */
   readonly start: number;
   /** The last window with a write. All of the node's writes before `until` are on disk. */
   readonly from: LabTime;
   readonly until: LabTime;
-  /** Number of events at `until` that are also on disk; non-zero only after single steps. */
+  /** How many events at exactly `until` also have their writes on disk; non-zero only after single steps. */
   readonly events: number;
   /** Number of commands applied in the session. */
   readonly commands: number;

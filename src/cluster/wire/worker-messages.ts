@@ -32,7 +32,7 @@ export type NodeWorkerResponse =
 /** The name of a node's channel, of its database and of its lock. */
 export const nodeResource = (lab: string, node: string): string => `ringside/${lab}/${node}`;
 
-/** In larger clusters, opening a channel per pair would slow start-up. */
+/** The largest cluster that gets a channel per pair of nodes. More channels would slow start-up. */
 const MAX_PAIRED_NODES = 12;
 
 /** In a small cluster, every pair of initial nodes shares a dedicated channel. */

@@ -16,7 +16,6 @@ import type { TableStore } from '../persistence/table-store';
 import { TableBuilder } from '../sstable/table-builder';
 import { type CompactionPlan, GRANDPARENT_TABLES } from './compaction-plan';
 
-/** An output table of a compaction. */
 interface MergedTable extends TableMeta {
   entries: number;
 }
@@ -27,7 +26,7 @@ interface JobContext {
   compression: Compression;
   /** The size at which an output table is closed. */
   tableBytes: number;
-  /** A version shadowed at this sequence number is invisible to every reader. */
+  /** The oldest snapshot's sequence number. A version already overwritten by then is invisible to every reader. */
   oldestSnapshot: number;
 }
 
@@ -40,8 +39,8 @@ export class CompactionJob {
   /** The previous entry's key and sequence number. */
   private last: { key: Uint8Array; sequence: number } | undefined;
   /**
-   * For the level below the output level: how many tables end before the last key, and how many of their bytes the
-   * current output overlaps.
+   * Tracks the level below the output level: how many of its tables end before the last key processed, and how many of
+   * its bytes the current output table overlaps.
    */
   private readonly grandparentOverlap = { tables: 0, bytes: 0 };
   /** The levels that may hold versions older than the inputs. */

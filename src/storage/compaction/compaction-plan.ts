@@ -34,7 +34,6 @@ export interface CompactionPlan {
   isMove: boolean;
 }
 
-/** Inputs to compaction planning, besides the live tables. */
 interface PlanLimits {
   style: CompactionStyle;
   /** The size of a full memtable, and of the tables that a merge writes. */
@@ -45,7 +44,7 @@ interface PlanLimits {
   damaged: ReadonlySet<number>;
 }
 
-/** A level's size limit. Level 1 matches a full level 0, so that both contribute equally when they are compacted. */
+/** A level's size limit. Level 1 is as large as a full level 0, so that a compaction reads equal amounts from both. */
 const levelLimitBytes = (level: number, tableBytes: number): number =>
   LEVEL_0_TRIGGER * tableBytes * LEVEL_FACTOR ** (level - 1);
 
@@ -86,8 +85,8 @@ function planMergeIntoNextLevel(levels: Levels, level: number, first: TableMeta,
   };
 }
 
-// Takes all of level 0, then each older run no larger than the inputs so far. The output goes just above the first
-// remaining run. Runs roughly double per level, so there are enough levels for any lab.
+// Selects all of level 0, then each older run that is no larger than the inputs so far. The output goes just above the
+// first remaining run. Runs roughly double per level, so there are enough levels for any lab.
 function planTiered(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {
   const [newest = [], ...runs] = levels;
   if (newest.length < LEVEL_0_TRIGGER || isDamaged([...newest, ...(runs[0] ?? [])], limits)) return undefined;
@@ -124,7 +123,7 @@ function planWithinLevel0(tables: readonly TableMeta[], limits: PlanLimits): Com
 const isDamaged = (tables: readonly TableMeta[], { damaged }: PlanLimits): boolean =>
   damaged.size > 0 && tables.some(({ table }) => damaged.has(table));
 
-// Rotates a level's tables to start after its last compaction.
+// Returns a level's tables in round-robin order, starting after the key where its last compaction ended.
 function roundRobinOrder(tables: readonly TableMeta[], pointer: Uint8Array | undefined): readonly TableMeta[] {
   const next = tables.findIndex(({ largest }) => pointer === undefined || compareInternalKeys(largest, pointer) > 0);
   return next <= 0 ? tables : [...tables.slice(next), ...tables.slice(0, next)];

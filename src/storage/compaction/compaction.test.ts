@@ -70,7 +70,7 @@ describe('rule 36: compaction bounds read amplification', () => {
     }
   });
 
-  it('keeps deeper levels free of overlap and within their sizes', () => {
+  it('keeps the tables in each deeper level disjoint and within the level’s size limit', () => {
     const { engine } = observed('levelled');
     for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
     const levels = levelsOf(engine);
@@ -116,7 +116,7 @@ describe('rule 36: compaction bounds read amplification', () => {
     expect(levelled?.written.compactionBytes).toBeGreaterThan(levelled?.written.flushBytes ?? 0);
   });
 
-  it('moves tables that overlap nothing instead of writing them again', () => {
+  it('moves a table that overlaps no other to the next level without rewriting it', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key(n), 'v'.repeat(40))]));
     expect(only('TableMoved').length).toBeGreaterThan(50);
@@ -236,7 +236,7 @@ describe('rule 36: installing the result of a compaction', () => {
     expect(observed('levelled', cut).only('EngineRecovered')[0]?.orphans).toBe(0);
   });
 
-  it('rotates through a level’s key range, even across a restart', () => {
+  it('compacts a level’s key ranges in round-robin order, even across a restart', () => {
     const { engine, disk, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key((n * 37) % 1_000), 'v'.repeat(40))]));
     const outputs = only('CompactionEnded').filter(({ level }) => level === 1);

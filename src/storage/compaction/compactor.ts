@@ -25,7 +25,7 @@ const LEVEL_0_SLOW = 8;
 const SLOW_FACTOR = 4;
 /** At this many level-0 tables, an append compacts until there are fewer (LevelDB's stop trigger). */
 const LEVEL_0_STOP = 12;
-/** With corrupt tables level 0 may never shrink, so a stalled append stops after this many bytes. */
+/** Corrupt tables can keep level 0 from shrinking, so a stalled append gives up after compacting this much. */
 const MAX_STALL_BYTES_WITH_CORRUPTION = 8 * 1024 * 1024;
 
 export interface CompactorOptions {

@@ -84,7 +84,7 @@ function describeTransactions(session: () => DiskSession): void {
     expect(await session().readMeta('m')).toEqual(utf8('2'));
   });
 
-  it('deletes exactly the file that is named', async () => {
+  it('deletes the named file and no other', async () => {
     await session().commit([1, 2, 10].flatMap((file) => [chunk('sst', file, 0, 'a'), chunk('wal', file, 0, 'b')]));
     await session().commit([{ kind: 'DeleteFile', store: 'sst', file: 1 }]);
     expect((await session().listFiles('sst')).map(({ file }) => file)).toEqual([2, 10]);
@@ -105,7 +105,7 @@ function describeTransactions(session: () => DiskSession): void {
     expect((await session().readChunks('sst', 1, 0, 0))[0]?.length).toBe(MAX_CHUNK_BYTES);
   });
 
-  it('stores a copy of exactly the bytes of a typed array view', async () => {
+  it('stores a copy of a typed array view, without the rest of its buffer', async () => {
     const whole = utf8('0123456789');
     const committed = session().commit([{ kind: 'PutMeta', name: 'view', value: whole.subarray(2, 5) }]);
     whole.fill(0);
@@ -130,7 +130,7 @@ function describeSessions(disk: () => Disk, session: () => DiskSession): void {
     for (const call of everyCall(session())) await expect(call()).rejects.toMatchObject({ code: 'disk-closed' });
   });
 
-  it('fences a session off when its successor opens', async () => {
+  it('rejects calls from an old session once a new session opens', async () => {
     await session().commit([meta('owner', 'first')]);
     const successor = await disk().open();
     await successor.commit([meta('owner', 'second')]);

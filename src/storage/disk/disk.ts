@@ -5,7 +5,7 @@ import { assert } from '../../base/assert';
 import { LabError } from '../../base/lab-error';
 import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 
-/** Above 64 KiB Chromium puts IndexedDB values into files of their own, which relaxed durability does not sync. */
+/** Chromium stores IndexedDB values above 64 KiB in separate files, which relaxed durability does not sync. */
 export const MAX_CHUNK_BYTES = 60 * 1024;
 
 /**
@@ -46,7 +46,7 @@ export interface Disk {
    * LabError instead of hanging.
    */
   open(): MaybePromise<DiskSession>;
-  /** Removes all that the disk holds and ends its session. The next `open` finds an empty disk. */
+  /** Deletes all data and ends the open session. The next `open` finds an empty disk. */
   destroy(): MaybePromise<void>;
 }
 
@@ -55,7 +55,7 @@ export interface DiskSession {
   readMeta(name: string): MaybePromise<Uint8Array | undefined>;
   /** The stored chunks with numbers `first` to `last`, both included, in order. The caller must not change the bytes. */
   readChunks(store: FileStore, file: number, first: number, last: number): MaybePromise<readonly Uint8Array[]>;
-  /** Like `readChunks`, but leaves injected one-time failures pending. Only disks that inject faults need it. */
+  /** Like `readChunks`, but does not trigger an injected read failure. Only fault-injecting disks need it. */
   peekChunks?: DiskSession['readChunks'];
   /** All files of a store, lowest number first. */
   listFiles(store: FileStore): MaybePromise<readonly StoredFile[]>;

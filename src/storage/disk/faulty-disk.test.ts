@@ -110,7 +110,7 @@ describe('a faulty disk', () => {
     await put(again, 'a', 'new');
   });
 
-  it('does nothing when there is nothing to damage', async () => {
+  it('ignores a corruption fault if the disk has no chunk to corrupt', async () => {
     const one = await opened();
     one.disk.inject({ kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0.5, offset: 0.5 });
     await put(one, 'a', 'kept');
@@ -127,7 +127,7 @@ const DAMAGES = (['flipped', 'truncated', 'missing'] as const).flatMap((how) =>
 describe('rule 37: a damaged table', () => {
   it.each(DAMAGES)('is never returned as data: %j', (damage) => neverReturned(damage, 100));
 
-  // Other positions select the last chunk of a file, which has no successor to swap with.
+  // Use only these positions: others select a file's last chunk, which has no successor to swap with.
   it.each([0, 0.3, 0.5, 0.99])('is never returned as data when its chunks are swapped: %d', (chunk) =>
     neverReturned({ kind: 'Damage', store: 'sst', how: 'swapped', chunk, offset: 0 }, 40_000),
   );

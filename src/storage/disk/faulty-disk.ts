@@ -101,7 +101,7 @@ class FaultState {
   /** Stored chunks in order of first commit; `Damage` indexes into this order. */
   readonly #chunks = new Map<string, ChunkName>();
   readonly #damaged = new Map<string, Damage>();
-  /** The fractional offset of the flipped bit, by `meta` key. */
+  /** By `meta` key: the position of the flipped bit, as a fraction of the value's length. */
   readonly #damagedMeta = new Map<string, number>();
 
   get isIntact(): boolean {

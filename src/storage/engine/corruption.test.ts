@@ -109,7 +109,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
     }
   });
 
-  it('names the block, still serves other blocks, and serves a newer version of the key', () => {
+  it('for one corrupt block: the error names it, while other blocks and newer versions stay readable', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 10_000 });
     for (let n = 0; n < 101; n++)

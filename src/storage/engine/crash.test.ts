@@ -59,7 +59,7 @@ const WORKLOADS: readonly (readonly Operation[])[] = [1, 2, 3].flatMap((length) 
   ).filter((workload) => !workload.at(-1)?.isCommit),
 );
 
-/** Numbers of large values written beforehand. More values mean more tables and running compactions. */
+/** How many large values to write before a workload. More values mean more tables and running compactions. */
 const STATES = [0, 5, 12] as const;
 
 function prepare(style: CompactionStyle, written: number) {
@@ -129,7 +129,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
       const { engine, transactions, content: before, options } = prepare(style, written);
       let content = before;
       const first = transactions.length;
-      // What each transaction makes durable: all that was appended before its commit.
+      // The contents that each transaction makes durable: everything appended before its commit.
       const durable = transactions.map(() => before);
       for (const operation of [...workload, OPERATIONS.at(-1)]) {
         operation?.run(engine);
@@ -146,7 +146,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
     expect(crashes).toBeGreaterThan(WORKLOADS.length);
   });
 
-  it('is tested during compaction, including with partial output on disk', () => {
+  it('is also injected during compaction, including with partial output on disk', () => {
     const { events } = prepare(style, Math.max(...STATES));
     expect(events.map(({ kind }) => kind)).toContain('CompactionEnded');
     const { engine, transactions, options, events: all } = prepare(style, 0);
@@ -154,7 +154,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
     let content: Content = {};
     const durable: Content[] = transactions.map(() => content);
     for (let n = 0; n < 120; n++) {
-      // Small writes compact little, so several are needed to finish the work that large ones left.
+      // A small write does little compaction, so several are needed to finish what the large writes started.
       const value = `${n}`.padEnd(n % 4 === 0 ? 6_000 : 50, 'v');
       expectSync(engine.append([put(random(n), value)]));
       content = { ...content, [random(n)]: value };
@@ -175,7 +175,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
     expect(orphans).toBeGreaterThan(0);
   });
 
-  it('is tested while a large immutable memtable awaits its flush', () => {
+  it('is also injected while a large immutable memtable awaits its flush', () => {
     const { disk, transactions } = recordingDisk();
     const events: StorageEvent[] = [];
     // The flush is deferred for a few of these writes.

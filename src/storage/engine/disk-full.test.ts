@@ -64,7 +64,7 @@ describe('a full disk', () => {
     expect(getText(openEngineSync(disk), 'more')).toBe('1');
   });
 
-  it('is retried with the same writes, which do not accumulate', () => {
+  it('makes each retried commit send the same writes, without accumulating more', () => {
     const asked: number[] = [];
     const engine = openEngineSync(limitedDisk((writes) => asked.push(writes.length) > 1));
     expectSync(engine.append([put('waits', '1')]));
@@ -72,7 +72,7 @@ describe('a full disk', () => {
     expect(new Set(asked.slice(1)).size).toBe(1);
   });
 
-  it('never loses or duplicates writes, whenever the disk fills up', () => {
+  it('causes no lost or duplicated writes, at whatever point it fills up', () => {
     fc.assert(
       fc.property(
         fc.array(fc.record({ key: fc.nat(20), full: fc.boolean() }), { maxLength: 120 }),

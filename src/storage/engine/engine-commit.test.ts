@@ -134,7 +134,7 @@ describe('rule 34: group commit', () => {
     }
   });
 
-  it('is fully closed when any call to close resolves', async () => {
+  it('has fully closed the engine by the time any call to close resolves', async () => {
     const disk = memoryDisk();
     const engine = await openEngine(slowDisk(disk, randomStream(4, 'closed')), { onEvent: () => undefined });
     void engine.append([put('kept', '1')]);
@@ -187,7 +187,7 @@ describe('rule 34: group commit', () => {
     }
   });
 
-  it('becomes read-only after a failed commit', async () => {
+  it('makes the engine read-only after a failed commit', async () => {
     const disk = memoryDisk();
     let isFull = false;
     const failing: Disk = {

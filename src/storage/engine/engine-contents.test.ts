@@ -15,7 +15,7 @@ function fill(engine: Engine, keys: number, valueBytes: number): void {
   expectSync(engine.commit());
 }
 
-it('leaves the cache, the statistics, the events and a pending read failure untouched', () => {
+it('inspecting an engine leaves its cache, statistics, events and any injected read failure untouched', () => {
   const [disk, events] = [faultyDisk(memoryDisk()), [] as StorageEvent[]];
   const engine = openEngineSync(disk, { memtableBytes: 2000, onEvent: (event) => events.push(event) });
   fill(engine, 100, 20);

@@ -31,9 +31,9 @@ import type { WritePath } from './write-path';
 
 /** Entries listed for each log, memtable and table. */
 export const MAX_LISTED_ENTRIES = 16;
-/** Further tables are only summarised. Those whose range covers the key come first. */
+/** Tables beyond this limit are only summarised. Tables whose range covers the key are listed first. */
 export const MAX_LISTED_TABLES = 32;
-/** One inspection starts no further read once it has read this much. */
+/** An inspection stops reading once it has read this many bytes. */
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 
 export interface ContentsQuery<Value> {
@@ -125,7 +125,7 @@ class Inspection<Value> {
     return logs;
   }
 
-  // `newest` holds the highest sequence number of each key in newer logs, and is extended by this one.
+  // `newest` maps each key to its highest sequence number in newer logs. This log's keys are added to it.
   private listLog(file: number, bytes: Uint8Array, newest: Map<string, number>): Listing<Value> {
     const { records, damage } = readLog(bytes);
     if (damage !== undefined) throw corrupt(`log ${file}`, 'log-record', damage.fault, damage.offset);
@@ -172,7 +172,7 @@ class Inspection<Value> {
     return newest !== undefined && newest.sequence > sequence;
   }
 
-  // Undefined if a newer table that may hold the key cannot be read.
+  // Whether a newer entry shadows this one. Undefined if a newer table that may hold the key is unreadable.
   private *isShadowed(entry: RawEntry, own: TableMeta): Steps<boolean | undefined> {
     if (this.isShadowedInMemory(entry)) return true;
     let isKnown = true;
@@ -233,7 +233,7 @@ function* catchUnlisted<T>(steps: Steps<T>): Steps<T | Unlisted> {
   }
 }
 
-// Reads one entry more than can be listed, if there is one.
+// Reads one entry beyond the listing limit, to find out whether more entries follow.
 function* takeEntries(batches: Iterable<Steps<readonly BlockEntry[]>>): Steps<RawEntry[]> {
   const taken: RawEntry[] = [];
   for (const batch of batches) {

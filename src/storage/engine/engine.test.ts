@@ -58,7 +58,7 @@ describe('rule 34: write path', () => {
     expect(filesOf(disk).filter(([name]) => name.endsWith('.log'))).toHaveLength(1);
   });
 
-  it('bounds the log of a key that is written again and again', () => {
+  it('keeps the log bounded when one key is overwritten repeatedly', () => {
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 1_000 });
     for (let n = 0; n < 500; n++) expectSync(engine.append([put('hot', `${n}`)]));
     expect(engine.stats().log.bytes).toBeLessThan(4_000);
@@ -127,7 +127,7 @@ describe('rule 35: read path', () => {
     expect(getText(engine, 'key-1')).toBe('1');
   });
 
-  it('scans exactly a prefix, in byte order', () => {
+  it('scans only the keys with the given prefix, in byte order', () => {
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 20 });
     for (const key of ['b\u{ff}', 'a', 'b', 'ba', 'c', 'b/1', 'B']) expectSync(engine.append([put(key, key)]));
     expectSync(engine.append([remove('ba')]));

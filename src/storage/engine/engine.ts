@@ -25,12 +25,12 @@ import { SerialQueue } from './serial-queue';
 import { WritePath } from './write-path';
 
 /**
- * With LevelDB's 4 MiB, a lab with small values would never show a flush, and 10,000 nodes would need 40 GB. A 256 KiB
- * log replays in milliseconds.
+ * With LevelDB's default of 4 MiB, a lab with small values would never show a flush, and 10,000 nodes would need 40 GB.
+ * A 256 KiB log replays in milliseconds.
  */
 const DEFAULT_MEMTABLE_BYTES = 256 * 1024;
 
-/** More deletions than this would be a batch of many megabytes. */
+/** The limit for one range deletion. More keys would make a batch of many megabytes. */
 const MAX_RANGE_DELETE_KEYS = 100_000;
 
 const DEFAULT_CACHE_BYTES = 1024 * 1024;
@@ -64,7 +64,7 @@ export interface Engine {
    * Writes a batch that is visible immediately and durable after the next commit. The caller must not modify the bytes
    * afterwards.
    *
-   * Rejected after a failed commit; after 'disk-quota', only until a commit succeeds. If the append fails during
+   * A failed commit blocks appends (after 'disk-quota', only until a commit succeeds). If the append fails during
    * compaction, the batch is already in the log and the next commit makes it durable.
    */
   append(batch: readonly BatchEntry[]): MaybePromise<void>;
@@ -131,7 +131,7 @@ function* runOpen(disk: Disk, options: EngineOptions): Steps<Engine> {
   }
 }
 
-// Recovery's writes can wait: on a full disk the engine opens read-only.
+// Recovery's writes can be committed later, so on a full disk the engine opens read-only.
 function* commitUnlessFull(engine: Engine): Steps<void> {
   try {
     yield* wait(engine.commit());
@@ -303,10 +303,10 @@ interface EngineStats {
   /** Write and compaction totals since the engine was opened. */
   written: { logBytes: number; flushBytes: number; compactionBytes: number; compactions: number; moves: number };
   cache: { bytes: number; limitBytes: number; hits: number; misses: number };
-  /** Bytes written to log and tables for each byte that was appended. */
+  /** Write amplification: bytes written to the log and tables per byte appended. */
   writeAmplification: number;
   /**
-   * The excess over 1 bounds the space taken by overwritten versions, assuming that a key's versions are equal in size.
+   * An upper bound on space amplification from overwritten versions, assuming that a key's versions are equal in size.
    */
   spaceAmplification: number;
 }

@@ -41,7 +41,7 @@ async function withLevel<T>(
 const openQuietly = async (disk = memoryDisk(), options: Partial<EngineOptions> = {}): Promise<Engine> =>
   openEngine(disk, { memtableBytes: 30_000, onEvent: () => undefined, ...options });
 
-/** Opens the files with LevelDB and reads everything, by iterator and key by key: only gets go through our Bloom filters. */
+/** Reads everything with LevelDB, both by iterator and key by key, because only gets use our Bloom filters. */
 async function expectLevelReads(files: readonly ExportedFile[], expected: readonly Pair[]): Promise<void> {
   await inDirectory(files, async (path) => {
     await withLevel(path, async (level) => {
@@ -112,7 +112,7 @@ describe('rules 34 to 37: the real LevelDB opens what the engine wrote', () => {
     },
   );
 
-  it('before anything was ever written', async () => {
+  it('for an empty database', async () => {
     const disk = memoryDisk();
     await (await openQuietly(disk)).close();
     await inDirectory(filesOf(disk), async (path) => {
@@ -174,7 +174,7 @@ describe('rules 34 to 37: the engine opens what the real LevelDB wrote', () => {
     });
   });
 
-  it('writes byte-identical tables', async () => {
+  it('and builds tables that are byte-identical to LevelDB’s', async () => {
     const pairs: Pair[] = Array.from({ length: 900 }, (_, i) => [
       utf8(`${'shared prefix/'.repeat(i % 3)}${String(i).padStart(5, '0')}`),
       new Uint8Array((i * 37) % 400).fill(i),
@@ -201,7 +201,7 @@ describe('rule 37: a LevelDB directory after a power cut', () => {
     ([each, bytes]: ExportedFile): ExportedFile => [each, name.test(each) ? concatBytes([bytes, tail]) : bytes];
   const halfRecord = Uint8Array.of(1, 2, 3, 4, 40, 0, 1, 9, 9);
 
-  it('opens in both engines when killed just after opening, with an empty log', async () => {
+  it('opens in both engines if LevelDB was killed just after opening and left an empty log', async () => {
     const files = await inDirectory([], async (path) => {
       await withLevel(path, async (level) => {
         for (let n = 0; n < 20; n++) await level.put(utf8(`key ${n}`), utf8(`${n}`));

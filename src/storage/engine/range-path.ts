@@ -11,9 +11,7 @@ import type { StorageEvent } from '../storage-event';
 import type { WritePath } from './write-path';
 
 export interface RangeOptions extends RangeBounds {
-  /** Iterates from the last key to the first. */
   reverse?: boolean | undefined;
-  /** The maximum number of entries to return. */
   limit?: number | undefined;
   /** The snapshot to read from. Defaults to the state at the time of the call. */
   snapshot?: Snapshot | undefined;

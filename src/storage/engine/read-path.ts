@@ -73,7 +73,7 @@ interface Lookup {
   readonly probes: TableProbe[];
 }
 
-// Searches the tables in order until one contains the key. Stays synchronous as long as they do.
+// Searches the tables in order until one contains the key. Stays synchronous while the table reads are.
 function searchTables(
   tables: TableStore,
   metas: readonly TableMeta[],

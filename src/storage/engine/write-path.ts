@@ -14,11 +14,11 @@ import type { StorageEvent } from '../storage-event';
 /** A memtable up to this size takes milliseconds to flush, and is flushed at the first append after its rotation. */
 const PROMPT_FLUSH_BYTES = 256 * 1024;
 /**
- * A larger memtable is flushed once new writes reach this fraction of its excess size, leaving time to build the table
- * incrementally.
+ * A larger memtable is flushed once new writes reach this fraction of its size above that limit. The delay leaves time
+ * to build the table incrementally.
  */
 const FLUSH_DELAY_FRACTION = 0.75;
-/** Table bytes built per byte of an in-flight transaction: enough to finish before the flush. */
+/** Bytes of the pending table to build per byte being committed; enough to finish the table before its flush. */
 const DRAFT_FACTOR = 2;
 
 /** A full memtable, its log and its partly built table. */

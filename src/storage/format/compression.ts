@@ -1,4 +1,5 @@
-// Snappy, as LevelDB uses it: block by block, and only where it saves an eighth (leveldb table/table_builder.cc, WriteBlock).
+// Snappy compression as in LevelDB: each block is compressed only if that saves at least an eighth of its size (leveldb
+// table/table_builder.cc, WriteBlock).
 import { compress, uncompress } from 'snappyjs';
 import { COMPRESSION_NONE, COMPRESSION_SNAPPY } from './constants';
 import { corrupt } from './corruption';

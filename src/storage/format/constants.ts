@@ -20,7 +20,7 @@ export const TYPE_VALUE = 1;
 export const KEY_TRAILER_BYTES = 8;
 
 // The SSTable format.
-/** A data block is closed at the first entry that makes it this long. */
+/** A data block is finished as soon as it reaches this size. */
 export const BLOCK_BYTES = 4096;
 export const DATA_RESTART_INTERVAL = 16;
 export const INDEX_RESTART_INTERVAL = 1;
@@ -59,7 +59,7 @@ export const LEVELS = 7;
 export const MAX_FILE_NUMBER = 1e12;
 export const MAX_SEQUENCE = 2 ** 52;
 
-// Tables are stored in chunks. A get needs one block, so a chunk holds only about two.
+// Tables are stored in chunks of about two blocks. Chunks are small because a get needs only one block.
 export const TABLE_CHUNK_BYTES = 8 * 1024;
 /** Flushed tables use larger chunks, because write cost is mostly per chunk and these tables are soon compacted. */
 export const FLUSHED_CHUNK_BYTES = 32 * 1024;

@@ -14,7 +14,7 @@ export class CorruptionError extends LabError {
   readonly detail: string;
 
   constructor(
-    /** Names the file, and the block or record in it. The trace hash covers this name. */
+    /** Names the file and the block or record in it. Rewording this name changes the trace hash. */
     readonly where: string,
     readonly fault: Reason,
   ) {

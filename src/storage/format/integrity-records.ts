@@ -16,7 +16,6 @@ export const MANIFEST_SUM = 'MANIFEST-SUM';
 export interface LogEnd {
   /** The newest non-empty log. */
   readonly file: number;
-  /** The log's length. */
   readonly bytes: number;
 }
 
@@ -44,7 +43,7 @@ export function decodeManifestSum(stored: Uint8Array | undefined): ManifestSum |
   return numbers && { file: numbers[0], crc: numbers[1] };
 }
 
-// Encodes two numbers with a checksum. Without it, a length corrupted to a smaller value would go unnoticed.
+// Encodes two numbers with a checksum. Without the checksum, corruption that reduces a length would go unnoticed.
 function encodeWithChecksum(first: number, second: number): Uint8Array {
   const writer = new ByteWriter(20).varint(first).varint(second);
   return writer.fixed32(maskedCrc(writer.take())).take();

@@ -21,8 +21,8 @@ export const typeOfValue = (value: Uint8Array | undefined): ValueType =>
   value === undefined ? TYPE_DELETION : TYPE_VALUE;
 
 /**
- * The internal key at which to seek for the newest version of a user key up to `sequence`. Without one, it has the
- * largest trailer and so sorts before every version.
+ * The internal key at which to seek for the newest version of a user key up to `sequence`. If `sequence` is omitted,
+ * the key sorts before every version.
  */
 export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
   if (sequence !== undefined) return internalKey(userKey, sequence, TYPE_VALUE);
@@ -95,7 +95,7 @@ export function compareInternalKeyAt(bytes: Uint8Array, start: number, length: n
   return 0;
 }
 
-/** A short internal key k with a <= k < b, for the index. REQUIRES: a < b. */
+/** Returns a short internal key k with a <= k < b, as an index separator. REQUIRES: a < b. */
 export function shortestSeparator(a: Uint8Array, b: Uint8Array): Uint8Array {
   const [low, high] = [userKeyOf(a), userKeyOf(b)];
   let shared = 0;
@@ -105,7 +105,7 @@ export function shortestSeparator(a: Uint8Array, b: Uint8Array): Uint8Array {
   return shortenKey(low, shared, a);
 }
 
-/** A short internal key k with a <= k, for the last index entry. */
+/** Returns a short internal key k with a <= k, for the last index entry. */
 export function shortSuccessor(a: Uint8Array): Uint8Array {
   const low = userKeyOf(a);
   const index = low.findIndex((byte) => byte !== 0xff);

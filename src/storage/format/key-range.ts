@@ -37,7 +37,7 @@ export function prefixBounds(prefix: Uint8Array): RangeBounds {
 export const seekRange = (range: KeyRange, key: Uint8Array, reverse: boolean): KeyRange =>
   intersect(range, reverse ? { end: keyAfter(key) } : { start: key });
 
-/** Whether some key of a table from `smallest` to `largest`, both user keys, can be in the range. */
+/** Whether the range overlaps a table whose user keys run from `smallest` to `largest`. */
 export const overlaps = ({ start, end }: KeyRange, smallest: Uint8Array, largest: Uint8Array): boolean =>
   (end === undefined || compareBytes(smallest, end) < 0) && (start === undefined || compareBytes(start, largest) <= 0);
 

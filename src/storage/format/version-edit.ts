@@ -17,7 +17,6 @@ import {
 import { corrupt } from './corruption';
 import { typeOf } from './internal-key';
 
-/** A live table. */
 export interface TableMeta {
   table: number;
   level: number;

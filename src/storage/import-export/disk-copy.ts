@@ -49,7 +49,7 @@ function* chunksOf(
   if (chunks === nextChunk) {
     return (yield* wait(session.readChunks(store, file, 0, nextChunk - 1))).map((value, chunk) => [chunk, value]);
   }
-  const present: NumberedChunk[] = []; // with chunks missing, read one at a time to learn their numbers
+  const present: NumberedChunk[] = []; // if chunks are missing, read singly to learn each one's number
   for (let chunk = 0; chunk < nextChunk; chunk++) {
     for (const value of yield* wait(session.readChunks(store, file, chunk, chunk))) present.push([chunk, value]);
   }

@@ -10,7 +10,7 @@ declare module 'vitest/browser' {
   }
 }
 
-it('stores databases in the backend that this run targets', async () => {
+it('the browser uses the IndexedDB backend that this test run was configured for', async () => {
   const disk = indexedDbDisk({ name: 'backend', startTimer, onError: () => undefined });
   const session = await disk.open();
   await session.commit([{ kind: 'PutMeta', name: 'm', value: Uint8Array.of(1) }]);

@@ -4,13 +4,13 @@ import { FILE_STORES } from '../disk/disk';
 
 const SCRATCH = 'ringside: new log';
 /**
- * LevelDB occasionally skips the rotation when one of its own writes races with the deletion (measured: 10 of 2,300,
- * never twice in a row).
+ * The log rotation is repeated because Chromium's LevelDB skips it if one of its own writes races with the deletion
+ * (measured: 10 of 2,300, never twice in a row).
  */
 const ROTATIONS = 2;
 /**
- * A shared lock held by every worker that has opened a disk. While it is held, the browser has not restarted since the
- * rotation.
+ * A shared lock held by every worker that has opened a disk. If it is held, the log has already been rotated since the
+ * browser started.
  */
 const ROTATED_LOCK = 'ringside: a new log has begun';
 
@@ -27,7 +27,6 @@ export type NodeDatabase = IDBPDatabase<NodeSchema>;
 /** A read-only transaction over all stores. */
 export type ReadTransaction = IDBPTransaction<NodeSchema, StoreNames<NodeSchema>[], 'readonly'>;
 
-/** Callbacks for connection lifecycle events. */
 export interface ConnectionWatcher {
   /** An older connection is still open, so the open request keeps waiting. */
   blocked(): void;

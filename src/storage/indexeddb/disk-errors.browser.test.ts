@@ -56,7 +56,7 @@ describe('rule 34: the browser runs out of space or removes the database', () =>
     await disk.destroy();
   });
 
-  it('leaves an engine readable when the site is full, and writable again when it is not', async () => {
+  it('makes the engine read-only while the storage quota is exhausted, and writable once space is freed', async () => {
     const disk = indexedDbDisk({ name: 'full engine', startTimer, onError: () => undefined });
     onTestFinished(async () => disk.destroy());
     const engine = await openEngine(disk, { onEvent: () => undefined });

@@ -47,7 +47,7 @@ function rawConnection(name: string, version?: number): Promise<IDBDatabase> {
 }
 
 describe('rule 34: a terminated worker and its successor', () => {
-  it('keeps every acknowledged commit and allows none after the successor has opened', async () => {
+  it('every acknowledged commit survives, and the old worker commits nothing after the successor opens', async () => {
     const name = freshName();
     const disk = diskOf(name);
     for (let round = 0; round < 12; round++) {
@@ -65,7 +65,7 @@ describe('rule 34: a terminated worker and its successor', () => {
     }
   });
 
-  it('opens only after all older transactions have finished', async () => {
+  it('the successor opens only after all of the old worker’s transactions have finished', async () => {
     const name = freshName();
     const disk = diskOf(name);
     await (await disk.open()).close();
@@ -81,7 +81,7 @@ describe('rule 34: a terminated worker and its successor', () => {
     expect(await successor.listFiles('sst')).toEqual([{ file: 1, chunks: 300, nextChunk: 300 }]);
   });
 
-  it('waits while a live worker has the disk, and gets it when that worker is terminated', async () => {
+  it('the successor waits while a live worker has the disk, and opens it once that worker is terminated', async () => {
     const name = freshName();
     const { worker, acknowledged } = startZombie(name);
     await acknowledged(5);

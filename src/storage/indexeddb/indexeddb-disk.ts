@@ -44,7 +44,7 @@ export function indexedDbDisk(options: IndexedDbOptions): Disk {
   };
 }
 
-/** Aborts waits for a lock or request when it expires. */
+/** A deadline that aborts any wait for a lock or request when it expires. */
 interface Deadline {
   signal: AbortSignal;
   /** Resets the deadline to `limitMs` from now. */

@@ -17,7 +17,7 @@ import { diskError, isQuotaError, toDiskError } from './disk-errors';
 const STORES = ['meta', ...FILE_STORES] as const;
 
 export class IndexedDbSession implements DiskSession {
-  /** Set permanently to the reason once the session has ended. */
+  /** Why the session ended. Once set, it never changes. */
   private ended: LabError | undefined;
   /** The latest read transaction, kept for reuse. It does not see commits started after it. */
   private readTransaction: ReadTransaction | undefined;
@@ -73,7 +73,7 @@ export class IndexedDbSession implements DiskSession {
     this.onEnd();
   }
 
-  // After a quota error, Firefox allows only deletes in the next transaction. An empty transaction absorbs that
+  // After a quota error, Firefox allows only deletes in the next transaction. An empty transaction clears that
   // restriction.
   private runEmptyTransaction(): void {
     if (!this.ended) this.database.transaction(STORES, 'readwrite').done.catch(() => undefined);

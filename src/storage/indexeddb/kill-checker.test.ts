@@ -15,7 +15,7 @@ const contentsAfter = (
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
-/** A checker for a database that generation 1 opened empty and then wrote `acknowledged` commits to. */
+/** Returns a checker whose first writer opened an empty database and made `acknowledged` commits. */
 function checkerOf(target: Target, acknowledged: number): KillChecker {
   const checker = new KillChecker(SEED, target);
   checker.opened(1, {});
@@ -57,7 +57,7 @@ describe.each(TARGETS)('rules 34, 36: the check of recovered contents, %s', (tar
     expect(checker.opened(3, contentsAfter(target, 1, [21], found))).toContain('overwritten long ago');
   });
 
-  it('continues from the contents that a successor recovered', () => {
+  it('checks each new writer against the contents that it recovered at start-up', () => {
     const checker = checkerOf(target, 3);
     const found = contentsAfter(target, 1, upTo(5));
     expect(checker.opened(2, found)).toBeUndefined();

@@ -62,7 +62,7 @@ async function freeBytes(): Promise<number> {
   return quota - usage;
 }
 
-it('rule 34: a full site rejects commits but serves reads, even after a restart, and accepts commits once space is freed', async () => {
+it('rule 34: with its storage quota exhausted, a disk rejects commits but serves reads, even after a restart, until space is freed', async () => {
   const other = await OtherDatabase.open();
   await other.fill(10_000_000);
   const engine = await open();

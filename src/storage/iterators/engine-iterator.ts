@@ -29,7 +29,6 @@ export interface IteratorView {
   readonly range: KeyRange;
   readonly direction: Direction;
   readonly sequence: number;
-  /** Maximum number of entries to return. */
   readonly limit: number;
   sources(range: KeyRange): readonly EntrySource[];
   onEvent(event: StorageEvent): void;

@@ -11,7 +11,7 @@ import type { TableStore } from '../persistence/table-store';
 import type { BlockEntry } from '../sstable/block-reader';
 import type { Direction, SourceOptions } from '../sstable/table-reader';
 
-/** Each element, when run, yields the next batch, which may be empty. Entries may be kept but not modified. */
+/** Each element, when run, returns the next batch, which may be empty. Callers may keep but not modify entries. */
 export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;
 
 /** Large enough to amortise the cost per batch, small enough to keep short reads cheap. */
@@ -22,7 +22,7 @@ export function* memtableSource(view: MemtableView, range: KeyRange, direction: 
   let batch: BlockEntry[] = [];
   const keys = direction === 'up' ? view.forward(range.start) : view.backward(range.end);
   for (const { key, newest } of keys) {
-    // The starting position already enforces the other bound.
+    // Only the far bound needs checking, because the iteration starts at the near one.
     if (direction === 'up' && range.end && compareBytes(key, range.end) >= 0) break;
     if (direction === 'down' && range.start && compareBytes(key, range.start) < 0) break;
     const versions = versionsOf(key, newest);

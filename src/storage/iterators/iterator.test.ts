@@ -202,7 +202,7 @@ describe('an iterator', () => {
     const iterator = expectSync(reopened.iterator({ gte: utf8('key-01000') }));
     expect(chunks).toBe(0);
     expect(firstKeys(iterator, 10)).toHaveLength(10);
-    expect(chunks).toBeLessThan(8); // footer, index, metaindex, filter and one block or two
+    expect(chunks).toBeLessThan(8); // footer, index, metaindex, filter and one or two data blocks
     expect(firstKeys(iterator, 1_000)).toHaveLength(1_000);
     expect(chunks).toBeLessThan(60);
   });
@@ -227,7 +227,7 @@ describe('an iterator', () => {
     expect(firstKeys(iterator, 100)).toEqual(['key-099', 'key-100', 'key-101']);
   });
 
-  it('rejects calls after close, while a snapshot may be released twice', () => {
+  it('rejects calls after close, but releasing a snapshot twice is allowed', () => {
     const engine = filled();
     const iterator = expectSync(engine.iterator({}));
     iterator.close();
@@ -239,7 +239,7 @@ describe('an iterator', () => {
     expect(getText(engine, 'key-0001')).toBe('v'.repeat(100));
   });
 
-  it('keeps in memory only the versions that a snapshot sees', () => {
+  it('keeps an overwritten version in the memtable only while a snapshot can see it', () => {
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 100_000 });
     const write = (n: number) => engine.append([put('hot', `${n}`)]);
     for (let n = 0; n < 10; n++) expectSync(write(n));
@@ -255,7 +255,7 @@ describe('an iterator', () => {
     expect(events.filter(({ kind }) => kind === 'TableWritten')).toMatchObject([{ entries: 1 }, { entries: 1 }]);
   });
 
-  it('rejects snapshots beyond the limit', () => {
+  it('cannot take more snapshots than the limit allows', () => {
     const engine = openEngineSync(memoryDisk());
     for (let n = 0; n < 10_000; n++) expectSync(engine.snapshot());
     expect(() => engine.snapshot()).toThrow('10000 snapshots are open, which is the limit. Release unused snapshots.');

@@ -17,7 +17,7 @@ interface Head {
 export class MergingIterator {
   /** The sources that are not exhausted, unordered. */
   private readonly heads: Head[] = [];
-  /** The heads with the next entry and the runner-up. Most steps stay in one source and need only one comparison. */
+  /** The two sources with the smallest current entries. Most steps stay in one source and need only one comparison. */
   private first: Head | undefined;
   private second: Head | undefined;
   private readonly sign: 1 | -1;

@@ -54,7 +54,7 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
   return { records, tornBytes: Math.max(0, bytes.length - recordStart) };
 }
 
-// A block's last six bytes or fewer cannot hold a header and stay empty.
+// If six bytes or fewer remain in a block, they cannot hold a header and are left empty.
 function skipBlockTrailer(offset: number): number {
   const left = LOG_BLOCK_BYTES - (offset % LOG_BLOCK_BYTES);
   return left < LOG_HEADER_BYTES ? offset + left : offset;

@@ -44,7 +44,7 @@ describe("rule 34: the commit log in LevelDB's format", () => {
     );
   });
 
-  it('writes an empty first fragment where exactly a header fits, as LevelDB does', () => {
+  it('writes an empty first fragment when the block has room for only a header, as LevelDB does', () => {
     const { bytes } = logOf([filled(LOG_BLOCK_BYTES - 14, 1), filled(50, 2)]);
     expect(Array.from(bytes.subarray(LOG_BLOCK_BYTES - 3, LOG_BLOCK_BYTES))).toEqual([0, 0, 2]);
     expect(readLog(bytes).records.map((record) => record.length)).toEqual([LOG_BLOCK_BYTES - 14, 50]);
@@ -69,12 +69,12 @@ describe('rule 37: a torn last record is dropped', () => {
     expect(tornBytes).toBe(Math.max(0, cut - lastEnd - padding));
   };
 
-  it('wherever a small log ends', () => {
+  it('at every truncation point of a small log', () => {
     const { bytes, ends } = logOf([filled(20, 1), filled(0, 2), filled(150, 3), filled(60, 4)]);
     for (let cut = 0; cut <= bytes.length; cut++) expectTornAt(bytes, ends, cut);
   });
 
-  it('wherever a log ends near a block boundary', { tags: 'long' }, () => {
+  it('at every truncation point near a block boundary', { tags: 'long' }, () => {
     for (const left of [0, 1, 6, 7, 8, 20]) {
       const { bytes, ends } = logOf([filled(LOG_BLOCK_BYTES - 7 - left, 1), filled(40_000, 2), filled(10, 3)]);
       for (const block of [1, 2]) {
@@ -88,7 +88,7 @@ describe('rule 37: a torn last record is dropped', () => {
 });
 
 describe('rule 37: a damaged record is detected', () => {
-  it('any changed byte yields only records that were written, and dropped records are reported', () => {
+  it('after any single-byte change, only written records are returned and dropped ones are reported', () => {
     const records = [filled(20, 1), filled(0, 2), filled(150, 3), filled(60, 4)];
     const { bytes } = logOf(records);
     const last = records.length - 1;
@@ -98,13 +98,13 @@ describe('rule 37: a damaged record is detected', () => {
         damaged[place] = (damaged[place] ?? 0) ^ change;
         const { records: found, tornBytes, damage } = readLog(damaged);
         expect(found.map(hexOf)).toEqual(records.slice(0, found.length).map(hexOf));
-        // Only the last record's own length can make it look unfinished; then its bytes are counted as dropped.
+        // Only a corrupt length in the last record can look like a torn write; its bytes then count as torn.
         if (damage === undefined) expect([found.length, tornBytes]).toEqual([last, 67]);
       }
     }
   });
 
-  it('even when a length makes a record in the middle look unfinished', () => {
+  it('even if a corrupt length makes a record in the middle of the log look torn', () => {
     const { bytes, ends } = logOf([filled(20, 1), filled(30, 2), filled(40, 3)]);
     bytes[(ends[0] ?? 0) + 4] = 200;
     expect(readLog(bytes)).toMatchObject({ damage: { fault: { code: 'fragment-torn' }, offset: 27 } });

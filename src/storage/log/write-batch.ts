@@ -30,7 +30,7 @@ export function encodeBatch(sequence: number, entries: readonly BatchEntry[]): U
   return out.view();
 }
 
-/** Keys and values are views into `record`; `where` names it. Throws a LabError when the record is not a batch. */
+/** Decodes a batch, or throws a LabError naming `where`. Keys and values are views into `record`. */
 export function decodeBatch(record: Uint8Array, where: string): WriteBatch {
   const reader = new ByteReader(record, where);
   const sequence = reader.fixed64();

@@ -6,7 +6,7 @@ import { type DiskSession, type DiskWrite, isDiskFull, MAX_CHUNK_BYTES, sizeOf }
 import type { Staging } from './staging';
 import type { TableStore } from './table-store';
 
-/** The number of the scratch file. It is unused, because the engine numbers its files from 1. */
+/** The scratch file's number. It cannot collide with the engine's files, which are numbered from 1. */
 const SCRATCH_FILE = { store: 'wal', file: 0 } as const;
 
 export class CommitQueue {
@@ -17,8 +17,8 @@ export class CommitQueue {
   /** Whether the disk is asynchronous. If so, commits requested in the same tick share one transaction. */
   private isAsync = false;
   /**
-   * The last commit's error. It is permanent, because the disk's state is unknown and nothing more may be acknowledged.
-   * The exception is a full disk, which wrote nothing: the next commit retries the same writes.
+   * The last commit's error. It is permanent: the disk's state is unknown, so nothing more may be acknowledged. The
+   * exception is a full disk, which wrote nothing: the next commit retries the same writes.
    */
   private failure: { reason: unknown; refused: readonly DiskWrite[] | undefined } | undefined;
 

@@ -20,7 +20,7 @@ import type { Staging } from './staging';
 /** The `meta` key that holds the name of the live MANIFEST. */
 export const CURRENT = 'CURRENT';
 
-/** Allows a few hundred edits between rewrites, and is small enough to read whole at every start. */
+/** The size at which the MANIFEST is rewritten: a few hundred edits, and small enough to read at every start. */
 const MANIFEST_LIMIT_BYTES = 32 * 1024;
 
 /** An atomic change that adds and removes tables. */
@@ -42,7 +42,7 @@ export class Manifest {
   lastSequence = 0;
   /** Whether the loaded MANIFEST ends mid-record. If so, it must not be appended to. */
   isTorn = false;
-  /** Files of all kinds share one counter. Nothing on disk has this number or a higher one. */
+  /** The next file number, shared by files of all kinds. Every file on disk has a lower number. */
   private nextFile = 1;
 
   private constructor(
@@ -158,7 +158,7 @@ const byKey = (a: TableMeta, b: TableMeta): number => compareInternalKeys(a.smal
 
 export const manifestName = (file: number): string => `MANIFEST-${String(file).padStart(6, '0')}`;
 
-/** The number of the MANIFEST that CURRENT names. Throws a LabError when it names none. */
+/** Returns the number of the MANIFEST that CURRENT names. Throws a LabError if CURRENT is invalid. */
 export function manifestFileOf(current: Uint8Array): number {
   const name = /^MANIFEST-(\d{6,15})\n$/.exec(tryTextOf(current) ?? '')?.[1];
   if (name === undefined) throw corrupt('CURRENT', 'no-manifest');

@@ -92,7 +92,7 @@ describe('rule 37: recovery replays the log', () => {
 });
 
 describe('rule 37: a torn last record is dropped', () => {
-  it('wherever the log ends, and later writes are kept', () => {
+  it('wherever the log is truncated, and writes made after recovery are kept', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk);
     const ends = [1, 2, 3].map((n) => {
@@ -124,7 +124,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expectSync(engine.close());
   };
 
-  it('whether the last chunk, all of the last log or its last bytes are gone', () => {
+  it('whether the last chunk, the whole newest log or only its last bytes are missing', () => {
     for (const how of ['missing', 'truncated'] as const) {
       for (let writes = 1; writes <= 12; writes++) {
         const disk = faultyDisk(memoryDisk());
@@ -156,7 +156,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     }
   });
 
-  it('and loss is assumed, once, if the LOG-END record is corrupt', () => {
+  it('and a corrupt LOG-END record counts as data loss at the first recovery only', () => {
     const disk = memoryDisk();
     write(disk, 1);
     const session = expectSync(disk.open());
@@ -192,7 +192,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
       if (event.kind === 'CompactionEnded') merged.push(event);
     };
     const engine = openEngineSync(disk, { ...options, onEvent });
-    // Write until an append that shares its log with others completes a compaction.
+    // Write until a compaction finishes during an append that is not the first in its log.
     for (let n = 0; n < 1_000 && (merged.length === 0 || engine.stats().memtable.entries < 2); n++) {
       merged.length = 0;
       expectSync(engine.append([put(`key-${n % 50}`, `${n}`.padEnd(60, '.'))]));
@@ -217,7 +217,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(scanText(openEngineSync(disk), '')).toEqual({ 'key-1': 'value-1' });
   });
 
-  it('but for an imported log, only if the log itself shows the loss', () => {
+  it('but an imported log is not compared with the log length recorded before the import', () => {
     const disk = memoryDisk();
     for (let n = 1; n <= 12; n++) write(disk, n);
     expectSync(runSteps(replaceFiles(disk, smallDatabase().files)));

@@ -143,7 +143,7 @@ function decodeOrReport<Decoded>(
 }
 
 // Returns how many durable bytes are missing from the log tail. Without a LOG-END record, torn bytes may have been
-// durable and count as lost. With a corrupt one, at least one byte is assumed lost.
+// durable and count as lost. If that record is corrupt, at least one byte is assumed lost.
 function lostBytesOf(oldestLog: number, { end, droppedBytes, goodBytes, cutBytes }: Replay): number {
   if (end === undefined) return droppedBytes;
   if (end === 'unreadable') return Math.max(1, droppedBytes);
@@ -191,7 +191,7 @@ function checkTornManifest(manifest: Manifest, { wal, sst }: Files): void {
   const isComplete = (files: readonly StoredFile[], file: number): boolean =>
     files.some((stored) => stored.file === file && stored.chunks === stored.nextChunk);
   const known = new Set(manifest.tables.map(({ table }) => table));
-  // A missing log was empty, unless an unlisted table shows that it was flushed.
+  // Assume that a missing log was empty, unless a table that the MANIFEST does not list shows that it was flushed.
   const isLogThere = isComplete(wal, manifest.logNumber) || sst.every(({ file }) => known.has(file));
   if (isLogThere && manifest.tables.every(({ table }) => isComplete(sst, table))) return;
   throw corrupt(`MANIFEST ${manifest.file}`, 'manifest-truncated');
@@ -230,7 +230,7 @@ function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefi
   if (tornBytes > 0) probe('torn-log-tail-dropped');
   if (nextLog !== undefined) probe('several-logs-replayed');
   replay.droppedBytes += tornBytes;
-  // A log with a successor was fully durable and had at least one record.
+  // Every log but the newest was fully durable and had at least one record.
   if (durableBytes === Number.POSITIVE_INFINITY && (tornBytes > 0 || records.length === 0))
     replay.cutBytes += Math.max(1, tornBytes);
   replay.goodBytes.set(file, bytes.length - tornBytes);

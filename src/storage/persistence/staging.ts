@@ -7,7 +7,7 @@ import { crc32c } from '../format/crc32c';
 import { encodeLogEnd, encodeManifestSum, LOG_END, type LogEnd, MANIFEST_SUM, MARK } from '../format/integrity-records';
 import type { LogWriter } from '../log/log-writer';
 
-/** Limit on uncommitted appends, excluding compaction output. A larger transaction would not fit any disk's queue. */
+/** Limit on uncommitted appends, excluding compaction output. A larger transaction would overflow a disk's queue. */
 const MAX_APPENDED_BYTES = 256 * 1024 * 1024;
 
 interface GrowingFile {

@@ -34,7 +34,6 @@ export class TableStore {
     this.chunks = new Map(stored.map(({ file, nextChunk }) => [file, nextChunk]));
   }
 
-  /** Stages a new table. */
   add(table: number, bytes: Uint8Array, chunkBytes: typeof TABLE_CHUNK_BYTES | typeof FLUSHED_CHUNK_BYTES): void {
     this.staging.putTable(table, bytes, chunkBytes);
     this.chunks.set(table, Math.ceil(bytes.length / chunkBytes));
@@ -111,9 +110,9 @@ export class TableStore {
     this.staging.deleteFile('sst', table);
   }
 
-  // Infers the chunk size from the chunk count, which differs between flushed and compacted tables unless one chunk
-  // holds everything. A compacted table that lost enough chunks to look flushed has also lost its footer and is
-  // detected as corrupt.
+  // Infers the chunk size from the chunk count, because flushed tables use larger chunks than compacted ones. A
+  // compacted table that has lost enough chunks to look like a flushed one has also lost its footer, so it is detected
+  // as corrupt.
   private chunkBytesOf({ table, bytes }: TableMeta): number {
     const chunks = this.chunks.get(table) ?? 0;
     return chunks <= Math.ceil(bytes / FLUSHED_CHUNK_BYTES) ? FLUSHED_CHUNK_BYTES : TABLE_CHUNK_BYTES;

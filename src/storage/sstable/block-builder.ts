@@ -16,7 +16,7 @@ export class BlockBuilder {
     return this.out.length === 0;
   }
 
-  /** The current size of the finished block, in bytes. */
+  /** The size in bytes that the block would have if it were finished now. */
   get sizeBytes(): number {
     return this.out.length + 4 * this.restarts.length + 4;
   }

@@ -30,7 +30,7 @@ describe('the block cache', () => {
     expect(cache.stats.bytes).toBe(0);
   });
 
-  it('counts each block once', () => {
+  it('counts a block’s size only once if it is added twice', () => {
     const cache = new BlockCache(1_000);
     const random = randomStream(1, 'cache');
     for (let n = 0; n < 2_000; n++)

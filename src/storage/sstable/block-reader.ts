@@ -78,7 +78,6 @@ export class BlockReader {
     return undefined;
   }
 
-  /** All entries, in order. */
   entries(): BlockEntry[] {
     const entries: BlockEntry[] = [];
     const reader = this.readerAt(0);
@@ -105,7 +104,7 @@ export class BlockReader {
     return { key, value: reader.raw(valueLength) };
   }
 
-  // The last restart point whose key is below `key`, or the first.
+  // Returns the last restart point whose key is below `key`, or the first restart point if there is none.
   private findRestartPoint(key: Uint8Array): number {
     let [low, high] = [0, this.restarts.length - 1];
     while (low < high) {

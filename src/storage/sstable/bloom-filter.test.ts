@@ -10,7 +10,7 @@ describe('rule 34: Bloom filters with about 10 bits per key', () => {
     [[0xc3, 0x97], 0x5b663814],
     [[0xe2, 0x99, 0xa5], 0x323c078f],
     [[0xe1, 0x80, 0xb9, 0x32], 0xed21633a],
-  ])("hashes %j as LevelDB's util/hash_test.cc says", (bytes, hash) => {
+  ])('hashes %j to the value in LevelDB’s util/hash_test.cc', (bytes, hash) => {
     expect(bloomHash(Uint8Array.from(bytes))).toBe(hash);
   });
 

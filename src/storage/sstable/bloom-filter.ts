@@ -18,7 +18,7 @@ export function bloomHash(key: Uint8Array, length = key.length): number {
   return hash >>> 0;
 }
 
-/** The filter of the keys with these hashes; its last byte is the number of probes. */
+/** Builds the filter for the keys with these hashes. Its last byte is the number of probes. */
 export function buildBloomFilter(hashes: readonly number[]): Uint8Array {
   const bytes = Math.ceil(Math.max(hashes.length * BLOOM_BITS_PER_KEY, BLOOM_MIN_BITS) / 8);
   const filter = new Uint8Array(bytes + 1);

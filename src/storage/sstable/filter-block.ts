@@ -61,7 +61,7 @@ export class FilterBlockReader {
     return start < end && bloomMayContain(this.bytes, bloomHash(userKey), start, end);
   }
 
-  /** The filter of the data block at `blockOffset`, if it has one with any bits. */
+  /** Returns the filter of the data block at `blockOffset`; undefined if it is missing or empty. */
   filterOf(blockOffset: number): Uint8Array | undefined {
     const range = this.filterRangeOf(blockOffset);
     return range && range[1] - range[0] > 1 ? this.bytes.subarray(...range) : undefined;

@@ -112,7 +112,7 @@ export class TableBuilder {
     this.blocks++;
   }
 
-  // Whether the block still fits in its chunk but might not after another entry of this size.
+  // True if the block fits in its chunk now but might overflow it after another entry of this size.
   private isLastInChunk(entryBytes: number): boolean {
     if (this.data.isEmpty) return false;
     const size = this.data.sizeBytes + BLOCK_TRAILER_BYTES;

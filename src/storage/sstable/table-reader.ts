@@ -263,7 +263,7 @@ export class TableReader {
     return block;
   }
 
-  // The first block whose limit is not below the key: the only one that can hold it.
+  // Finds the only block that can hold the key: the first whose index separator is at or after the key.
   private blockIndexFor(key: Uint8Array): number {
     return countWhile(this.dataBlocks, ({ limit }) => compareInternalKeys(limit, key) < 0);
   }

@@ -84,7 +84,7 @@ describe('rule 34: SSTables', () => {
     );
   });
 
-  it('return exactly their entries, including tombstones', () => {
+  it('return exactly the entries that were written, including tombstones', () => {
     const value = fc.option(fc.uint8Array({ maxLength: 300 }), { nil: undefined });
     fc.assert(
       fc.property(

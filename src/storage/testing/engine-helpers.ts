@@ -23,6 +23,6 @@ export function getText(engine: Engine, key: string): string | undefined {
   return value && textOf(value);
 }
 
-/** Keys and values of a prefix, in the engine's order. */
+/** Returns the keys that start with a prefix, and their values, in the engine's order. */
 export const scanText = (engine: Engine, prefix: string): Record<string, string> =>
   Object.fromEntries(expectSync(engine.scan(utf8(prefix))).map(([key, value]) => [textOf(key), textOf(value)]));

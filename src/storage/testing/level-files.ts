@@ -27,7 +27,7 @@ export function diskOf(files: readonly ExportedFile[]): Disk {
   return disk;
 }
 
-/** Runs `use` with a new directory that holds these files, and removes it. */
+/** Runs `use` on a temporary directory that holds these files, then removes the directory. */
 export async function inDirectory<T>(files: readonly ExportedFile[], use: (path: string) => Promise<T>): Promise<T> {
   const path = await mkdtemp(join(tmpdir(), 'ringside-level-'));
   try {

@@ -7,7 +7,6 @@ type Register = (name: string, ...rest: readonly unknown[]) => void;
 
 export const counted = { assertions: 0 };
 
-/** tape's `t` object. */
 class TapeTest {
   private readonly subtests: { name: string; body: TestBody }[] = [];
   private planned: number | undefined;
@@ -88,5 +87,4 @@ const register: Register = (name, ...rest) => {
   it(name, () => new TapeTest().run(body));
 };
 
-/** tape's `test` function. */
 export const test = Object.assign(register, { skip: (() => undefined) as Register, only: register });

@@ -14,7 +14,7 @@ function expectFound(disk: Disk): void {
   expect(() => scanText(openEngineSync(disk), '')).toThrow(CorruptionError);
 }
 
-it('corrupts a live table, not the newer output of an interrupted compaction', () => {
+it('a bit flip corrupts a live table, not the newer output of an interrupted compaction', () => {
   const engine = openEngineSync(memoryDisk(), { memtableBytes: 1_000 });
   for (let n = 0; n < 400; n++) {
     expectSync(engine.append([put(`key-${(n * 37) % 500}`, 'v'.repeat(700))]));
@@ -26,7 +26,7 @@ it('corrupts a live table, not the newer output of an interrupted compaction', (
   expect.fail('no merge was cut short');
 });
 
-it('corrupts a block, never the padding between blocks', () => {
+it('a bit flip corrupts a block, never the padding between blocks', () => {
   for (let entries = 20; entries < 60; entries++) {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: entries * 1_200 });

@@ -13,7 +13,7 @@ import { liveTables } from './inspect-disk';
  */
 export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Steps<string | undefined> {
   return withSession(disk, function* (session) {
-    // An interrupted compaction can leave newer tables that are never read.
+    // Consider only live tables, because an interrupted compaction can leave newer ones that are never read.
     const live = store === 'sst' ? yield* liveTables(session) : undefined;
     const isCandidate = ({ file, chunks, nextChunk }: StoredFile): boolean =>
       chunks === nextChunk && (live === undefined || live.has(file));

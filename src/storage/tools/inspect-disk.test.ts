@@ -12,7 +12,7 @@ import { type DiskInspection, inspectDisk } from './inspect-disk';
 const inspect = (disk: Disk, prefix = 'm/'): DiskInspection => expectSync(runSteps(inspectDisk(disk, utf8(prefix))));
 const textsOf = ({ entries }: DiskInspection) => entries?.map(([key, value]) => `${textOf(key)}=${textOf(value)}`);
 
-/** Tables and a log, and a key that was written to both. */
+/** Creates a disk with tables and a log, and one key that is in both. */
 function usedDisk(disk = memoryDisk()): Disk {
   const engine = openEngineSync(disk, { memtableBytes: 100 });
   for (const n of [0, 1, 2, 3, 4, 5])

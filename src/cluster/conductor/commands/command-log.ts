@@ -5,7 +5,7 @@ import { LabError } from '../../../base/lab-error';
 import type { Command, LoggedCommand } from './command';
 import { LinkInterner } from './link-interner';
 
-/** Further commands are rejected, because the whole log is kept in memory. */
+/** Commands beyond this limit are rejected, because the whole log is kept in memory. */
 const MAX_LOGGED_COMMANDS = 1_000_000;
 
 export class CommandLog {

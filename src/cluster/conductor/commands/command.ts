@@ -48,7 +48,7 @@ export type MessageFate = 'deliver' | 'drop' | 'duplicate' | { readonly delayMs:
 export interface RequestCommand {
   readonly kind: 'Request';
   readonly request: ClientRequest<GivenContext>;
-  /** Undefined: the first live node of the key's preference list that is not paused, else the first such node. */
+  /** The node to contact. Default: the first live, unpaused home replica of the key, else the first such node. */
   readonly via: NodeId | undefined;
   /**
    * Marks a request that a named client sent while still awaiting a response. In a replay, all other requests of a

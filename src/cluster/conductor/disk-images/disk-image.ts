@@ -28,7 +28,7 @@ import { type ExportedFile, exportFiles } from '../../../storage/import-export/e
 import { diskFromFiles, findLevelDbDirectory, openEngineSync } from './leveldb-files';
 import { unzipFiles } from './zip-files';
 
-/** Uncompressed limit: more than a lab ever holds, but small enough to pass in a command. */
+/** The uncompressed size limit: more than a node ever stores, but small enough to pass in a command. */
 const MAX_IMPORT_MIB = 64;
 
 export interface DiskImage {
@@ -64,7 +64,7 @@ export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: Node
 // Validates every record, deletes the node-specific ones, and returns the number of keys and hints left.
 //
 // Purge records and the counter floor are kept, so that deleted keys stay deleted. This cluster's ring is kept too,
-// because after all disks are restored it is the only record of membership. Hints for `node` itself become its data.
+// because after all disks are restored it is the only record of membership. Hints for `node` become its replicas.
 function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeId): number {
   let records = 0;
   let isNode = false;
@@ -84,7 +84,7 @@ function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeI
   return records;
 }
 
-/** Stores a hint addressed to `node` as its replica, unless it already has one. Returns false for any other record. */
+/** Converts a hint addressed to `node` into a replica, unless it already has one. Returns false for other records. */
 function applyOwnHint(engine: Engine, name: string, value: Uint8Array, node: NodeId): boolean {
   const record = recordNameOf(name);
   if (record.kind !== 'hint' || record.owner !== node) return false;

@@ -56,7 +56,7 @@ describe('rule 37: a corrupt block', () => {
     expect(last.map(({ outcome }) => outcome)).toEqual(Array(6).fill('agreed'));
   });
 
-  it('rule 18: stops a cp node serving reads until it is rebuilt, so a write acknowledged by a bare majority survives', () => {
+  it('rule 18: stops a cp node from serving reads until it is rebuilt, so a write stored on a bare majority survives', () => {
     const cluster = clusterOf({ consistency: 'cp', readRepair: false, antiEntropy: false }, ['n3']);
     const { run, submit: give, runFor: further } = cluster;
     // Of the two nodes with the value, one is down and the other cannot read it.

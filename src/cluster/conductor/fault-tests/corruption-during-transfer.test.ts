@@ -12,7 +12,7 @@ const KEYS = 24;
 const every = Array.from({ length: KEYS }, (_, i) => `key ${String(i).padStart(2, '0')}`);
 const remove = (node: string): Command => ({ kind: 'RemoveNode', node: nodeId(node) });
 
-/** Every node has tables of many blocks, and a value under every key. */
+/** Creates a cluster in which every key has a value and every node has multi-block tables. */
 function clusterOf(config: SettingsInput): FaultyCluster {
   const cluster = faultyCluster({ memtableBytes: 32_768, readRepair: false, antiEntropy: false, ...config });
   every.forEach((key, i) => {
@@ -47,7 +47,7 @@ describe('rules 32, 37: a leaving node with a corrupt block', () => {
     expect(found(cluster, 'n1')).toEqual(every);
   });
 
-  it('without another replica: completes the change, reports the loss and keeps all other data', () => {
+  it('completes the ring change, reports the loss and keeps all other data if no other replica exists', () => {
     const cluster = clusterOf({ nodes: 3, n: 1, r: 1, w: 1, memtableBytes: 16_384 });
     damageTable(cluster, 'n3');
     cluster.submit(remove('n3'));

@@ -7,7 +7,7 @@ import { get, kill, kinds, put, start } from '../../testing/scripts';
 const SECOND = 1_000_000;
 
 describe.each([{ kind: 'FailCommit' }, { kind: 'TearCommit', share: 0.5 }] as const)('%j', (fault) => {
-  it('crashes the node and discards its window, except for the client requests it received', () => {
+  it('crashes the node and discards the window’s events, except those recording received requests', () => {
     const { submit: give, inject: inflict, runFor: further } = faultyCluster({ nodes: 3 });
     further(SECOND);
     inflict('n2', fault);

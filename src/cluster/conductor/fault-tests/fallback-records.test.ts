@@ -12,7 +12,7 @@ import { ClusterRun } from '../run/cluster-run';
 
 const SECOND = 1_000_000;
 
-it('rule 15: a fallback’s actor for a key is deleted with the key’s last hint and never reused', () => {
+it('rule 15: a fallback deletes its clock actor for a key along with the key’s last hint, and never reuses the actor', () => {
   const disks = new Map<string, Disk>();
   const diskOf = (node: string): Disk => {
     const disk = disks.get(node) ?? memoryDisk();

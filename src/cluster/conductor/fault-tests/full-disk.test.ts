@@ -12,7 +12,7 @@ import type { LabEvent } from '../../wire/lab-event';
 const SECOND = 1_000_000;
 const KEY = 'cart';
 
-/** The preference list of the key, after a first put of it via each of its nodes. */
+/** Puts the key once and returns its preference list. */
 function homeReplicasOf({ submit: give, runFor: further }: FaultyCluster): readonly string[] {
   further(SECOND);
   give(put(1, KEY, 'first'));
@@ -103,7 +103,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(perSecond).toEqual([]);
   });
 
-  it('rule 16: definitely fails a write that no other node may coordinate', () => {
+  it('rule 16: reports a write as failed, not unknown, if no other node may coordinate it', () => {
     const cluster = faultyCluster({ nodes: 3, replication: 'primary-secondary' });
     const { submit: give, runFor: further } = cluster;
     const [first = '', second] = homeReplicasOf(cluster);
@@ -126,7 +126,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toEqual([]);
   });
 
-  it('rule 16: definitely fails a write when every disk is full', () => {
+  it('rule 16: reports a write as failed, not unknown, if every disk is full', () => {
     const cluster = faultyCluster({ nodes: 4 });
     const { run, runFor: further } = cluster;
     homeReplicasOf(cluster);
@@ -199,7 +199,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(started?.incarnation).toBeGreaterThan(Math.max(...refuted.map(({ incarnation }) => incarnation)));
   });
 
-  it('rule 15: creates versions under a new identity only once it is durable, and keeps that identity', () => {
+  it('rule 15: creates no versions until its new identity is durable, and then keeps that identity', () => {
     const cluster = faultyCluster({ nodes: 3 });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -236,7 +236,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toMatchObject([{ dot: { actor: `${first}~${started?.incarnation}` } }]);
   });
 
-  it('rule 26: keeps its hints and delivers them once it can delete them', () => {
+  it('rule 26: keeps its hints, and delivers them once the disk has space to record their deletion', () => {
     const cluster = faultyCluster({ nodes: 4, antiEntropy: false, readRepair: false });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const primaries = homeReplicasOf(cluster);
@@ -309,7 +309,7 @@ describe('rule 34: a node whose disk fills up while it runs', () => {
     for (const request of acknowledged) expect(found.get(`r${100 + Number(request.slice(1))}`)).toBe(1);
   });
 
-  it('rules 15, 31: a start that stored nothing does not count as data loss at the next start (swarm seed 1614)', () => {
+  it('rules 15, 31: does not report data loss if its previous start stored nothing (swarm seed 1614)', () => {
     const disks: FaultyDisk[] = [];
     const fullDisk = (): Disk => {
       const disk = faultyDisk(memoryDisk());

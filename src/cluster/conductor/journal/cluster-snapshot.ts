@@ -13,7 +13,7 @@ export interface ClusterSnapshot {
   readonly session: number;
   /** All events before this time have been processed. */
   readonly at: LabTime;
-  /** In the order used for events at the same instant. */
+  /** The nodes, in the order that breaks ties between simultaneous events. */
   readonly hosts: readonly HostSnapshot[];
   /** Links that differ from the settings. */
   readonly links: readonly LinkChange[];
@@ -27,7 +27,7 @@ export interface ClusterSnapshot {
 
 export interface HostSnapshot {
   readonly node: NodeId;
-  /** `up`: running or about to restart. `left`: one of the configured nodes, permanently removed. */
+  /** `up`: running or about to restart. `left`: an initial node that was permanently removed. */
   readonly state: 'up' | 'paused' | 'down' | 'left';
   /** The highest incarnation issued to or reported by the node. */
   readonly incarnation: number;
@@ -35,7 +35,7 @@ export interface HostSnapshot {
   readonly hasStored: boolean;
   /** Whether the node has lost data that is not yet known to be restored (data-loss-tracker.ts). */
   readonly hasLostData: boolean;
-  /** Set once the user has given the node up by removing it twice. */
+  /** Set once the user has abandoned the node by removing it a second time. */
   readonly isAbandoned?: true | undefined;
   /** Undefined means the configured latency. */
   readonly disk: DiskLatency | undefined;

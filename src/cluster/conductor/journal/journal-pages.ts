@@ -34,8 +34,8 @@ export function* readPages(session: DiskSession): Steps<StoredPages | undefined>
 }
 
 /**
- * Replaces the old cluster with the new one in one transaction. If the disk is full, first deletes the old log and
- * snapshot, which marks the old cluster as empty, and then calls `freeSpace`.
+ * Replaces the stored cluster in one transaction. If the disk is full, first deletes the old log and snapshot, so that
+ * the old cluster reads as empty, and then calls `freeSpace`.
  */
 export function* resetJournal(
   session: DiskSession,
@@ -55,7 +55,7 @@ export function* resetJournal(
   }
 }
 
-/** Whether the log can reproduce the disks as the previous session, `last`, left them. */
+/** Whether replaying the log reproduces the disks as they were at the end of `last`, the previous session. */
 export function* hasCompleteLog(
   session: DiskSession,
   { isLogging, from = 1 }: JournalHead,

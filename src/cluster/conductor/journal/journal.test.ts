@@ -57,7 +57,7 @@ describe('a journal', () => {
     expect(logOf(disk)).toEqual([{ session: 1, standing: undefined, disks: [], commands: COMMANDS }]);
   });
 
-  it('keeps the latest snapshot, even a shorter one, and the time of the last command', () => {
+  it('keeps the time of the last command and the latest snapshot, even if it is shorter than the previous one', () => {
     const disk = memoryDisk();
     const journal = journalOn(disk);
     journal.setSnapshot({
@@ -127,7 +127,7 @@ describe('a journal', () => {
     expect(logOf(disk)?.[0]?.commands).toEqual([...COMMANDS, at(70, kill('n3'))]);
   });
 
-  it('rewrites the cluster after the browser has deleted its disk', () => {
+  it('writes the cluster’s record again after the browser has deleted the journal’s disk', () => {
     const inner = memoryDisk();
     const disk = faultyDisk(inner);
     const journal = journalOn(disk);

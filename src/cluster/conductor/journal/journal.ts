@@ -25,7 +25,7 @@ export interface ClusterPage extends Cluster {
   readonly created: number;
 }
 
-/** Format 1 was kept in local storage. */
+/** The journal's format version. Format 1 used local storage. */
 export const FORMAT = 2;
 
 /**
@@ -40,7 +40,7 @@ export const HEAD_KEY = 'NOW';
 
 export interface JournalHead {
   readonly at: LabTime;
-  /** Length of the snapshot; its file may be longer. */
+  /** The snapshot's length in bytes; its file may be longer. */
   readonly standingBytes: number;
   /** The first session in the log. Defaults to 1. */
   readonly from?: number;
@@ -65,7 +65,7 @@ export class Journal {
   #sentHead: JournalHead;
   #snapshot = '';
   #sentSnapshot = '';
-  /** This session's unwritten log lines, followed by the file and chunk that they go to. */
+  /** This session's unwritten log lines. The next fields give the file and chunk to write them to. */
   #lines: Uint8Array[] = [];
   #file = 0;
   #nextChunk = 0;
@@ -136,7 +136,7 @@ export class Journal {
     return this.#writer.close();
   }
 
-  /** `lineWith` receives a function that stores a disk in its own file and returns the file number. */
+  /** Logs the line that `lineWith` builds. `lineWith` gets a function that saves a disk and returns its file number. */
   #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
     const disks: Uint8Array[] = [];
     const { imports } = this.#head;

@@ -11,7 +11,7 @@ export interface SessionStart {
   readonly session: number;
   /** The cluster's state at the start; undefined in the first session. */
   readonly standing: ClusterSnapshot | undefined;
-  /** The nodes' disks at the start, which show how far the previous session got. */
+  /** The nodes' disks at the start of this session. They show how far the previous session got. */
   readonly disks: readonly InitialDisk[];
 }
 

@@ -77,7 +77,7 @@ describe('reconciling a snapshot with the disks', () => {
     expect(hostsOf(resumed)).toEqual(['n1 left 4', 'n2 up 4', 'n3 up 4']);
   });
 
-  it('uses the fallback incarnation for disks without one when the snapshot may be stale', () => {
+  it('uses the fallback incarnation if a disk records none and the snapshot may be stale', () => {
     const resumed = reconcileSnapshot(
       SETTINGS,
       SNAPSHOT,

@@ -27,8 +27,8 @@ export function reconcileSnapshot(
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
   const ring = disks.map(ringStoredOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
-  // A joining node proposes its own addition again. A removal found on no disk reached no node, so it is dropped and
-  // can be requested again.
+  // Joins are not lost, because a joining node proposes its own join again. A removal that is on no disk never reached
+  // a node, so it is dropped and the user can request it again.
   const additions = snapshot.asked.filter(({ kind }) => kind !== 'remove');
   const asked = distinctChanges([...changesIn(ring), ...additions, ...proposals]);
   const removed = new Set(ring?.changes.map(leavingNodeOf));

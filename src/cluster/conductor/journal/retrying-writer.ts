@@ -51,7 +51,7 @@ export class RetryingWriter {
     return this.#order.run(() => this.#session?.close());
   }
 
-  // Retrying an ever-growing log would slow the lab down. The snapshot is small, so it is kept.
+  // Drop the buffered log, because retrying an ever-growing one would slow the lab. Keep the small snapshot.
   #dropLongLog(): void {
     const log = [...this.#pending].filter(([, write]) => write.kind === 'PutChunk' && write.store !== 'manifest');
     if (log.reduce((sum, [, { value }]) => sum + value.length, 0) <= MAX_PENDING_LOG_BYTES) return;

@@ -1,5 +1,5 @@
-// A node's disk for replaying a session that ended when its page closed. It keeps accepting writes, but retains a copy
-// of itself at the point where the real disk stopped, as identified by the real disk's watermark.
+// A node's disk for replaying a session that ended when its page closed. It keeps accepting writes, but saves a copy of
+// its contents at the real disk's watermark, which marks the last write that the real disk stored.
 import type { Disk, DiskSession } from '../../../storage/disk/disk';
 import type { CopyableDisk } from '../../../storage/disk/memory-disk';
 import { MARK } from '../../../storage/format/integrity-records';
@@ -10,8 +10,8 @@ export class CutoffDisk implements Disk {
   readonly #session: number;
   readonly #realWatermark: Watermark | undefined;
   /**
-   * The latest state that the real disk also reached. Undefined before `startWatching`, while all writes are known to have been
-   * durable.
+   * The latest contents that the real disk also had. Undefined before `startWatching`, when all writes are known to
+   * have been durable.
    */
   #lastDurable: { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } | undefined;
   readonly #position: () => number;
@@ -40,8 +40,8 @@ export class CutoffDisk implements Disk {
   }
 
   /**
-   * Whether the session ended partway through an instant, and the real disk holds more of that instant's events than
-   * this one.
+   * True if the session ended between simultaneous events, and the real disk has writes from more of them than this
+   * replayed disk has.
    */
   get isBehind(): boolean {
     const { session, until, events } = this.#realWatermark ?? { session: 0, until: 0, events: 0 };

@@ -106,7 +106,7 @@ describe('the command log', () => {
     expect(contextOf(events, 'r4')).toEqual(strange);
   });
 
-  it('uses no context if the response never arrived or was for another key', () => {
+  it('replays a put without a context if the referenced response never arrived or was for another key', () => {
     const answer = requestId('r1');
     const log = [
       put(1, 'cart', 'milk'),
@@ -138,7 +138,7 @@ describe('a log replayed with another seed or other settings', () => {
     pauseMs: fc.constantFrom(0, 0, 3, 50),
   });
 
-  /** Anonymous clients pass on the clock from their last response, as programs do. */
+  /** Anonymous clients send the clock from their last response as the context, as user programs do. */
   function programs(steps: readonly (typeof step extends fc.Arbitrary<infer Step> ? Step : never)[]): ClusterRun {
     const run = openRun(runOptions());
     const last = new Map<string, Clock>();

@@ -15,7 +15,7 @@ describe('the lab responds to requests that no node can serve', () => {
     return replies[0]?.reply;
   };
 
-  it('through a dead node', () => {
+  it('when the request is sent through a dead node', () => {
     const run = openRun();
     expectSync(run.apply([kill('n3'), put(1, 'cart', 'milk', 'n3')]));
     expect(onlyReply(run)).toMatchObject({
@@ -41,7 +41,7 @@ describe('the lab responds to requests that no node can serve', () => {
     });
   });
 
-  it('when the node is killed: unknown for a received put, failed for a get or an undelivered put', () => {
+  it('when the node is killed: a received put is unknown, and a get or an undelivered put fails', () => {
     const run = putInProgress(500);
     expectSync(run.apply([get(2, 'cart', 'n1')]));
     runTo(run, run.now + 10);

@@ -38,7 +38,7 @@ interface OpenRequest {
   readonly via: NodeId;
   /** Whether RequestReceived has been traced. A crashing node may lose its last events. */
   received: boolean;
-  /** The first reply, once there is one; the request stays open until the closing one. */
+  /** The first reply, if any. The request stays open until its final reply. */
   answer: ClientReply | undefined;
 }
 
@@ -52,7 +52,7 @@ export class RequestRouter {
   readonly #order = new ClientOrder();
   readonly #contexts = new ClientContexts();
   #closed = 0;
-  /** Replies not yet collected for the clients. */
+  /** Replies that have not been passed to the clients yet. */
   readonly #replies: TimedReply[] = [];
 
   constructor(settings: Settings, roster: Roster, recorder: TraceRecorder, ring: RingTracker, links: LinkTable) {
@@ -120,7 +120,7 @@ export class RequestRouter {
     return { ...command, ...busy, request: { ...request, context } };
   }
 
-  /** Sends a request, or holds it until its client has the responses that it had when the request was logged. */
+  /** Sends a request. In a replay, holds it until its client has received the responses that originally preceded it. */
   submit(command: RequestCommand, at: LabTime): void {
     if (!this.#order.hold(command, (request) => !this.isAnswered(request))) this.#send(command, at);
   }
@@ -217,8 +217,8 @@ export class RequestRouter {
     });
   }
 
-  // Dependent requests are released one lookahead after the response. Any window containing the response has ended by
-  // then, so the time does not depend on window boundaries.
+  // Dependent requests are released one lookahead (minimum link latency) after the response. Any window containing the
+  // response has ended by then, so the time does not depend on window boundaries.
   #recordResponse(request: ClientRequest, reply: ClientReply, at: LabTime): void {
     this.#contexts.recordReply(request, reply);
     this.#order.markAnswered(request, addTime(at, this.#links.lookaheadUs));

@@ -76,7 +76,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
   const until = labTime(12 * SECOND);
   const logOf = (seed: number) => randomLog(seed, options(seed).settings, 60, 10 * SECOND);
 
-  it.each(seeds)('seed %i: grants of random length', (seed) => {
+  it.each(seeds)('seed %i: with windows of random length', (seed) => {
     const random = randomStream(seed, 'test pacing');
     const paced = live(seed, logOf(seed), until, (run, to) => {
       while (run.now < to) runTo(run, Math.min(to, run.now + random.integer(1, 8_000)));
@@ -84,7 +84,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, logOf(seed), until), paced);
   });
 
-  it.each(seeds)('seed %i: single steps between commands', (seed) => {
+  it.each(seeds)('seed %i: with single steps between commands', (seed) => {
     const random = randomStream(seed, 'test steps');
     const stepped = live(seed, logOf(seed), until, (run, to) => {
       while (run.nextAt < to && random.chance(0.999)) expectSync(run.step());
@@ -105,7 +105,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, run.log, end), outcomeOf(run, []));
   });
 
-  it.each(seeds)('seed %i: nodes that crash in the middle of dense traffic', (seed) => {
+  it.each(seeds)('seed %i: with nodes crashing under heavy traffic', (seed) => {
     const random = randomStream(seed, 'test dense');
     const end = labTime(SECOND);
     const log = Array.from({ length: 600 }, (_, i) => ({
@@ -154,7 +154,7 @@ describe('the trace is complete', () => {
 });
 
 // A message due at a paused node waits until the node resumes or goes down. A crash is traced 1 µs after it happens,
-// along with the loss of messages that the node had yet to handle at that instant.
+// together with the loss of any messages that were due at that instant but not yet handled.
 function checkMessages(events: readonly LabEvent[], until: number): void {
   const under = new Map<string, { readonly to: string; due: number }>();
   const paused = new Set<string>();

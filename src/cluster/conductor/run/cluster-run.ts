@@ -40,8 +40,8 @@ const LOAD_SCENE: Scene = { followedMs: undefined, busy: false, unsettled: true 
 const DISK_CHANGING_COMMANDS: ReadonlySet<Command['kind']> = new Set(['Wipe', 'FlipBit', 'ImportDisk']);
 
 /**
- * Whether the event is a failure that no command caused, which a replay would not reproduce. The code `crash` is the
- * node's own error and does recur.
+ * True for a failure that no command caused, which a replay would not reproduce. The code `crash` is excluded: it means
+ * that the node's own code threw, which also happens in a replay.
  */
 function isExternalFailure(event: LabEvent, flips: number): boolean {
   if (event.kind !== 'NodeCrashed') return event.kind === 'DiskFull';
@@ -75,7 +75,7 @@ export class ClusterRun {
     return this.#log.past;
   }
 
-  /** Hosts that have not yet reported on their grant. */
+  /** Hosts that are still running their granted window. */
   get awaited(): ReadonlySet<NodeId> {
     return this.#awaited;
   }
@@ -141,7 +141,7 @@ export class ClusterRun {
     return router.pausedFor(request) ?? loads.waitsFor(request, this.#now, (node) => roster.isPaused(node));
   }
 
-  /** SHA-256 in hex over the trace so far, foreign messages left out. REQUIRES: hashing. */
+  /** Returns the hex SHA-256 of the trace so far, excluding foreign messages. REQUIRES: hashing is enabled. */
   hash(): string {
     return this.#state.recorder.hash();
   }
@@ -209,7 +209,7 @@ export class ClusterRun {
     return runSteps(checkCommands(this.#state, commands));
   }
 
-  /** The commands take effect now, in order, before anything else does. REQUIRES: `check` passes. */
+  /** Applies the commands now, in order, before any other event. REQUIRES: `check` passes. */
   apply(commands: readonly Command[]): MaybePromise<LoggedCommand[]> {
     return runSteps(this.#apply(commands));
   }
@@ -235,7 +235,7 @@ export class ClusterRun {
     const stateOf = new Map(standing?.hosts.map(({ node, state }) => [node, state]));
     const isUp = (state: HostSnapshot['state'] = 'up'): boolean => state === 'up' || state === 'paused';
     const paused = roster.records.filter(({ node }) => stateOf.get(node) === 'paused');
-    for (const record of paused) roster.markPaused(record); // before the start is journalled, in case the session dies right after
+    for (const record of paused) roster.markPaused(record); // first, in case the session ends right after the start
     yield* startNodes(
       this.#state,
       roster.records.filter(({ node }) => isUp(stateOf.get(node))),

@@ -60,7 +60,7 @@ export interface ScheduledRestart {
 export class ClusterState {
   readonly options: RunOptions;
   readonly executor: Executor;
-  /** 1 for a new cluster, one more for each later session on the same disks. */
+  /** The session number: 1 for a new cluster, incremented each time the same disks are reopened. */
   readonly session: number;
   readonly recorder: TraceRecorder;
   readonly roster: Roster;
@@ -86,9 +86,9 @@ export class ClusterState {
   manualDuplicates = 0;
   /** Commands that have taken effect in this session. */
   logged = 0;
-  /** State that a later session needs has changed without a command and is not saved yet. */
+  /** True if state that a later session needs has changed without a command and has not been saved yet. */
   #isDirty = false;
-  /** Counts windows and node starts, so that hosts can recognise messages sent earlier. Not part of the trace. */
+  /** Counts windows and node starts, so that hosts can tell which window a message was sent in. Not traced. */
   window = 0;
 
   constructor(options: RunOptions, executor: Executor) {
@@ -144,7 +144,7 @@ export class ClusterState {
         this.inFlight.end(event.id);
         return;
       case 'SuspicionRefuted':
-        // Tracked so that a restart on an empty disk gets an incarnation that was never used.
+        // Track incarnations, so that a node restarted on an empty disk never reuses one.
         if (event.node !== LAB) this.roster.noteIncarnation(event.node, event.incarnation);
         this.#isDirty = true;
         return;
@@ -244,7 +244,7 @@ export class ClusterState {
     this.announceRingRequests();
   }
 
-  /** Tells every node which changes are incomplete, so that none depends on the node that received it. */
+  /** Sends the incomplete ring changes to every node, so that a change survives the node that first received it. */
   announceRingRequests(): void {
     const { requests, finalMembers } = this.ring;
     for (const record of this.roster.records)

@@ -79,7 +79,7 @@ describe('a paused node', () => {
     );
   });
 
-  it('ends its pause when it is killed; pausing a dead node and resuming a running one does nothing', () => {
+  it('is no longer paused once killed; pausing a dead node or resuming a running one does nothing', () => {
     const run = openRun();
     expectSync(
       run.apply([pause('n2'), put(1, 'cart', 'milk', 'n2'), kill('n2'), pause('n2'), start('n2'), resume('n2')]),

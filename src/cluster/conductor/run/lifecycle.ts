@@ -104,8 +104,8 @@ function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaul
 }
 
 /**
- * Schedules one restart of a node that crashed on a full disk, as a supervisor would. It loses its in-memory state but
- * can serve reads. The delay is one lookahead, so that no other node has run past the restart.
+ * Schedules one restart of a node that crashed on a full disk, as a supervisor would. The node loses its in-memory
+ * state but can serve reads. The delay is one lookahead, so no other node has run past the restart time.
  */
 export function scheduleRestart({ restarts, links }: ClusterState, { record, at: crashedAt, failure }: Crash): void {
   const at = addTime(crashedAt, links.lookaheadUs);
@@ -128,7 +128,7 @@ export function* killNode(state: ClusterState, record: NodeRecord, at: LabTime):
   state.nodeGone(record, at);
 }
 
-/** A live node is killed first and started again. */
+/** If the node is live, it is killed first and restarted afterwards. */
 export function* wipeNode(state: ClusterState, record: NodeRecord, at: LabTime): Steps<void> {
   if (record.state === 'left') return;
   const wasLive = record.state === 'live';

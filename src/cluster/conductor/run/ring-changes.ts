@@ -45,7 +45,7 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
 export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
   if (state.ring.isLeaving(node)) {
     state.ring.abandon(node);
-    // The remaining members may not know of the latest removals, and would wait for those nodes too.
+    // The remaining members may not know of the latest removals, and would keep waiting for the removed nodes.
     for (const { node: other } of state.roster.records)
       if (state.ring.hasRemoved(other) && !state.roster.isLive(other)) state.ring.abandon(other);
     state.announceRingRequests();
@@ -56,6 +56,5 @@ export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void
   state.submitRingChange(change, at);
 }
 
-/** Returns the IDs of the nodes that a command adds. */
 export const nodesAddedBy = (command: Command): readonly NodeId[] =>
   command.kind === 'AddNode' ? [joiningNodeOf(changeOf(command))?.id as NodeId] : [];

@@ -136,7 +136,7 @@ function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (
   for (;;) {
     let first = -1;
     let firstAt = Number.POSITIVE_INFINITY;
-    // The runner-up's time, and whether its list comes earlier and so wins a tie.
+    // The time of the second-earliest list, and whether that list has a lower index and so wins a tie.
     let nextAt = Number.POSITIVE_INFINITY;
     let nextIsEarlier = false;
     for (let list = 0; list < lists.length; list++) {
@@ -153,7 +153,7 @@ function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (
     }
     const earliestList = lists[first];
     if (earliestList === undefined) return;
-    // Consume this list until the runner-up is due, so that a host's events at one instant stay together.
+    // Consume this list until the next list is due, so that a host's simultaneous events stay together.
     let cursor = cursors[first] ?? 0;
     for (let item = earliestList[cursor]; item !== undefined; item = earliestList[++cursor]) {
       if (nextIsEarlier ? item.at >= nextAt : item.at > nextAt) break;

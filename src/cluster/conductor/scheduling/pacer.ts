@@ -11,7 +11,7 @@ export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number 
 const MAX_DEBT_MS = 200;
 const US_PER_MS = 1000;
 const SPEEDUP_HALF_LIFE_MS = 4000;
-/** This many recent requests play at normal speed. */
+/** Playback is not sped up until more than this many requests have finished recently. */
 const REQUESTS_BEFORE_SPEEDUP = 2;
 const MAX_DOUBLINGS = 10;
 /** The speed-up never raises the pace above this. */
@@ -30,7 +30,7 @@ export class RepetitionSpeedup {
   }
 }
 
-/** Lab seconds per wall second that a speed means right now; infinite for `max`. */
+/** Converts a speed setting to the current lab seconds per wall second; infinite for `max`. */
 export function paceOf(speed: Speed, scene: Scene, speedup: number): number {
   if (typeof speed === 'number') return speed;
   if (speed === 'max') return Number.POSITIVE_INFINITY;
@@ -41,7 +41,7 @@ export function paceOf(speed: Speed, scene: Scene, speedup: number): number {
 
 export class Pacer {
   #lastMs: number;
-  /** Lab µs that may be run; fractions carry over. */
+  /** The allowance: lab time in µs that may be run. Fractions carry over. */
   #allowanceUs = 0;
 
   constructor(nowMs: number) {

@@ -31,7 +31,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
   const holdersOf = (events: readonly LabEvent[], key: string): ReadonlySet<string> =>
     new Set(kinds(events, 'VersionStored').flatMap((event) => (event.key === key ? [String(event.node)] : [])));
 
-  it.each(faults)('is replaced, and the replicas rebuild it: damage to %s', (_, fault) => {
+  it.each(faults)('is replaced and rebuilt from the other replicas after damage to %s', (_, fault) => {
     const { submit: give, inject: inflict, runFor: further } = faultyCluster(config);
     further(SECOND);
     for (let i = 0; i < 20; i++) give(put(i, `key ${i}`, i));
@@ -53,7 +53,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     { w: 1, damaged: ['n2'] },
     { w: 2, damaged: ['n2', 'n3'] },
   ])(
-    'is kept if it may hold the only replica of an acknowledged write: $damaged at once with W=$w',
+    'is kept if it may hold the only replica of an acknowledged write: $damaged corrupted together, W=$w',
     ({ w, damaged }) => {
       const disks = new Map(['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => [node, faultyDisk(memoryDisk())]));
       const diskOf = (node: string): Disk => disks.get(node) ?? memoryDisk();
@@ -95,7 +95,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(kinds(further(30 * SECOND), 'DiskRebuilt')).toMatchObject([{ subject: 'n3' }]);
   });
 
-  it('is replaced two seconds after another disk was lost, because that node runs anti-entropy with all peers immediately', () => {
+  it('is replaced two seconds after another node lost its disk, since that node starts anti-entropy immediately', () => {
     const flippedAfter = (us: number): readonly string[] => {
       const cluster = faultyCluster({});
       const { submit: give, runFor: further } = cluster;
@@ -140,7 +140,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(kinds(flip(cluster, first), 'DiskKept')).toMatchObject([{ subject: first, lost: [keeper] }]);
   });
 
-  it('shows the same corruption for the same flip, regardless of window boundaries', () => {
+  it('reports the same corruption for the same bit flip, regardless of window boundaries', () => {
     const damageAfter = (stepUs: number): readonly string[] => {
       const cluster = faultyCluster({ nodes: 3 });
       const { run, submit: give } = cluster;

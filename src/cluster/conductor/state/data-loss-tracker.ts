@@ -19,7 +19,7 @@ export class DataLossTracker {
   readonly #lost = new Set<NodeId>();
   /** Nodes with data loss that have not yet compared all their ranges. */
   readonly #rebuilding = new Set<NodeId>();
-  /** Nodes with data loss in `cp` mode, which report for themselves when they are rebuilt. */
+  /** Nodes with data loss in `cp` mode. These nodes report when their own rebuild is complete. */
   readonly #amnesiac = new Set<NodeId>();
   /** Corrupt locations already seen, because every read reports them again. */
   readonly #damage = new Map<NodeId, Set<string>>();

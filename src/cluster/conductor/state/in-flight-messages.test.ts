@@ -53,7 +53,7 @@ describe('faults while messages are in flight', () => {
     }
   });
 
-  it('a message over a cut link is sent and lost at once', () => {
+  it('a message sent over a cut link is lost immediately', () => {
     const run = openRun();
     expectSync(run.apply([cut('n1>n2', 'n1>n3', 'n1>n4', 'n1>n5')]));
     runTo(run, 2 * SECOND);
@@ -67,7 +67,7 @@ describe('faults while messages are in flight', () => {
     }
   });
 
-  it('a restarted node immediately loses messages sent over a link that is still cut', () => {
+  it('a link stays cut after its sender restarts, so messages over it are lost immediately', () => {
     const run = openRun();
     expectSync(run.apply([cut('n1>n2'), kill('n1'), start('n1')]));
     runTo(run, 5 * SECOND);

@@ -40,7 +40,7 @@ export class InFlightMessages {
     if (!receiverLives) this.#undeliverable.push({ message, order: this.#nextOrder++ });
   }
 
-  /** Returns undefined unless the message is in flight. */
+  /** Returns the message with this ID, or undefined if it is not in flight. */
   find(id: MessageId): InFlightMessage | undefined {
     return this.#messages.get(id);
   }
@@ -88,7 +88,7 @@ export class InFlightMessages {
     return this.#undeliverable.peek()?.message.due ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Ends the next message to a dead node that is due before `time`. */
+  /** Drops the next message that is addressed to a dead node and due before `time`. */
   endUndeliverableBefore(time: number): InFlightMessage | undefined {
     if (this.nextUndeliverableAt >= time) return undefined;
     const next = this.#undeliverable.pop();

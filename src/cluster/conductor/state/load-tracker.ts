@@ -113,7 +113,7 @@ export class LoadTracker {
           running.openReported += asked - ok - refused - unknown - lost;
         recorder.recordLabEvent(at, { kind: 'LoadCounted', load, from, nodes });
       } else if (at >= running.until && running.openReported === 0) {
-        // A whole interval without activity lets the follow-up work of the last response finish.
+        // Wait for one idle interval before ending the load, so that work after the last response can finish.
         this.#running.delete(load);
         recorder.recordLabEvent(at, { kind: 'LoadEnded', load });
       }

@@ -1,19 +1,19 @@
-// Detects resurrections that a node cannot report itself (rule 28). With `grace-only` it keeps its purges in memory, so
-// it forgets them when it restarts.
+// Detects resurrections that a node cannot report itself (rule 28). With `grace-only`, a node keeps its purge records
+// only in memory and loses them on restart.
 import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import type { Settings } from '../../../protocol/settings';
 import { type Clock, covers, type Dot } from '../../../protocol/versions/clock';
 import type { EventBody, LabEvent } from '../../wire/lab-event';
 
-/** Limits both tables; the oldest entries are evicted. */
+/** The size limit of each of the two maps below. The oldest entries are evicted. */
 const MAX_ENTRIES = 100_000;
 
 interface Purge {
   readonly clock: Clock;
   readonly dots: readonly Dot[];
   readonly at: LabTime;
-  /** The node's start count at that time. */
+  /** How many times the node had started when it purged the tombstone. */
   readonly starts: number | undefined;
 }
 
@@ -64,7 +64,7 @@ export class ResurrectionTracker {
       : { kind: 'KeyResurrected', key, dots, reapedAt: purge.at };
   }
 
-  // A register's tombstone replaces all versions before it in the order of counter, then actor.
+  // A register's tombstone supersedes all earlier versions, ordered by counter and then by actor.
   #wasDeleted(dot: Dot, { clock, dots }: Purge): boolean {
     if (this.#settings.consistency !== 'cp') return covers(clock, dot);
     return dots.some(({ counter, actor }) => dot.counter < counter || (dot.counter === counter && dot.actor < actor));

@@ -48,9 +48,9 @@ export class RingTracker {
   readonly #settings: Settings;
   /** Requested changes that were not rejected, in order. */
   #requested: readonly RingChange[];
-  /** Nodes whose data and vote the user has given up. */
+  /** Nodes that the user has abandoned. Ring changes no longer wait for their data or votes. */
   readonly #abandoned = new Set<NodeId>();
-  /** The highest term of an election in this session. */
+  /** The highest election term seen in this session. */
   #highestTerm = 0;
   #newest: KnownRing;
   #ring: Ring;
@@ -80,7 +80,7 @@ export class RingTracker {
   }
 
   /**
-   * The incomplete changes that no joining node is sure to propose: removals, and joins of nodes that are leaving again.
+   * Incomplete changes that a joining node may not propose itself: removals, and joins of nodes already asked to leave.
    * Empty while a node might reject one as too many.
    *
    * While an abandoned node is leaving, all changes are listed, because it may be the only one that knows of some.

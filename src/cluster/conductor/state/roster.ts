@@ -25,7 +25,7 @@ export interface NodeRecord {
   nextSeq: number;
   /** Time of the node's next event, including incoming messages. Infinity if there is none or the node is down. */
   nextAt: number;
-  /** Number of messages sent to the node since it started. */
+  /** Number of messages sent to the node since its last start. */
   expect: number;
   /** Commands to send with the next grant. */
   pending: HostCommand[];
@@ -77,7 +77,7 @@ export class Roster {
 
   recordOf(node: NodeId): NodeRecord {
     const record = this.#byId.get(node);
-    assert(record !== undefined, 'the node must belong to this cluster'); // constant message, because this is a hot path
+    assert(record !== undefined, 'the node must belong to this cluster'); // no template string on this hot path
     return record;
   }
 
@@ -152,7 +152,7 @@ export class Roster {
     record.nextAt = Math.max(record.nextAt, at);
   }
 
-  /** REQUIRES: the reports of one window are all taken before `countSent` is called for any of them. */
+  /** REQUIRES: all reports of a window are recorded before `countSent` is called for any of them. */
   applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;

@@ -4,7 +4,7 @@ import { labTime, nodeId } from '../../../base/ids';
 import { type Reason, reasonFor } from '../../../base/reasons';
 import { TraceRecorder } from './trace-recorder';
 
-test.each([1, 1000, 2500, 400_000])('the hash covers every event with a backlog of %i', (backlog) => {
+test.each([1, 1000, 2500, 400_000])('the hash is complete if hashing may lag by %i events', (backlog) => {
   const recorder = new TraceRecorder(true, backlog);
   const expected = createHash('sha256');
   for (const count of [3001, 7]) {
@@ -25,12 +25,12 @@ const hashOfText = (reason: string): string =>
     .update(`${JSON.stringify({ kind: 'DiskFull', reason, at: 0, node: 'lab', seq: 0 })}\n`)
     .digest('hex');
 
-test('a released reason is hashed under its frozen text, whatever its wording', () => {
+test('a failure reason from an earlier release is hashed by its frozen text, whatever its current wording', () => {
   expect(hashOf('reworded', reasonFor('disk-full'))).toBe(
     hashOfText('The disk is full: nothing more can be stored. Make room.'),
   );
 });
 
-test('any other reason is hashed by its code', () => {
+test('a failure reason without a frozen text is hashed by its code', () => {
   expect(hashOf('reworded', reasonFor('error', 'reworded'))).toBe(hashOfText('error'));
 });

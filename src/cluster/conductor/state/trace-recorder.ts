@@ -7,7 +7,7 @@ import type { LabTime } from '../../../base/ids';
 import { type TextHasher, textHasher } from '../../../base/text-hasher';
 import { type EventBody, LAB, type LabEvent, type NetworkEvent, stampEvent } from '../../wire/lab-event';
 
-/** Hashing a thousand lines at a time costs half of hashing each. */
+/** Hashing a thousand lines at once takes half as long as hashing them one by one. */
 const HASH_BATCH = 1000;
 
 /** The field that holds the text of `reasonData`, by kind of event. */
@@ -70,7 +70,7 @@ export class TraceRecorder {
     this.record(stampEvent(event, at, LAB, --this.#foreignSeq));
   }
 
-  /** Records an event on behalf of the node that emitted `source`. It follows from other events, so it is not hashed. */
+  /** Records an event on behalf of the node that emitted `source`. Such derived events are not hashed. */
   recordDerivedEvent(source: LabEvent, event: EventBody): void {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }
@@ -82,7 +82,7 @@ export class TraceRecorder {
     return taken;
   }
 
-  /** SHA-256 in hex over one JSON line per event so far. REQUIRES: hashing. */
+  /** Returns the hex SHA-256 of the trace so far, as one JSON line per event. REQUIRES: hashing is enabled. */
   hash(): string {
     assert(this.#sha !== undefined, 'trace hashing must be enabled');
     this.#hash(this.#sha);

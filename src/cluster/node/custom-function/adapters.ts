@@ -117,7 +117,7 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
   }),
 };
 
-/** A replica that does not have the key has nothing to decide. */
+/** Calls the custom `merge` only if both replicas have the key. Otherwise there is no conflict to resolve. */
 const overrideMerge = (
   { versioning }: Core,
   merge: (a: VersionSet, b: VersionSet) => VersionSet | undefined,

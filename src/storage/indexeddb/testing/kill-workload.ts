@@ -9,7 +9,7 @@ export type Target = (typeof TARGETS)[number];
 /** Values by name, with their padding stripped if it is intact. */
 export type Contents = Readonly<Record<string, string>>;
 
-/** One write in a transaction. An undefined `text` deletes the name. */
+/** One write in a transaction. An undefined `text` deletes the entry. */
 export interface NamedWrite {
   readonly name: string;
   readonly text: string | undefined;

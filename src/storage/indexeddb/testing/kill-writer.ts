@@ -26,7 +26,7 @@ export type WriterMessage =
 const IN_FLIGHT: Record<Target, number> = { disk: 8, engine: 32 };
 /** Small enough that a flush or compaction occurs every few batches. */
 const MEMTABLE_BYTES = 12_000;
-/** How often a successor rereads the data before writing, to catch late commits from the dead worker. */
+/** How many times a new writer rereads the data before writing, to catch late commits from the killed one. */
 const RECHECKS = 3;
 
 const spec: WriterSpec = JSON.parse(self.name);

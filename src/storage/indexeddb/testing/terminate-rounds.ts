@@ -38,7 +38,7 @@ export async function terminateRounds(spec: TerminateSpec): Promise<TerminateRes
   let round = 0;
   let wrong: string | undefined;
   let next = new Writer(spec, 1, checkers);
-  // One extra writer only checks the result of the last round.
+  // The final writer does not write: it only checks the result of the last round.
   while (wrong === undefined && round <= rounds) {
     const isLast = round === rounds;
     const writer = next;

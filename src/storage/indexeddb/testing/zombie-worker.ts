@@ -3,7 +3,7 @@ import type { DiskSession } from '../../disk/disk';
 import { indexedDbDisk } from '../indexeddb-disk';
 import { startTimer } from './timers';
 
-/** What the worker posts: 0 when it has the disk, then the number of each acknowledged commit. */
+/** The worker posts 0 once it has opened the disk, then the number of each acknowledged commit. */
 export type ZombieMessage = number;
 
 const IN_FLIGHT = 8;
