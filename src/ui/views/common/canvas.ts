@@ -1,4 +1,5 @@
 // Canvas helpers: device pixel ratio scaling, layer caching, and a record of each canvas's last drawing for SVG export.
+import type { PointerEvent } from 'react';
 
 type Draw = (context: CanvasRenderingContext2D) => void;
 
@@ -73,4 +74,10 @@ export function beginDrawing(
   context?.setTransform(ratio, 0, 0, ratio, 0, 0);
   context?.clearRect(0, 0, width, height);
   return context;
+}
+
+/** Returns the pointer's position within the element that handles the event, in CSS px. */
+export function pointerPosition(event: PointerEvent): { readonly x: number; readonly y: number } {
+  const box = event.currentTarget.getBoundingClientRect();
+  return { x: event.clientX - box.left, y: event.clientY - box.top };
 }

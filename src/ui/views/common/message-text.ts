@@ -3,14 +3,15 @@
 import { LOSS_REASONS, MESSAGE_NAMES } from '../../../trace/text/message-names';
 import type { MessageView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
+import { truncateEnd } from '../../format/truncate';
 
 type MessageDetails = Pick<MessageView, 'type' | 'from' | 'to' | 'key' | 'sentAt' | 'due' | 'end' | 'copy'>;
 
 export function describeMessage({ type, from, to, key, sentAt, due, end, copy }: MessageDetails): string {
-  const key20 = key === undefined ? '' : ` · ${key.length > 20 ? `${key.slice(0, 19)}…` : key}`;
+  const keyText = key === undefined ? '' : ` · ${truncateEnd(key, 20)}`;
   const outcome =
     end === undefined || end.how === 'delivered'
       ? durationText(((end?.at ?? due) - sentAt) / 1000)
       : `lost: ${LOSS_REASONS[end.how]}`;
-  return `${MESSAGE_NAMES[type]}${copy ? ' (duplicate)' : ''} ${from} → ${to}${key20} · ${outcome}`;
+  return `${MESSAGE_NAMES[type]}${copy ? ' (duplicate)' : ''} ${from} → ${to}${keyText} · ${outcome}`;
 }

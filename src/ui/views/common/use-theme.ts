@@ -27,7 +27,7 @@ let current: ResolvedTheme | undefined;
 const listeners = new Set<() => void>();
 let stop: (() => void) | undefined;
 
-function read(): ResolvedTheme {
+function readTheme(): ResolvedTheme {
   const style = getComputedStyle(document.documentElement);
   const cssVariable = (name: string) => style.getPropertyValue(name).trim();
   return {
@@ -48,11 +48,11 @@ function read(): ResolvedTheme {
 }
 
 function refresh(): void {
-  current = read();
+  current = readTheme();
   for (const listener of listeners) listener();
 }
 
-function watch(): () => void {
+function watchTheme(): () => void {
   const observer = new MutationObserver(refresh);
   observer.observe(document.documentElement, {
     attributes: true,
@@ -61,7 +61,7 @@ function watch(): () => void {
   const system = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) => matchMedia(query));
   for (const query of system) query.addEventListener('change', refresh);
   const onResize = () => {
-    if (read().scale !== current?.scale) refresh(); // presentation mode scales text with the window
+    if (readTheme().scale !== current?.scale) refresh(); // presentation mode scales text with the window
   };
   window.addEventListener('resize', onResize);
   return () => {
@@ -74,8 +74,8 @@ function watch(): () => void {
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   if (stop === undefined) {
-    stop = watch();
-    current = read(); // the theme may have changed while unobserved
+    stop = watchTheme();
+    current = readTheme(); // the theme may have changed while unobserved
   }
   return () => {
     listeners.delete(listener);
@@ -86,7 +86,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 function snapshot(): ResolvedTheme {
-  current ??= read();
+  current ??= readTheme();
   return current;
 }
 

@@ -123,7 +123,7 @@ export function focusOf(state: GossipState, subject?: NodeId, observer?: NodeId)
 }
 
 /** Returns the nodes that the subject's heartbeats can reach, directly or through responsive peers. */
-function reachOf({ view, nodes }: GossipState, subject: NodeId): ReadonlySet<NodeId> {
+function nodesReachedBy({ view, nodes }: GossipState, subject: NodeId): ReadonlySet<NodeId> {
   const reached = new Set([subject]);
   const remaining = new Set(nodes.filter((node) => node !== subject && isResponsive(view, node)));
   for (const from of reached) {
@@ -147,7 +147,7 @@ export interface GossipSummary {
 
 export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary {
   const { view, nodes } = state;
-  const reached = reachOf(state, focus.subject);
+  const reached = nodesReachedBy(state, focus.subject);
   const unreached = nodes.filter((node) => isResponsive(view, node) && !reached.has(node));
   const trouble = isolationText(state, focus, unreached) ?? suspicionText(state, focus, unreached);
   if (trouble !== undefined) return { ...trouble, unreached, isQuiet: false };

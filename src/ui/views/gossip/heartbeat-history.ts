@@ -73,19 +73,19 @@ export class HeartbeatHistory {
       case 'NodeStarted':
         this.record(event.subject, at, undefined);
         if (event.subject !== subject) return;
-        this.mark('paused', false, at);
-        this.mark('down', event.kind !== 'NodeStarted', at);
+        this.updateFaultPeriod('paused', false, at);
+        this.updateFaultPeriod('down', event.kind !== 'NodeStarted', at);
         return;
       case 'NodePaused':
       case 'NodeResumed':
-        if (event.subject === subject) this.mark('paused', event.kind === 'NodePaused', at);
+        if (event.subject === subject) this.updateFaultPeriod('paused', event.kind === 'NodePaused', at);
         return;
       case 'LinkCut':
       case 'LinkHealed':
         if (event.from !== subject && event.to !== subject) return;
         if (event.kind === 'LinkCut') this.cuts.add(`${event.from}>${event.to}`);
         else this.cuts.delete(`${event.from}>${event.to}`);
-        this.mark('cut', this.cuts.size > 0, at);
+        this.updateFaultPeriod('cut', this.cuts.size > 0, at);
         return;
       default:
     }
@@ -99,7 +99,7 @@ export class HeartbeatHistory {
     this.samples.set(observer, samples);
   }
 
-  private mark(kind: FaultPeriod['kind'], isActive: boolean, at: LabTime): void {
+  private updateFaultPeriod(kind: FaultPeriod['kind'], isActive: boolean, at: LabTime): void {
     const open = this.periods.find((period) => period.kind === kind && period.to === undefined);
     if (isActive && open === undefined) this.periods.push({ kind, from: at, to: undefined });
     if (!isActive && open !== undefined) open.to = at;

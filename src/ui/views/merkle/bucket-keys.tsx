@@ -130,18 +130,18 @@ function DifferingKey({
         </button>
         <span className="shrink-0 font-medium">{versions ? relationText(pair, versions) : 'a disk is unreadable'}</span>
       </div>
-      {versions && pair.map((node, side) => <Held key={node} node={node} name={key} held={versions[side]} />)}
+      {versions && pair.map((node, side) => <HeldVersions key={node} node={node} name={key} held={versions[side]} />)}
     </div>
   );
 }
 
-interface HeldProps {
+interface HeldVersionsProps {
   readonly node: NodeId;
   readonly name: string;
   readonly held: ReplicaSummary | undefined;
 }
 
-function Held({ node, name, held }: HeldProps) {
+function HeldVersions({ node, name, held }: HeldVersionsProps) {
   const { siblings = [], clock = [] } = held ?? {};
   const text = useViewSelector(({ view }) => {
     const known = view.versions.get(name)?.versions;

@@ -82,7 +82,7 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
   );
 }
 
-const inkOf = (state: NodeState): string => (state === 'unvisited' ? 'var(--ink-2)' : STATE_COLOURS[state]);
+const textColourOf = (state: NodeState): string => (state === 'unvisited' ? 'var(--ink-2)' : STATE_COLOURS[state]);
 
 function Hashes({ scene, layout, node }: ShapeProps) {
   const lab = useLab();
@@ -96,7 +96,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
       d={SIGNS[state]}
       transform={`translate(${x} 0)`}
       fill="none"
-      stroke={inkOf(state)}
+      stroke={textColourOf(state)}
       strokeWidth={1.4}
       strokeLinecap="round"
     />
@@ -120,7 +120,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
   }
   if (isEmptyAt(scene, id)) {
     return (
-      <text textAnchor="middle" fill={inkOf(state)}>
+      <text textAnchor="middle" fill={textColourOf(state)}>
         empty
       </text>
     );
@@ -134,7 +134,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
         </text>
       ))}
       {renderSign(centre)}
-      <text x={-left - 8} textAnchor="end" fill={inkOf(state)}>
+      <text x={-left - 8} textAnchor="end" fill={textColourOf(state)}>
         {caption}
       </text>
     </>
@@ -150,7 +150,7 @@ function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
   const top = layout.boxHeight / 2;
   const isBucket = levelOf(node.id) === scene.depth;
   const renderTwoLines = (x: number, y: number, first: string, second: string) => (
-    <g textAnchor="middle" fill={inkOf(node.state)}>
+    <g textAnchor="middle" fill={textColourOf(node.state)}>
       <text x={x} y={y} fontWeight={600}>
         {first}
       </text>

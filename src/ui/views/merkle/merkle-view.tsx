@@ -199,10 +199,10 @@ function RoundSummary({ round, keys, onChoose }: RoundSummaryProps) {
     <>
       <RoundCost round={round} keys={keys} title="This round exchanged" />
       {round.endedAt !== undefined && (
-        <Buttons>
+        <ButtonRow>
           <ReplayButton round={round} onChoose={onChoose} />
           <Button onClick={() => onChoose({ round: NOW })}>Show replicas now</Button>
-        </Buttons>
+        </ButtonRow>
       )}
     </>
   );
@@ -221,7 +221,7 @@ function ReplayButton({ round, onChoose }: Omit<RoundSummaryProps, 'keys'>) {
   );
 }
 
-const Buttons = ({ children }: { readonly children: ReactNode }) => (
+const ButtonRow = ({ children }: { readonly children: ReactNode }) => (
   <div data-controls="" data-optional="" className="flex flex-wrap gap-2">
     {children}
   </div>
@@ -256,7 +256,7 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
     onChoose({ round: round.round });
     replayRound(lab, round);
   };
-  const makeDiffer = (): Promise<void> => {
+  const createDifference = (): Promise<void> => {
     onChoose({});
     return makeReplicasDiffer(lab, actions);
   };
@@ -265,11 +265,11 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
       <>
         <PredictedCost scene={scene} />
         {lab.config.antiEntropy && (
-          <Buttons>
+          <ButtonRow>
             <Button disabled={isDisabled} onClick={() => run(repair)}>
               {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
             </Button>
-          </Buttons>
+          </ButtonRow>
         )}
       </>
     );
@@ -281,12 +281,12 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
       ) : (
         <PredictedCost scene={scene} />
       )}
-      <Buttons>
-        <Button disabled={isDisabled} onClick={() => run(makeDiffer)}>
+      <ButtonRow>
+        <Button disabled={isDisabled} onClick={() => run(createDifference)}>
           {MAKE_DIFFERENCE}
         </Button>
         {last && <ReplayButton round={last} onChoose={onChoose} />}
-      </Buttons>
+      </ButtonRow>
     </>
   );
 }

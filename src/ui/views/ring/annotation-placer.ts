@@ -12,7 +12,7 @@ import {
 } from './label-placement';
 import { distanceToSegment, isInsidePolygon } from './link-hits';
 import type { Region } from './region-geometry';
-import { clamp, interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { clamp, distance, interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
 
 /** A label and the line that joins it to its node. */
 export interface Callout {
@@ -33,7 +33,6 @@ const DIRECTIONS = Array.from({ length: 36 }, (_, i) => ((i - 18) * TURN) / 36);
 const OVER_LABEL_COST = 200;
 const OVER_NODE_COST = 600;
 
-const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x - by,
   y: y - by,
@@ -41,7 +40,7 @@ const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   height: height + 2 * by,
 });
 /** Points along the top and bottom edges of the box. */
-const samplesOf = ({ x, y, width, height }: Box): readonly Point[] =>
+const edgePoints = ({ x, y, width, height }: Box): readonly Point[] =>
   [0, 0.25, 0.5, 0.75, 1].flatMap((across) => [y, y + height].map((edge) => ({ x: x + across * width, y: edge })));
 
 export class AnnotationPlacer {
@@ -74,7 +73,7 @@ export class AnnotationPlacer {
   /** Returns a free box inside the region, or undefined if none fits. */
   placeInRegion({ labelAt, outline }: Region, size: Size): Box | undefined {
     return this.placeNear(labelAt, size, (box) =>
-      samplesOf(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
+      edgePoints(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
     );
   }
 
@@ -92,7 +91,7 @@ export class AnnotationPlacer {
   }
 
   /** Returns a box on the node's lower rim, or undefined if it would cover another node or label. */
-  onRim(node: NodeId, { width, height }: Size): Box | undefined {
+  placeOnRim(node: NodeId, { width, height }: Size): Box | undefined {
     const at = this.points.get(node);
     if (at === undefined || this.layout.size === 'dot') return undefined;
     const box = boxAround({ x: at.x, y: at.y + this.layout.nodeRadius + height / 2 - 4 }, width, height);
@@ -103,7 +102,7 @@ export class AnnotationPlacer {
   }
 
   /** Returns a free box near the band at `angle`, preferably outside it, or undefined if there is none. */
-  atBand(angle: number, { width, height }: Size): Box | undefined {
+  placeNearBand(angle: number, { width, height }: Size): Box | undefined {
     const { centre, inner, outer } = this.layout;
     const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * height) / 2;
     const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])]; // a long label can shift and still touch its mark
@@ -131,7 +130,7 @@ export class AnnotationPlacer {
         if (cost < lowest) [best, lowest] = [callout, cost];
       }
     }
-    if (best !== undefined) this.obstacles.boxes.push(best.box, ...alongLine(best));
+    if (best !== undefined) this.obstacles.boxes.push(best.box, ...boxesAlongLine(best));
     return best;
   }
 
@@ -158,9 +157,9 @@ export class AnnotationPlacer {
   private costOf(node: NodeId, callout: Callout, style: CalloutStyle): number {
     const { box, onNode, onBox } = callout;
     const { centre, inner, nodeRadius } = this.layout;
-    const samples = samplesOf(box);
+    const samples = edgePoints(box);
     const others = [...this.points].flatMap(([other, at]) => (other === node ? [] : [at]));
-    const line = alongLine(callout);
+    const line = boxesAlongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
     const crossedLabels = this.obstacles.boxes.filter((other) => line.some((piece) => boxesOverlap(piece, other)));
     // Omit the label rather than draw its line through text. The smallest nodes are exempt, because every line then
@@ -181,7 +180,7 @@ export class AnnotationPlacer {
 }
 
 /** Approximates a callout's line with small boxes. */
-const alongLine = ({ onNode, onBox }: Callout): readonly Box[] =>
+const boxesAlongLine = ({ onNode, onBox }: Callout): readonly Box[] =>
   [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].map((fraction) =>
     boxAround(interpolatePoint(onNode, onBox, fraction), 8, 8),
   );

@@ -1,6 +1,6 @@
 // Places the selected key's label as close to its dot as possible without covering the ring or the badges.
 import { type Box, boxAround, choosePosition, type Obstacles } from './label-placement';
-import type { Point, RingLayout } from './ring-geometry';
+import { clamp, type Point, type RingLayout } from './ring-geometry';
 
 export interface KeyLabel {
   readonly box: Box;
@@ -64,12 +64,10 @@ export function placeLabel(
   if (chosen === undefined) return undefined;
   const { box, characters } = chosen;
   const anchor = box.x + box.width / 2 >= dot.x ? 'start' : 'end';
-  const tip = { x: clampTo(dot.x, box.x, box.x + box.width), y: clampTo(dot.y, box.y, box.y + box.height) };
+  const tip = { x: clamp(dot.x, box.x, box.x + box.width), y: clamp(dot.y, box.y, box.y + box.height) };
   const isFar = Math.hypot(tip.x - dot.x, tip.y - dot.y) > 18;
   return { box, anchor, characters, hasToken, leader: isFar ? { from: dot, to: tip } : undefined };
 }
-
-const clampTo = (value: number, low: number, high: number): number => Math.min(high, Math.max(low, value));
 
 /** Candidate boxes at `distance` from the dot, starting radially outwards and then at increasing angles. */
 function boxesOutside(dot: Point, outwards: number, distance: number, width: number, height: number): readonly Box[] {

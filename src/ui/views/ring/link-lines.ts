@@ -4,7 +4,14 @@ import type { ClusterView, LinksView } from '../../../trace/views/views';
 import { type Box, boxAround, centreOf, choosePosition, type Obstacles } from './label-placement';
 import type { LinkLine } from './link-hits';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
-import { interpolatePoint, linkSegment, MAX_NODES_WITH_LINKS, type Point, type RingLayout } from './ring-geometry';
+import {
+  distance,
+  interpolatePoint,
+  linkSegment,
+  MAX_NODES_WITH_LINKS,
+  type Point,
+  type RingLayout,
+} from './ring-geometry';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;
@@ -35,13 +42,13 @@ export function linksToShow(
   const all = nodes.length <= MAX_NODES_WITH_LINKS;
   const pairs = all
     ? nodes.flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
-    : somePairs(
+    : notablePairs(
         nodes,
         layout.size === 'heat' ? NO_LINKS : view.links,
         nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
       );
   const shown = pairs.flatMap(([from, to]) => {
-    const cut = cutOf(view.links, from, to);
+    const cut = cutDirection(view.links, from, to);
     const bothLive = view.nodes.get(from)?.state === 'live' && view.nodes.get(to)?.state === 'live';
     const label = changeLabel(view.links, from, to);
     const a = points.get(from);
@@ -99,7 +106,7 @@ export const linkLabelBox = (at: Point, label: string): Box =>
 
 /** Candidate label positions: on the line first, then at increasing offsets. */
 function labelSpots({ a, b }: BareLink, label: string) {
-  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+  const length = distance(a, b) || 1;
   const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
   return LABEL_OFFSETS.flatMap((offset) =>
     SPOTS.map((fraction) => {
@@ -110,7 +117,7 @@ function labelSpots({ a, b }: BareLink, label: string) {
   );
 }
 
-function somePairs(
+function notablePairs(
   nodes: readonly NodeId[],
   links: LinksView,
   focus: NodeId | undefined,
@@ -127,7 +134,7 @@ function somePairs(
   return [...pairs.values()];
 }
 
-function cutOf(links: LinksView, from: NodeId, to: NodeId): ShownLink['cut'] {
+function cutDirection(links: LinksView, from: NodeId, to: NodeId): ShownLink['cut'] {
   const forth = links.cut.has(`${from}>${to}`);
   const back = links.cut.has(`${to}>${from}`);
   if (forth && back) return 'both';
@@ -173,5 +180,3 @@ function freeSpot(a: Point, b: Point, taken: readonly Point[], discs: Obstacles[
   const free = clear.find((spot) => taken.every((other) => distance(other, spot) >= MARK_GAP)) ?? clear[0];
   return free ?? spots.reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best));
 }
-
-const distance = (one: Point, other: Point): number => Math.hypot(other.x - one.x, other.y - one.y);

@@ -4,13 +4,13 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useStatus } from '../../context/lab-context';
+import { truncateMiddle } from '../../format/truncate';
 import { beginDrawing, drawOn } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES } from '../common/message-styles';
 import { nodeFill, type ResolvedTheme } from '../common/use-theme';
-import { drawHintDeliveries } from './hint-deliveries';
 import { type MessagePaths, pointOnPath } from './message-paths';
 import { type MessageSprite, nextMotion, spritesAt } from './message-sprites';
-import type { RingLayout } from './ring-geometry';
+import { interpolatePoint, type RingLayout } from './ring-geometry';
 
 interface MessageCanvasProps {
   readonly view: ClusterView;
@@ -125,5 +125,44 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
     context.beginPath();
     context.arc(head.x, head.y, radius + 5, 0, 2 * Math.PI);
     context.stroke();
+  }
+}
+
+/** If more links than this carry deliveries, none is highlighted, because the labels would hide the ring. */
+const MAX_HINT_LABELS = 8;
+
+/** Highlights one hint delivery per link, as a labelled diamond that travels from the holder to the recipient. */
+function drawHintDeliveries(
+  context: CanvasRenderingContext2D,
+  sprites: readonly MessageSprite[],
+  paths: MessagePaths,
+  { ink, stage, sans, scale }: ResolvedTheme,
+): void {
+  const hints = sprites.filter(({ flight, phase }) => flight.type === 'DeliverHint' && phase !== 'lost');
+  const byLink = new Map(hints.reverse().map((sprite) => [`${sprite.flight.from}>${sprite.flight.to}`, sprite]));
+  if (byLink.size > MAX_HINT_LABELS) return;
+  for (const { flight, along, strength } of byLink.values()) {
+    const [start, head] = [0, along].map((fraction) => pointOnPath(paths, flight.from, flight.to, fraction));
+    if (start === undefined || head === undefined) continue;
+    context.globalAlpha = Math.min(1, 3 * strength);
+    context.strokeStyle = ink;
+    context.lineWidth = 2;
+    context.beginPath();
+    context.moveTo(start.x, start.y);
+    context.lineTo(head.x, head.y);
+    context.stroke();
+    drawShape(context, 'diamond', head.x, head.y, 6 * scale, ink, stage);
+    // The label says "to", not "for", because an expired hint goes to all home replicas, not only to its owner.
+    const text = `hint to ${truncateMiddle(flight.to, 10)}`;
+    context.font = `500 ${12 * scale}px ${sans}`;
+    const width = context.measureText(text).width + 12 * scale;
+    const { x, y } = interpolatePoint(start, head, 0.45);
+    context.beginPath();
+    context.roundRect(x - width / 2, y - 9 * scale, width, 18 * scale, 5);
+    context.fill();
+    context.fillStyle = stage;
+    context.textAlign = 'center';
+    context.textBaseline = 'middle';
+    context.fillText(text, x, y + 0.5);
   }
 }

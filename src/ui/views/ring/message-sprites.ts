@@ -89,9 +89,9 @@ export function nextMotion({ inFlight, ended }: MessagesView, at: number, minFli
 function removeOverlaps(sprites: readonly MessageSprite[], selected: string | undefined): MessageSprite[] {
   const taken = new Set<number>();
   const numbers = new Map<string, number>();
-  const numberOf = (node: string): number => numbers.get(node) ?? numbers.set(node, numbers.size).size - 1;
+  const nodeIndex = (node: string): number => numbers.get(node) ?? numbers.set(node, numbers.size).size - 1;
   return sprites.filter(({ flight, along, phase }) => {
-    const link = numberOf(flight.from) * 2 * sprites.length + numberOf(flight.to);
+    const link = nodeIndex(flight.from) * 2 * sprites.length + nodeIndex(flight.to);
     const place = link * (SLOTS_PER_LINK + 1) + Math.floor(along * SLOTS_PER_LINK);
     const mark = place * PHASES.length + PHASES.indexOf(phase);
     const isFree = !taken.has(mark);
@@ -122,7 +122,7 @@ export function spriteOf(flight: MessageView, options: SpriteOptions): MessageSp
 
 function inFlightSprite(flight: MessageView, reach: number, { at, steps }: SpriteOptions): MessageSprite {
   const along = Math.min(fractionAt(flight, at), reach);
-  return { flight, along: steps ? stepOf(along) : along, phase: 'flying', strength: 1 };
+  return { flight, along: steps ? snapToThirds(along) : along, phase: 'flying', strength: 1 };
 }
 
 function fractionAt(flight: MessageView, at: number): number {
@@ -139,7 +139,7 @@ function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
   return since === undefined || since >= flight.due ? 1 : Math.max(CUT_MARK, fractionAt(flight, since));
 }
 
-const stepOf = (along: number): number =>
+const snapToThirds = (along: number): number =>
   along < 1 / 3 ? 0.1 : along < 2 / 3 ? Math.min(along, 0.5) : Math.min(along, 0.9);
 
 /** Fade-out time in µs of lab time: about half a second of wall time, and 8 ms when paused. */

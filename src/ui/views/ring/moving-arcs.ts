@@ -20,8 +20,8 @@ export function movesBetween(before: readonly Token[], after: readonly Token[]):
   const ends = [...new Set([...before, ...after].map(({ token }) => token))].sort((a, b) => (a < b ? -1 : 1));
   const last = ends.at(-1);
   if (last === undefined || before.length === 0 || after.length === 0) return [];
-  const oldOwner = ownersAlong(before);
-  const newOwner = ownersAlong(after);
+  const oldOwner = createOwnerLookup(before);
+  const newOwner = createOwnerLookup(after);
   const arcs: { from: NodeId; to: NodeId; start: number; end: number }[] = [];
   let start = angleOf(last) - TURN;
   for (const token of ends) {
@@ -41,7 +41,7 @@ export function movesBetween(before: readonly Token[], after: readonly Token[]):
  * Returns a lookup for the owner of the first ring token at or after a token (rule 3). Must be queried in ascending
  * order.
  */
-function ownersAlong(tokens: readonly Token[]): (token: bigint) => NodeId {
+function createOwnerLookup(tokens: readonly Token[]): (token: bigint) => NodeId {
   let next = 0;
   return (token) => {
     while (next < tokens.length && (tokens[next] as Token).token < token) next++;

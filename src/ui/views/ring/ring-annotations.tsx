@@ -5,13 +5,19 @@ import { memo } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
-import { nodeTextColour } from '../../format/node-colours';
+import { nodeColour, nodeTextColour } from '../../format/node-colours';
+import { countText } from '../../format/numbers';
 import { useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
-import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
-import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
+import { AnnotationPlacer, type Callout, type CalloutStyle } from './annotation-placer';
+import {
+  type Annotations,
+  annotationsOf,
+  describeAnnotations,
+  type HintAnnotation,
+  withoutUserText,
+} from './annotations';
 import { ClientLabel, clientSize } from './client-label';
-import { HintLabel, hintText } from './hint-label';
 import { BADGE_RADIUS } from './key-label';
 import { type Box, boxAround, centreOf } from './label-placement';
 import { linkLabelBox } from './link-lines';
@@ -19,7 +25,6 @@ import { QUORUM_COLOURS } from './node-regions';
 import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
-import { ReplicaPill } from './replica-pill';
 import { angleOf, interpolatePoint, polar, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
@@ -249,7 +254,7 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
       id: String(token),
       texts: isAtTokens ? [`${name}’s token`, name] : [name],
       fill: nodeTextColour(indexOf(node)),
-      place: (placer, size) => placer.atBand(angleOf(token), size),
+      place: (placer, size) => placer.placeNearBand(angleOf(token), size),
     };
   });
   const wrap: TextLabel = {
@@ -271,7 +276,7 @@ const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: read
       fill: nodeTextColour(indexOf(node)),
       place: (placer, size) =>
         hasBand
-          ? placer.atBand(((i + 0.5) * TURN) / slots.length, size)
+          ? placer.placeNearBand(((i + 0.5) * TURN) / slots.length, size)
           : placer.placeNear(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
     }),
   );
@@ -303,7 +308,7 @@ function placeName(
   const texts = sides.length === 0 ? [`Datacenter ${name}`, name, shortName] : [name, shortName];
   for (const text of texts.slice(isCompact ? 1 : 0)) {
     const size = { width: (textWidth(text, 700) * height) / LABEL_FONT_PX, height };
-    const box = (isOutside ? placer.atBand(outwards, size) : undefined) ?? placer.placeInRegion(region, size);
+    const box = (isOutside ? placer.placeNearBand(outwards, size) : undefined) ?? placer.placeInRegion(region, size);
     if (box !== undefined) return { text, box };
   }
   return undefined;
@@ -314,7 +319,7 @@ function placeReplica(placer: AnnotationPlacer, frame: RingFrame, replica: Repli
   const { node, shortText } = replica;
   const preferred = frame.isCompact ? shortText : replica.text;
   const sizeOf = (text: string) => ({ width: (textWidth(text, 600) + 10) * scale, height: 17 * scale });
-  const box = placer.onRim(node, sizeOf(preferred));
+  const box = placer.placeOnRim(node, sizeOf(preferred));
   if (box !== undefined) return { text: preferred, box, callout: undefined };
   const prefix = frame.layout.size === 'dot' && !frame.isCompact ? `${fitText(node, 60)}: ` : '';
   for (const text of [prefix + preferred, shortText]) {
@@ -322,4 +327,91 @@ function placeReplica(placer: AnnotationPlacer, frame: RingFrame, replica: Repli
     if (callout !== undefined) return { text, box: callout.box, callout };
   }
   return undefined;
+}
+
+interface ReplicaPillProps {
+  readonly replica: ReplicaLabel;
+  readonly text: string;
+  readonly box: Box;
+  /** Set if the label is beside the node instead of on its rim. */
+  readonly callout: Callout | undefined;
+  readonly scale: number;
+}
+
+const REPLICA_COLOURS = { current: 'var(--ok)', sibling: 'var(--warn)', stale: 'var(--bad)', stored: 'var(--ink-2)' };
+
+/** Labels a replica with the versions that it holds, and whether it is current, stale or has a sibling. */
+function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: ReplicaPillProps) {
+  const colour = REPLICA_COLOURS[status];
+  return (
+    <g data-replica={node} data-status={status} data-part={`replica ${status}`}>
+      {callout !== undefined && (
+        <path
+          d={`M${callout.onNode.x} ${callout.onNode.y}L${callout.onBox.x} ${callout.onBox.y}`}
+          stroke={colour}
+          strokeWidth="2"
+        />
+      )}
+      <rect {...box} rx={box.height / 2} fill={colour} />
+      <text
+        {...centreOf(box)}
+        textAnchor="middle"
+        dominantBaseline="central"
+        fontSize={LABEL_FONT_PX * scale}
+        fontWeight="600"
+        fill="var(--panel)"
+      >
+        {text}
+      </text>
+    </g>
+  );
+}
+
+interface HintLabelProps {
+  readonly frame: RingFrame;
+  readonly hint: HintAnnotation;
+  /** Undefined if there is room only for the diamond. */
+  readonly callout: Callout | undefined;
+  readonly scale: number;
+}
+
+function hintText({ owners, count, areKept }: HintAnnotation): string {
+  const names = owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => fitText(owner, 60)).join(', ');
+  return `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
+}
+
+/** The hints that one node holds: a diamond on the node and a label that names their intended owners. */
+function HintLabel({ frame: { layout, points, indexOf }, hint, callout, scale }: HintLabelProps) {
+  const [owner, ...others] = hint.owners;
+  const colour = owner === undefined || others.length > 0 ? 'var(--ink-2)' : nodeColour(indexOf(owner));
+  const { x, y } =
+    callout?.onNode ??
+    interpolatePoint(points.get(hint.node) ?? layout.centre, layout.centre, (layout.nodeRadius + 2) / layout.orbit);
+  const reach = layout.size === 'full' ? 7.5 * scale : 5;
+  return (
+    <g data-hints={hint.node} data-part="hint">
+      {callout !== undefined && (
+        <>
+          <path d={`M${x} ${y}L${callout.onBox.x} ${callout.onBox.y}`} stroke="var(--ink)" strokeWidth="2" />
+          <rect {...callout.box} rx="5" fill="var(--ink)" />
+          <text
+            {...centreOf(callout.box)}
+            textAnchor="middle"
+            dominantBaseline="central"
+            fontSize={LABEL_FONT_PX * scale}
+            fill="var(--stage)"
+          >
+            {hintText(hint)}
+          </text>
+        </>
+      )}
+      <path
+        d={`M${x} ${y - reach}L${x + reach} ${y}L${x} ${y + reach}L${x - reach} ${y}Z`}
+        fill={colour}
+        stroke="var(--ink)"
+        strokeWidth="1.5"
+        strokeLinejoin="round"
+      />
+    </g>
+  );
 }

@@ -8,7 +8,7 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useSize } from '../../browser/use-size';
 import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
+import { truncateEnd, truncateMiddle } from '../../format/truncate';
 import { inspectKey } from '../../state/clients';
 import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
@@ -217,7 +217,7 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean): stri
     case 'node':
       return nodeStatus(target.node, view).description;
     case 'key':
-      return target.key.length > 40 ? `${target.key.slice(0, 39)}…` : target.key;
+      return truncateEnd(target.key, 40);
     case 'badge':
       return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
     case 'range':

@@ -139,7 +139,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const { layout, nodes, points } = frame;
   const { scale } = useTheme();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
-  const named = layout.size === 'dot' ? namedDots(frame, view, selectedNode, scale) : undefined;
+  const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
   const { config } = useLab();
   /** The node's role for the selected key, if it has one. */
   const roleOf = (node: NodeId): string | undefined => {
@@ -187,7 +187,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
 }
 
 /** Returns the nodes whose names fit side by side. The selected node and those that are down come first. */
-function namedDots(
+function nodesWithRoomForName(
   { layout, nodes, angles }: RingFrame,
   view: ClusterView,
   selected: NodeId | undefined,

@@ -49,6 +49,8 @@ const ALL_TOKENS = 2 ** 64;
 
 export const clamp = (value: number, low: number, high: number): number => Math.min(high, Math.max(low, value));
 
+export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+
 export interface RingStyle {
   /** Without the token band, the nodes take its space. */
   readonly hasBand?: boolean;
@@ -67,7 +69,7 @@ export function layoutRing(width: number, height: number, nodeCount: number, sty
   const share = nodeCount > 1 ? Math.sin(Math.PI / nodeCount) / 1.45 : 1;
   const fitting = Math.max(3, (share * (inner - gap)) / (1 + share));
   const nodeRadius = Math.min(clamp(inner * 0.21, 14, 38 * nodeScale), fitting);
-  const size = sizeOf(nodeRadius, nodeCount);
+  const size = levelOfDetail(nodeRadius, nodeCount);
   return {
     width,
     height,
@@ -80,7 +82,7 @@ export function layoutRing(width: number, height: number, nodeCount: number, sty
   };
 }
 
-function sizeOf(nodeRadius: number, nodeCount: number): NodeSize {
+function levelOfDetail(nodeRadius: number, nodeCount: number): NodeSize {
   if (nodeCount > MAX_SINGLE_NODES) return 'heat';
   if (nodeRadius >= 24) return 'full';
   return nodeRadius >= 11 ? 'name' : 'dot';
@@ -149,7 +151,7 @@ export function linkSegment(
   to: Point,
   radius: number,
 ): { readonly a: Point; readonly b: Point } | undefined {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distance(from, to);
   const inset = radius + 3;
   if (length <= 2 * inset) return undefined;
   const ux = (to.x - from.x) / length;

@@ -1,7 +1,9 @@
 // One node on the ring, with its name, status and role in the highlighted request.
+
 import { memo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { nodeColour, nodePattern } from '../../format/node-colours';
+import { truncateEnd } from '../../format/truncate';
 import { type Box, boxAround, centreOf } from './label-placement';
 import type { NodeStatus, Participation } from './node-status';
 import type { NodeSize } from './ring-geometry';
@@ -63,7 +65,7 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
           className="forced-colors:[stroke-opacity:1]"
         />
       )}
-      {live && suspicion !== 'none' && (
+      {(suspicion === 'suspected' || (live && suspicion === 'down')) && (
         <circle
           r={radius + 5.5}
           fill="none"
@@ -71,16 +73,6 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
           strokeWidth="2"
           strokeLinecap="round"
           strokeDasharray={suspicion === 'down' ? '5 4' : '0.1 4.5'}
-        />
-      )}
-      {!live && suspicion === 'suspected' && (
-        <circle
-          r={radius + 5.5}
-          fill="none"
-          stroke="var(--warn)"
-          strokeWidth="2"
-          strokeLinecap="round"
-          strokeDasharray="0.1 4.5"
         />
       )}
       <circle
@@ -270,9 +262,9 @@ function fitName(name: string, radius: number, preferredSize: number) {
 /** Sizes a label to fit the node, dropping its suffix if necessary. The tooltip has the full text. */
 function fitLabel(label: string, radius: number, scale: number): { readonly shown: string; readonly size: number } {
   const defaultSize = Math.min(MIN_FONT_SIZE * scale, Math.max(MIN_FONT_SIZE, radius * 0.345));
-  const sizeOf = (text: string) => Math.min(defaultSize, (radius * 1.8) / (text.length * 0.52));
-  const shown = sizeOf(label) < MIN_FONT_SIZE ? label.replace(/ keys$/, '') : label;
-  return { shown, size: Math.max(MIN_FONT_SIZE, sizeOf(shown)) };
+  const fontSizeFor = (text: string) => Math.min(defaultSize, (radius * 1.8) / (text.length * 0.52));
+  const shown = fontSizeFor(label) < MIN_FONT_SIZE ? label.replace(/ keys$/, '') : label;
+  return { shown, size: Math.max(MIN_FONT_SIZE, fontSizeFor(shown)) };
 }
 
 const labelColour = (state: NodeStatus['state'], label: string): string =>
@@ -282,7 +274,4 @@ const labelColour = (state: NodeStatus['state'], label: string): string =>
       ? 'var(--warn)'
       : 'var(--ink-2)';
 
-const clipText = (text: string, characters: number): string => {
-  const room = Math.max(2, Math.floor(characters));
-  return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
-};
+const clipText = (text: string, characters: number): string => truncateEnd(text, Math.max(2, Math.floor(characters)));

@@ -50,7 +50,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
   const dot = nearest(scene.dots, ({ at }) => at, point, HIT_RADIUS);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
-  const onBand = markAt(scene, point) ?? bandAt(scene, point);
+  const onBand = keyMarkAt(scene, point) ?? bandRangeAt(scene, point);
   if (onBand !== undefined) return onBand;
   const hit = nearestLink(point, scene.links, HIT_RADIUS);
   const link = scene.links.find((each) => each === hit?.line);
@@ -60,7 +60,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
 }
 
 /** Hit-tests the selected key's dot and badges. */
-function markAt({ selectedKey }: Scene, point: Point): Target | undefined {
+function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
   const badge = nearest(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
@@ -70,7 +70,7 @@ function markAt({ selectedKey }: Scene, point: Point): Target | undefined {
     : undefined;
 }
 
-function bandAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
+function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
   if (heat !== undefined || inner === outer) return undefined; // the heat map has slices, and a lesson may hide the band
   const [dx, dy] = [point.x - centre.x, point.y - centre.y];
   const distance = Math.hypot(dx, dy);

@@ -1,5 +1,7 @@
 // Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or lassoes nodes.
+
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { pointerPosition } from '../common/canvas';
 import type { Point } from './ring-geometry';
 import type { Stroke } from './ring-stroke';
 import { type Scene, sameTarget, type Target, targetAt } from './ring-targets';
@@ -88,7 +90,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     handlers: {
       onPointerDown: (event) => {
         if (event.button !== 0 || press.current !== undefined) return;
-        const from = pointIn(event);
+        const from = pointerPosition(event);
         const target = targetAt(scene, from, event.altKey || event.shiftKey);
         press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
       },
@@ -96,7 +98,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
         if (press.current !== undefined) press.current.again = detail > 1;
       },
       onPointerMove: (event) => {
-        const at = pointIn(event);
+        const at = pointerPosition(event);
         if (press.current === undefined) hoverAt(at, event);
         else if (press.current.pointer === event.pointerId) draw(press.current, at, event);
       },
@@ -112,9 +114,4 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
       onPointerCancel: stop,
     },
   };
-}
-
-function pointIn(event: PointerEvent<SVGSVGElement>): Point {
-  const box = event.currentTarget.getBoundingClientRect();
-  return { x: event.clientX - box.left, y: event.clientY - box.top };
 }

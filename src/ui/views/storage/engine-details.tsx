@@ -12,7 +12,7 @@ import { placeText, stepText } from './storage-text';
 
 export function EngineDetails({ storage }: { readonly storage: StorageView }) {
   const { lastRead, lastMerge, lastFlush } = storage;
-  const [cost, space] = [costText(storage.written), spaceText(storage.tables)];
+  const [cost, space] = [writeAmplificationText(storage.written), spaceAmplificationText(storage.tables)];
   return (
     <div className="mt-2 space-y-1 text-xs text-ink-2 wrap-anywhere">
       {lastRead !== undefined && <LastRead read={lastRead} />}
@@ -26,7 +26,7 @@ export function EngineDetails({ storage }: { readonly storage: StorageView }) {
         <p>
           last compaction <SeekLink at={lastMerge.at} />: {countText(lastMerge.inputs.length, 'table')} →{' '}
           {countText(lastMerge.outputs.length, 'table')} at level {lastMerge.outputLevel}
-          {movedText(storage)}, {bytesText(lastMerge.readBytes)} → {bytesText(lastMerge.writtenBytes)},{' '}
+          {movedTablesText(storage)}, {bytesText(lastMerge.readBytes)} → {bytesText(lastMerge.writtenBytes)},{' '}
           {countText(lastMerge.droppedVersions, 'obsolete version')} dropped
         </p>
       )}
@@ -99,14 +99,14 @@ function SeekLink({ at }: { readonly at: LabTime }) {
   );
 }
 
-function movedText({ lastMerge, tables }: StorageView): string {
+function movedTablesText({ lastMerge, tables }: StorageView): string {
   const moved = tables.filter(
     ({ table, level }) => lastMerge?.outputs.includes(table) && level !== lastMerge.outputLevel,
   ).length;
   return moved === 0 ? '' : ` (${moved} since moved)`;
 }
 
-function spaceText(tables: StorageView['tables']): string | undefined {
+function spaceAmplificationText(tables: StorageView['tables']): string | undefined {
   if (tables.length === 0) return undefined;
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
   const amplification = spaceAmplification(tables);
@@ -114,7 +114,7 @@ function spaceText(tables: StorageView['tables']): string | undefined {
   return `space: ${bytesText(bytes)} in tables, amplification at most ${amplification.toFixed(1)} (${condition})`;
 }
 
-function costText({ logBytes, flushBytes, compactionBytes }: StorageView['written']): string | undefined {
+function writeAmplificationText({ logBytes, flushBytes, compactionBytes }: StorageView['written']): string | undefined {
   if (logBytes + flushBytes === 0) return undefined;
   const written = `log ${bytesText(logBytes)}, flushes ${bytesText(flushBytes)}, compactions ${bytesText(compactionBytes)}`;
   const all = logBytes + flushBytes + compactionBytes;

@@ -63,9 +63,9 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
     rows += own;
     used += own * (CARD + (searched > 0 ? BLOOM_STEP : read ? NOTE : 0));
   }
-  const linesBeside = (taken: number) => Math.floor((room.height / em - taken) / Math.max(2, rows) / LINE);
-  if (!read || linesBeside(used) >= 2) {
-    const roomy = linesBeside(used + LARGE_BLOOM * searches.filter((count) => count > 0).length);
+  const linesLeftAfter = (taken: number) => Math.floor((room.height / em - taken) / Math.max(2, rows) / LINE);
+  if (!read || linesLeftAfter(used) >= 2) {
+    const roomy = linesLeftAfter(used + LARGE_BLOOM * searches.filter((count) => count > 0).length);
     return { isWide, isLarge, columns, lines: Math.max(ROOMY_LINES - 1, Math.min(12, roomy)) };
   }
   // When space is short, a read's steps take priority over the entry lists.
@@ -135,7 +135,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
     >
       <div className="grid gap-2 empty:hidden" style={{ gridTemplateColumns: `repeat(${topColumns}, minmax(0, 1fr))` }}>
         {hasLog && !isLogLast && <Log {...parts} />}
-        {hasMemory && <Memory {...parts} />}
+        {hasMemory && <Memtables {...parts} />}
       </div>
       <div className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
         <p className={`text-ink-2 ${hidden ? '' : '-mb-1'}`}>
@@ -187,7 +187,7 @@ function Log(props: PartProps) {
   );
 }
 
-function Memory(props: PartProps) {
+function Memtables(props: PartProps) {
   const { memtable, immutable, read } = props.picture;
   const { lesson } = props.layout;
   const isWide = props.layout.isWide && lesson === undefined;
@@ -200,7 +200,7 @@ function Memory(props: PartProps) {
       </p>
       <div className={`grid grow gap-2 ${isWide && memtable ? 'grid-cols-2' : 'grid-cols-1'}`}>
         {memtable === undefined ? (
-          <Vacancy text="Memtable lost: node is down" />
+          <Placeholder text="Memtable lost: node is down" />
         ) : (
           <EngineCard
             card={memtable}
@@ -224,14 +224,14 @@ function Memory(props: PartProps) {
             <RangeBar span={[0, 1]} />
           </EngineCard>
         ) : (
-          isWide && memtable && <Vacancy text="↓ A full memtable waits here to be flushed" />
+          isWide && memtable && <Placeholder text="↓ A full memtable waits here to be flushed" />
         )}
       </div>
     </div>
   );
 }
 
-const Vacancy = ({ text }: { readonly text: string }) => (
+const Placeholder = ({ text }: { readonly text: string }) => (
   <p className="grid place-items-center rounded-lg border border-dashed border-line-strong px-4 py-2 text-center text-ink-2">
     {text}
   </p>

@@ -99,7 +99,7 @@ export function pictureOf(
 export function withoutParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
   const read = hidden.includes('read') ? undefined : picture.read;
-  const clean = <Kind extends Card>(card: Kind): Kind => {
+  const withoutMetadata = <Kind extends Card>(card: Kind): Kind => {
     const { listing } = card;
     if (!hidden.includes('metadata') || listing === undefined || !('entries' in listing)) return card;
     const entries = listing.entries.filter(({ key }) => /^[dh]\//.test(key));
@@ -113,11 +113,11 @@ export function withoutParts(picture: StoragePicture, hidden: readonly string[])
     ...picture,
     read,
     keyAt: read && picture.keyAt,
-    log: clean(log),
-    memtable: memtable && clean(memtable),
-    immutable: immutable && clean(immutable),
+    log: withoutMetadata(log),
+    memtable: memtable && withoutMetadata(memtable),
+    immutable: immutable && withoutMetadata(immutable),
     levels: levels
-      .map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(clean) }))
+      .map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }))
       .filter(({ tables }) => tables.length > 0),
   };
 }

@@ -1,13 +1,13 @@
 // Draws the timeline back to front: lanes and gossip, other messages, highlights, then labels.
 import type { Arrow, Span } from '../../../trace/log/timeline-tracks';
+import { truncateEnd } from '../../format/truncate';
 import type { Layer } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, type Shape } from '../common/message-styles';
 import { nodeFill, type ResolvedTheme } from '../common/use-theme';
 import { cutText } from './cut-intervals';
 import { type BurstDrawOptions, drawBursts, labelBursts } from './draw-bursts';
-import { drawLabels, drawTicks } from './draw-timeline-frame';
-import { AXIS, FAULTS, laneY } from './timeline-layout';
-import { xOf } from './timeline-scale';
+import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY } from './timeline-layout';
+import { ticksOf, xOf } from './timeline-scale';
 import type { DrawnArrow, TimelineScene } from './timeline-scene';
 
 export interface TimelineDrawOptions extends BurstDrawOptions {
@@ -58,7 +58,7 @@ export function drawTimeline(
   labelBursts(context, scene.bursts, options);
   drawReloads(context, scene, options);
   shadeDiscardedHistory(context, options);
-  dimTheFuture(context, options);
+  dimAfterPlayhead(context, options);
   context.restore();
   drawTicks(context, options);
   drawLabels(context, options);
@@ -296,7 +296,7 @@ function shadeDiscardedHistory(context: Context, { beginsAt, window, layout, the
 }
 
 /** Dims everything after the playhead while viewing history. */
-function dimTheFuture(context: Context, { dimAfter, window, layout, theme }: TimelineDrawOptions): void {
+function dimAfterPlayhead(context: Context, { dimAfter, window, layout, theme }: TimelineDrawOptions): void {
   if (dimAfter === undefined || dimAfter >= window.to) return;
   const x = Math.max(layout.plot.left, xOf(dimAfter, window, layout.plot));
   context.fillStyle = theme.bg;
@@ -323,4 +323,42 @@ export function dedupeArrows(arrows: readonly DrawnArrow[], tolerancePx: number)
     lanes.set(lane, drawn);
     return true;
   });
+}
+
+function drawTicks(context: Context, { layout, window, scroll, theme }: TimelineDrawOptions): void {
+  context.fillStyle = theme.bg;
+  context.fillRect(0, layout.axisY - AXIS / 2, layout.width, layout.height);
+  context.fillStyle = theme.ink2;
+  context.strokeStyle = theme.lineStrong;
+  context.lineWidth = 1;
+  context.font = `${12 * theme.scale}px ${theme.sans}`;
+  context.textBaseline = 'middle';
+  context.textAlign = 'center';
+  const { above, below } = countHiddenLanes(layout, scroll);
+  const corner = above + below > 0 ? 10 : -14; // leave space for the MoreLanes button
+  for (const { at, text } of ticksOf(window, layout.plot, 96 * theme.scale)) {
+    const x = Math.round(xOf(at, window, layout.plot)) + 0.5;
+    const half = context.measureText(text).width / 2;
+    context.beginPath();
+    context.moveTo(x, layout.axisY - AXIS / 2);
+    context.lineTo(x, layout.axisY - AXIS / 2 + 3);
+    context.stroke();
+    if (x - half > layout.plot.left + corner && x + half < layout.width) context.fillText(text, x, layout.axisY + 2);
+  }
+}
+
+function drawLabels(context: Context, { layout, scroll, theme }: TimelineDrawOptions): void {
+  context.fillStyle = theme.bg;
+  context.fillRect(0, 0, layout.plot.left - 4, layout.axisY - AXIS / 2);
+  context.textBaseline = 'middle';
+  context.textAlign = 'left';
+  const lowest = lowestLaneY(layout, scroll);
+  for (const name of layout.names) {
+    const y = laneY(layout, name, scroll) ?? 0;
+    const faults = name === FAULTS;
+    if (y < 0 || (!faults && y > lowest)) continue;
+    context.font = `${faults ? 500 : 650} ${layout.labelSize}px ${theme.sans}`;
+    context.fillStyle = faults ? theme.ink2 : theme.ink;
+    context.fillText(truncateEnd(name, 10), 15, y);
+  }
 }

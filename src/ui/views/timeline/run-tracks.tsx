@@ -54,10 +54,10 @@ export function RunTracks({ drawer }: RunTracksProps) {
     for (const { id, row, fork } of tracks) {
       const end = Math.min(right, place(labOf(id)?.now() ?? 0));
       const line = lines.current?.children[row];
-      line?.setAttribute('d', lineOf(row, fork, { left, end, place }));
+      line?.setAttribute('d', trackPath(row, fork, { left, end, place }));
       const divergence = first === undefined ? undefined : compareRuns(first, id);
       const x0 = divergence === undefined ? -1 : place(divergence.at);
-      marks.current?.children[row]?.setAttribute('d', x0 < left || x0 > right ? '' : markAt(x0, row));
+      marks.current?.children[row]?.setAttribute('d', x0 < left || x0 > right ? '' : diamondPath(x0, row));
       const measured = labels[row];
       if (measured === undefined) continue;
       const x = Math.max(left, Math.min(end + GAP, right - measured.width));
@@ -115,7 +115,7 @@ export function RunTracks({ drawer }: RunTracksProps) {
 }
 
 /** A diamond where a run first diverges from the comparison baseline. */
-const markAt = (x: number, row: number): string => `M${x} ${row * ROW + 5}l5 5l-5 5l-5 -5Z`;
+const diamondPath = (x: number, row: number): string => `M${x} ${row * ROW + 5}l5 5l-5 5l-5 -5Z`;
 
 interface TrackScale {
   readonly left: number;
@@ -124,7 +124,7 @@ interface TrackScale {
 }
 
 /** Path for a track, starting at its branch point or at the left edge if that is off screen. */
-function lineOf(row: number, fork: Track['fork'], { left, end, place }: TrackScale): string {
+function trackPath(row: number, fork: Track['fork'], { left, end, place }: TrackScale): string {
   const y = row * ROW + ROW / 2;
   const start = fork === undefined ? place(0) : place(fork.at);
   if (end <= left || end < start) return '';

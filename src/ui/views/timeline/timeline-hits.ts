@@ -20,16 +20,16 @@ export function timelineTargetAt(
   y: number,
   reach: number,
 ): TimelineTarget | undefined {
-  const on = (bar: { readonly x1: number; readonly x2: number; readonly y: number }) =>
+  const isOnBar = (bar: { readonly x1: number; readonly x2: number; readonly y: number }) =>
     x >= bar.x1 - BAR_HIT_RADIUS && x <= bar.x2 + BAR_HIT_RADIUS && Math.abs(y - bar.y) <= BAR_HIT_RADIUS;
   const arrow = nearestArrow(scene.arrows, x, y, reach, false);
   if (arrow !== undefined && arrow.distance < 2) return { kind: 'arrow', drawn: arrow.drawn };
-  const span = scene.spans.findLast(on);
+  const span = scene.spans.findLast(isOnBar);
   if (span !== undefined) return { kind: 'span', span: span.item };
   if (arrow !== undefined) return { kind: 'arrow', drawn: arrow.drawn };
-  const cut = scene.cuts.find(on);
+  const cut = scene.cuts.find(isOnBar);
   if (cut !== undefined) return { kind: 'cut', stretch: cut.item };
-  const downtime = scene.downtimes.find(on);
+  const downtime = scene.downtimes.find(isOnBar);
   if (downtime !== undefined) return { kind: 'downtime', downtime: downtime.item };
   const gossip = nearestArrow(scene.arrows, x, y, Math.min(4, reach), true);
   return gossip === undefined ? undefined : { kind: 'arrow', drawn: gossip.drawn };

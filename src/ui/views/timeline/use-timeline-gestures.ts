@@ -1,5 +1,7 @@
 // Pointer handling for the timeline: drag to pan, wheel or pinch to zoom, click to select or seek.
+
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
+import { pointerPosition } from '../common/canvas';
 import { type Plot, type TimeWindow, timeOf } from './timeline-scale';
 
 export interface TimelineGestureActions {
@@ -69,10 +71,10 @@ export function useTimelineGestures(
     onPointerDown: (event: PointerEvent<HTMLCanvasElement>) => {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      presses.current.set(event.pointerId, { ...pointIn(event), moved: false });
+      presses.current.set(event.pointerId, { ...pointerPosition(event), moved: false });
     },
     onPointerMove: (event: PointerEvent<HTMLCanvasElement>) => {
-      const { x, y } = pointIn(event);
+      const { x, y } = pointerPosition(event);
       const press = presses.current.get(event.pointerId);
       if (press === undefined) {
         actions.point(x, y, event.pointerType === 'touch');
@@ -91,9 +93,4 @@ export function useTimelineGestures(
     onPointerCancel: (event: PointerEvent<HTMLCanvasElement>) => presses.current.delete(event.pointerId),
     onPointerLeave: () => actions.leave(),
   };
-}
-
-function pointIn(event: PointerEvent<HTMLCanvasElement>): { readonly x: number; readonly y: number } {
-  const box = event.currentTarget.getBoundingClientRect();
-  return { x: event.clientX - box.left, y: event.clientY - box.top };
 }

@@ -29,28 +29,28 @@ const MAX_SEARCH = 500;
 export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyModel): Explanation | undefined {
   if (kind === 'descends') return undefined;
   const writes = [a, b].map((version) =>
-    writeOf(version, model, loser === undefined && kind !== 'truncated' && version === b ? a : undefined),
+    writeCause(version, model, loser === undefined && kind !== 'truncated' && version === b ? a : undefined),
   );
   if (kind === 'truncated')
     return explanation(`Why ${a.label} is a false sibling`, [
       ...writes,
-      truncationOf(a, model),
+      truncationCause(a, model),
       firstMeetingCause(a, b, model),
     ]);
-  const separation = separationOf(a, b, model);
+  const separation = separationCause(a, b, model);
   if (loser === undefined)
     return explanation(`Why ${b.label} did not replace ${a.label}`, [
-      contextSourceOf(b, model),
+      contextCause(b, model),
       separation,
       ...writes,
       firstMeetingCause(a, b, model),
     ]);
   const winner = loser === a ? b : a;
   return explanation(`Why ${winner.label} overwrote ${loser.label}`, [
-    ...(kind === 'timestamps' ? [a, b].map((version) => skewOf(version, model)) : []),
+    ...(kind === 'timestamps' ? [a, b].map((version) => skewCause(version, model)) : []),
     separation,
     ...writes,
-    discardOf(loser, winner, model),
+    discardCause(loser, winner, model),
   ]);
 }
 
@@ -66,8 +66,8 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
       : `The write of ${label} was acknowledged${missed.request === undefined ? '' : ` with W=${missed.request.needed}`}.`;
   const quorum = `${request.client ?? 'A client'} read with R=${request.needed} from ${nodesText(responders)}`;
   return explanation('Why the read was stale', [
-    version && writeOf(version, model, undefined),
-    ...responders.slice(0, 3).map((node) => version && delayOf(version, node, read, model)),
+    version && writeCause(version, model, undefined),
+    ...responders.slice(0, 3).map((node) => version && delayCause(version, node, read, model)),
     { at: missed.at, text: visible, request: missed.request?.request },
     { at: read.at, text: `${quorum} and got ${shortLabels(key, read.returned)}.`, request: request.request },
   ]);
@@ -81,7 +81,7 @@ function explanation(title: string, found: readonly (Cause | undefined)[]): Expl
 const nodesText = (nodes: readonly NodeId[]): string =>
   nodes.length > 4 || nodes.length === 0 ? `${nodes.length} replicas` : joinWithAnd(nodes);
 
-function writeOf(version: VersionNode, { key }: KeyModel, unseen: VersionNode | undefined): Cause {
+function writeCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode | undefined): Cause {
   const { label, client, coordinator, mintedAt: at, request, context, parents } = version;
   if (request === undefined) return { at, text: `${label} was first seen; its write is not in the trace.` };
   const wrote = `${client ?? 'A client'} wrote ${label} via ${coordinator}`;
@@ -92,7 +92,7 @@ function writeOf(version: VersionNode, { key }: KeyModel, unseen: VersionNode | 
 }
 
 /** Finds the response that gave the writing client its context. */
-function contextSourceOf({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
+function contextCause({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
   if (context.length === 0) return undefined;
   const response = cluesBefore(mintedAt, model).findLast(
     (clue) => clue.kind === 'response' && clue.client === client && parents.every((id) => clue.ids.includes(id)),
@@ -106,7 +106,7 @@ function contextSourceOf({ client, mintedAt, context, parents }: VersionNode, mo
 }
 
 /** Finds the fault that prevented version `a` from reaching the coordinator of `b`. */
-function separationOf(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
+function separationCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   const hadArrived = framesFrom(a.mintedAt, model).some(
     ({ at, lanes }) => at < b.mintedAt && lanes.get(laneId(b.coordinator))?.holds.includes(a.id),
   );
@@ -131,20 +131,20 @@ function firstMeetingCause(a: VersionNode, b: VersionNode, model: KeyModel): Cau
   return undefined;
 }
 
-function truncationOf({ dot }: VersionNode, { key }: KeyModel): Cause | undefined {
+function truncationCause({ dot }: VersionNode, { key }: KeyModel): Cause | undefined {
   const note = key.notes.find((each) => each.kind === 'truncated' && covers(each.dropped, dot));
   if (note?.kind !== 'truncated') return undefined;
   return { at: note.at, text: `${note.node} truncated the clock and dropped ${contextText(note.dropped)}.` };
 }
 
-function skewOf({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
+function skewCause({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
   const skew = cluesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
   if (skew?.kind !== 'skew') return undefined;
   const offset = `${durationText(Math.abs(skew.offsetMs))} ${skew.offsetMs < 0 ? 'behind' : 'ahead'}`;
   return { at: skew.at, text: `${coordinator}’s clock was ${skew.offsetMs === 0 ? 'adjusted' : `set ${offset}`}.` };
 }
 
-function discardOf(loser: VersionNode, winner: VersionNode, { key }: KeyModel): Cause | undefined {
+function discardCause(loser: VersionNode, winner: VersionNode, { key }: KeyModel): Cause | undefined {
   const note = key.notes.find(
     (each) =>
       each.kind === 'overruled' && each.winner.id === winner.id && each.losers.some(({ id }) => id === loser.id),
@@ -153,7 +153,7 @@ function discardOf(loser: VersionNode, winner: VersionNode, { key }: KeyModel): 
 }
 
 /** Says why a node that answered the read did not have the version. */
-function delayOf(version: VersionNode, node: NodeId, read: Read, model: KeyModel): Cause | undefined {
+function delayCause(version: VersionNode, node: NodeId, read: Read, model: KeyModel): Cause | undefined {
   const { label, coordinator, mintedAt, request, id } = version;
   const { standsInFor } = read.request.replicas.find((replica) => replica.node === node) ?? {};
   if (standsInFor !== undefined)

@@ -98,7 +98,7 @@ function buildModel(
   const key = summary.key ?? { key: name, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
   const ringChanges = view.ring.changes;
   const home = preferenceListOf(settings, name, ringChanges);
-  const steps = withPresent(stepsOf(past, view, key, home, selected), key, summary);
+  const steps = withCurrentState(stepsOf(past, view, key, home, selected), key, summary);
   const read =
     steps.find((step) => step.read !== undefined && step.read.request.request === selected)?.read ??
     olderStaleRead(selected, view, key) ??
@@ -188,7 +188,7 @@ function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView
 }
 
 /** Appends a step if the replicas' current versions or hints differ from those in the last scanned step. */
-function withPresent(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
+function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
   const last = steps.at(-1);
   const present = new Map<string, Holding>();
   for (const [node, { holds, since }] of key.holders)

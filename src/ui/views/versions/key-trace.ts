@@ -138,7 +138,7 @@ export class KeyTrace {
     else if (event.kind === 'KeyHandedOff' || event.kind.startsWith('Hint')) this.applyToHints(event);
     else if (event.kind === 'RequestReceived' && !this.requests.has(event.request))
       this.requests.set(event.request, event);
-    else if (event.kind === 'RequestAnswered') this.respond(event);
+    else if (event.kind === 'RequestAnswered') this.recordResponse(event);
     else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut' && event.request !== undefined)
       this.writesInFlight.set(event.id, event.request);
   }
@@ -214,7 +214,7 @@ export class KeyTrace {
       this.updateHolding({ node: holder, owner, holds, how: 'hint', at });
   }
 
-  private respond(event: EventOf<'RequestAnswered'>): void {
+  private recordResponse(event: EventOf<'RequestAnswered'>): void {
     const received = this.requests.get(event.request);
     if (received === undefined || (event.node !== received.node && event.node !== 'lab')) return;
     this.requests.delete(event.request);

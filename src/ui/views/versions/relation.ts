@@ -51,7 +51,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
     const explanation = `The writes were concurrent. cp keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
     return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
   }
-  return { rows, title: `${a.label} and ${b.label} are concurrent`, ...concurrency(a, b, rows) };
+  return { rows, title: `${a.label} and ${b.label} are concurrent`, ...explainConcurrency(a, b, rows) };
 }
 
 /** True if `late` descends from `early`, but truncation removed the evidence from its context or stored clock. */
@@ -70,10 +70,10 @@ function byTimestamp(winner: VersionNode, loser: VersionNode, descends: boolean)
   return { kind: 'timestamps', title: `${winner.label} wins by its timestamp`, explanation } as const;
 }
 
-function concurrency(a: VersionNode, b: VersionNode, rows: Relation['rows']) {
-  const aheadOf = (sign: number) =>
+function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows']) {
+  const actorsAhead = (sign: number) =>
     rows.flatMap(({ actor, left, right }) => (Math.sign(left - right) === sign ? actor : []));
-  const [left, right] = [aheadOf(1), aheadOf(-1)];
+  const [left, right] = [actorsAhead(1), actorsAhead(-1)];
   if (left.length > 0 && right.length > 0) {
     const actorsText = (actors: readonly string[]) =>
       actors.length > 3 ? `${actors.length} nodes` : joinWithAnd(actors);

@@ -163,7 +163,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
               data-held={isNow ? 'now' : 'before'}
               title={`${labelsOf(model.key, segment.holds)}${segment.since === undefined ? '' : ` since ${clockText(segment.since)}`}: ${segment.note}`}
               style={spanStyle(edges, segment)}
-              className={`absolute inset-y-px content-center truncate rounded-md border px-1.5 ${lookOf(segment, (isNow && state === 'stale') || servedStaleRead(segment), model)} ${role === 'fallback' || segment.isStopped ? 'border-dashed' : ''}`}
+              className={`absolute inset-y-px content-center truncate rounded-md border px-1.5 ${segmentClasses(segment, (isNow && state === 'stale') || servedStaleRead(segment), model)} ${role === 'fallback' || segment.isStopped ? 'border-dashed' : ''}`}
             >
               <span className={segment.holds.length === 0 ? 'text-ink-2' : 'font-semibold'}>{segment.label}</span>{' '}
               <span className={segment.isStopped ? 'font-semibold text-bad' : 'text-ink-2'}>
@@ -208,7 +208,7 @@ function siblingText(lacks: readonly string[], { key }: KeyModel): string {
 const hintText = (hint: HintView | undefined): string =>
   hint === undefined ? '' : hint.sentAttempts > 0 ? `sent ${hint.sentAttempts}×` : 'waiting';
 
-function lookOf({ holds }: Segment, isStale: boolean, { summary: { siblings } }: KeyModel): string {
+function segmentClasses({ holds }: Segment, isStale: boolean, { summary: { siblings } }: KeyModel): string {
   if (isStale) return 'border-bad bg-panel';
   if (holds.length === 0) return 'border-line';
   if (!siblings.some(({ id }) => holds.includes(id))) return 'border-line-strong bg-panel';

@@ -88,7 +88,7 @@ function mayBeUntraced({ nodes, loads, storage, versions }: ClusterView, name: s
   );
 }
 
-const isCut = ({ preview, type, sizeBytes }: ValueSummary): boolean =>
+const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean =>
   type === 'bytes' ? preview.length < 2 * sizeBytes : preview.length === PREVIEW_CHARACTERS && preview.endsWith('…');
 
 /** True if there are long siblings whose writes are not in the command log. */
@@ -100,7 +100,7 @@ function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean
     key.versions.size > 1 &&
     first?.request === undefined &&
     first?.value !== undefined &&
-    isCut(first.value)
+    isPreviewTruncated(first.value)
   );
 }
 
@@ -112,7 +112,7 @@ function valueTextOf(lab: ObservableLab, version: VersionNode, records: readonly
   if (value === undefined) return undefined;
   const known = knownTexts.get(value);
   if (known !== undefined) return known;
-  const preview = { text: summaryText(value), digest: value.digest, isWhole: !isCut(value) };
+  const preview = { text: summaryText(value), digest: value.digest, isWhole: !isPreviewTruncated(value) };
   const isWanted = !preview.isWhole && value.type !== 'bytes' && value.sizeBytes <= MAX_COMPARED_BYTES;
   const whole = isWanted ? (writtenValue(lab, version) ?? storedValue(records, value.digest)) : undefined;
   if (isWanted && whole === undefined) return preview;

@@ -70,7 +70,11 @@ export function VersionBox({
   const status = model.statusOf(version);
   const listed = changes?.slice(0, MAX_CHANGES) ?? [];
   const changed = listed.flatMap(({ kind, text }) => (kind === 'value' ? [] : text.slice(0, 80))).join(', ');
-  const description = [describeVersion(version, status), changed && `Change: ${changed}.`, lossOf(version, model)]
+  const description = [
+    describeVersion(version, status),
+    changed && `Change: ${changed}.`,
+    lostWriteText(version, model),
+  ]
     .filter(Boolean)
     .join(' ');
   const tag = isAncestor ? 'ancestor' : TAGS[status];
@@ -118,7 +122,7 @@ export function VersionBox({
   );
 }
 
-function lossOf(version: VersionNode, { key, summary }: KeyModel): string | undefined {
+function lostWriteText(version: VersionNode, { key, summary }: KeyModel): string | undefined {
   if (summary.losing.includes(version)) return `Loses to ${summary.siblings[0]?.label} when the replicas meet.`;
   return lostWritesIn(key).get(version.id);
 }

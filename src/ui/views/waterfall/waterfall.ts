@@ -234,15 +234,15 @@ class WaterfallBuilder {
   }
 }
 
-const workOf = ({ legs }: Row): OpenLeg | undefined =>
+const openWorkLeg = ({ legs }: Row): OpenLeg | undefined =>
   legs.findLast(({ what, to }) => what === 'works' && to === undefined);
 
 function begin(row: Row, at: LabTime): void {
-  if (workOf(row) === undefined) row.legs.push({ what: 'works', from: at, to: undefined, isLost: false });
+  if (openWorkLeg(row) === undefined) row.legs.push({ what: 'works', from: at, to: undefined, isLost: false });
 }
 
 function end(row: Row, at: LabTime): void {
-  const work = workOf(row);
+  const work = openWorkLeg(row);
   if (work !== undefined) work.to = at;
 }
 
