@@ -18,7 +18,7 @@ export function anomalyOf(request: RequestView, view: ClusterView): Anomaly | un
   if (request.missed !== undefined)
     return { kind: 'stale', label: 'stale', explanation: explainStaleRead(request, view) };
   if (request.overruledBy !== undefined)
-    return { kind: 'lost', label: 'lost to last-write-wins', explanation: explainLostWrite(request, view) };
+    return { kind: 'lost', label: 'ok, but lost to last-write-wins', explanation: explainLostWrite(request, view) };
   const values = request.siblings?.filter(({ value }) => value !== undefined).length ?? 0;
   if (request.op === 'delete' && values > 0) {
     const explanation =

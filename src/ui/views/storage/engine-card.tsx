@@ -142,7 +142,7 @@ function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; r
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
       {size === 'featured' && (
         <p className="mb-1 font-semibold">
-          Bloom filter
+          Bloom filter <span className="font-normal text-ink-2">· in memory</span>
           <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
         </p>
       )}

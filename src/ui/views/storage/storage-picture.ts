@@ -55,9 +55,7 @@ export function pictureOf(
   const path = follows !== 'nothing' && isOpen ? (contents ? inspectedSteps(contents, lastRead) : traced) : undefined;
   const read = follows === 'key' || path?.tookPlace ? path : undefined;
   const tables = tablesOf(storage, contents);
-  const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
-  const axis = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
-  const ranks = new Map(axis.map((key, rank) => [key, rank / Math.max(1, axis.length - 1)]));
+  const axis = keyAxis(tables, read);
   const cards = tables.map(
     (table): TableCard => ({
       ...table,
@@ -67,7 +65,7 @@ export function pictureOf(
         'search' in table
           ? table.search !== undefined
           : read !== undefined && table.smallest <= read.key && read.key <= table.largest,
-      span: [ranks.get(table.smallest) ?? 0, ranks.get(table.largest) ?? 1],
+      span: axis.spanOf(table),
     }),
   );
   const memtableBytes = contents?.memtable.bytes ?? storage.memtableBytes;
@@ -80,7 +78,7 @@ export function pictureOf(
   };
   return {
     focus: contents?.key,
-    keyAt: read && ranks.get(read.key),
+    keyAt: axis.keyAt,
     log: logOf(storage, contents),
     memtable: isOpen ? memtable : undefined,
     immutable:
@@ -93,6 +91,17 @@ export function pictureOf(
     })),
     read,
   };
+}
+
+type Bounds = Pick<TableView, 'smallest' | 'largest'>;
+
+/** Spaces the tables' bounds and the read's key evenly from 0 to 1, in key order. */
+function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
+  const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
+  const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
+  const ranks = new Map(keys.map((key, rank) => [key, rank / Math.max(1, keys.length - 1)]));
+  const spanOf = ({ smallest, largest }: Bounds) => [ranks.get(smallest) ?? 0, ranks.get(largest) ?? 1] as const;
+  return { spanOf, keyAt: read && ranks.get(read.key) };
 }
 
 /** Removes `hidden` parts: the `read`, the tables it skipped (`unsearched`) or the node's own records (`metadata`). */
@@ -109,15 +118,20 @@ export function withoutParts(picture: StoragePicture, hidden: readonly string[])
   };
   const isShown = ({ table }: TableCard) =>
     !hidden.includes('unsearched') || read === undefined || read.steps.some(({ place }) => place === table);
+  const shown = levels.map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }));
+  const axis = keyAxis(
+    shown.flatMap(({ tables }) => tables),
+    read,
+  );
   return {
     ...picture,
     read,
-    keyAt: read && picture.keyAt,
+    keyAt: axis.keyAt,
     log: withoutMetadata(log),
     memtable: memtable && withoutMetadata(memtable),
     immutable: immutable && withoutMetadata(immutable),
-    levels: levels
-      .map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }))
+    levels: shown
+      .map(({ level, tables }) => ({ level, tables: tables.map((table) => ({ ...table, span: axis.spanOf(table) })) }))
       .filter(({ tables }) => tables.length > 0),
   };
 }

@@ -193,6 +193,7 @@ export function VersionGraph(props: VersionGraphProps) {
             Select two versions to compare.
           </span>
         )}
+        {hides.includes('ancestry') && grid.height * zoom > height + 1 && <span>Scroll up for earlier versions.</span>}
         {(hidden > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
             {hidden > 0 && `${countText(hidden, 'version')} not shown. `}
