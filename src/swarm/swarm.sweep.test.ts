@@ -31,6 +31,10 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
   });
 
+  it('rule 28: data streamed before a change was suspended does not outlive its tombstone, seed 3100154', () => {
+    expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
+  });
+
   it('rule 30: a cluster settles although its anti-entropy rounds always overlap, seed 3203944', () => {
     expect(runSeed(3203944, { operations: 60, quorums: true }).findings).toEqual([]);
   });

@@ -89,12 +89,13 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
   if (now.joint !== undefined) {
     const pending = pendingNewOwners(core);
     const reordered = pending.length === 0 ? undefined : queueAfterSuspension(core, queue, pending);
-    if (reordered !== undefined) return { ...now, epoch, joint: undefined, queue: reordered };
+    if (reordered !== undefined) return { ...now, epoch, joint: undefined, queue: reordered, hasSuspended: true };
     const unfilled = pending.length === 0 ? undefined : unfilledNodesAfterSkip(core, queue, pending);
     if (pending.length === 0 || unfilled !== undefined) {
       const changes = [...now.changes, now.joint.change];
       const claimant = claimantAfter(core, changes);
-      return { ...now, epoch, changes, joint: undefined, queue, claimant, ...(unfilled && { unfilled }) };
+      const next = { ...now, epoch, changes, joint: undefined, queue, claimant, ...(unfilled && { unfilled }) };
+      return now.hasSuspended && queue.length === 0 ? { ...next, hasSuspended: undefined } : next;
     }
   }
   const [first, ...rest] = queue;
@@ -112,7 +113,7 @@ function withoutStalledChange(core: Core): RingConfiguration | undefined {
   for (const change of pendingProposals(core.ringState))
     if (canFollow(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
   const reordered = queueAfterSuspension(core, queue, []);
-  return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered };
+  return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered, hasSuspended: true };
 }
 
 const isAmended = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment: Amendment): boolean =>

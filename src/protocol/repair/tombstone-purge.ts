@@ -57,8 +57,9 @@ export function purgeTombstones(core: Core): void {
 }
 
 // A tombstone that is moving to a new owner stays until its handoff, because that owner may have missed the delete.
+// So may the new owners of a suspended change, which keep what they have streamed but receive no writes.
 function purgeUnconfirmed(core: Core, key: string): void {
-  if (mustHandOff(core, key)) {
+  if (mustHandOff(core, key) || core.ringState.configuration.hasSuspended) {
     probe('purge-awaits-handoff');
     postponePurge(core, key);
     return;

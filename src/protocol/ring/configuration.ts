@@ -45,6 +45,8 @@ export interface RingConfiguration extends RingVersion {
    * How many of the oldest changes have expired. Nodes that they removed may no longer hand off data (purged-keys.ts).
    */
   readonly expired?: number;
+  /** Set from the suspension of a change until no change is left. Its new owners may hold data that they do not own. */
+  readonly hasSuspended?: true | undefined;
 }
 
 /**
