@@ -37,10 +37,8 @@ const EARLY = { share: 0.15, maxMs: 2_500 };
 const WRITING_MS = 1_500;
 /** The number of kills between deliberately torn records in Chromium's LevelDB log. */
 const TEAR_EVERY = 3;
-/**
- * After a torn record, the next browser writes little and then idles, so only the recovery done on first open can
- * protect its writes.
- */
+// After a torn record, the relaunched browser makes a few writes and idles. They survive the next kill only if its
+// recovery repaired the log.
 const AFTER_TEAR = { most: 5, restMs: 1_000 };
 
 /** Runs the kill rounds. Throws on the first failure. */

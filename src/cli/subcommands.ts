@@ -72,7 +72,8 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--deadline SECONDS': 'with --gradescope, the time limit for the whole submission, default 540',
       '--save FILE': 'saves the table as CSV',
       '--separator C': 'column separator: comma, semicolon or tab',
-      '--encoding NAME': "the sheet's encoding, if not UTF-8, UTF-16 or Windows-1252; also tried on unreadable files",
+      '--encoding NAME':
+        "the sheet's encoding, if not UTF-8, UTF-16 or Windows-1252; also the fallback for submissions",
     },
     load: () => import('./grade'),
   },

@@ -12,7 +12,7 @@ import type { WriteEntry } from './outputs';
 export const isDiskFull = ({ fullDisk }: Core): boolean => fullDisk !== undefined;
 
 /** Enters read-only mode after the start-up writes have failed. */
-export function beginFullDisk(core: Core, deferred: readonly WriteEntry[], reason: Reason): void {
+export function enterDiskFullMode(core: Core, deferred: readonly WriteEntry[], reason: Reason): void {
   probe('started-on-full-disk');
   core.fullDisk = { deferred: new Map(deferred.map((entry) => [entry.key, entry])), attempts: 1, trying: false };
   trace(core, { kind: 'DiskFull', ...reasonFields(reason) });

@@ -14,7 +14,7 @@ import {
   onRequestTimeout,
 } from './coordinator/replica-responses';
 import { type Core, setTimer } from './core';
-import { beginFullDisk, isDiskFull, retryDeferredWrites } from './full-disk';
+import { enterDiskFullMode, isDiskFull, retryDeferredWrites } from './full-disk';
 import { onAcknowledgeHint, onHintTimeout, tickHints } from './handoff/handoff';
 import type { Input, Timer } from './inputs';
 import { isMember } from './membership/current-ring';
@@ -96,7 +96,7 @@ export function createProtocolNode(
     start(now, diskFull) {
       core.now = now;
       core.outputs = [...recovered];
-      if (diskFull !== undefined) beginFullDisk(core, writes, diskFull);
+      if (diskFull !== undefined) enterDiskFullMode(core, writes, diskFull);
       for (const row of core.members.rows()) {
         row.lastHeartbeatAt = now;
         row.statusSince = now;

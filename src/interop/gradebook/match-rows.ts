@@ -61,7 +61,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
       // Older versions of Moodle repeat a group's files for each member, under `Group-Member`.
       const [row] = byAccount(account.id);
       if (row?.group && joinedName(row.group + row.name) === joinedName(account.name))
-        return { rows: [row], problem: otherAuthorMatch(byGroup(joinedName(row.group)), typed)?.problem };
+        return { rows: [row], problem: conflictingStudentMatch(byGroup(joinedName(row.group)), typed)?.problem };
     }
     if (participant !== undefined && participant.lms === lms && !participant.id.startsWith('anon_'))
       return matchAccount(
@@ -74,7 +74,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
 }
 
 /** Reports a file whose id or name points to a student outside `rows`. */
-function otherAuthorMatch(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
+function conflictingStudentMatch(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
   const [what, others] =
     withId.length > 0 ? ['id', withId] : ['name', withName.filter((row) => isSameName(row.name, name))];
   if (others.length === 0 || commonRows(rows, withId.length > 0 ? withId : withName).length > 0) return undefined;
@@ -87,7 +87,7 @@ function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
   const named = groups.filter(([first]) => first?.group.replaceAll('_', ' ') === account.name);
   const [rows, second] = groups.length > 1 ? named : groups;
   if (rows === undefined || second !== undefined) return { rows: similar, problem: 'several groups have this name' };
-  return otherAuthorMatch(rows, typed) ?? { rows, account };
+  return conflictingStudentMatch(rows, typed) ?? { rows, account };
 }
 
 /** The number in a path may belong to a group or a file name, so a name or the typed id must confirm it. */
@@ -116,14 +116,14 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
       rows,
       problem: `the number in the file’s path points to ${rowLabels(rows)}, but no name or id confirms it`,
     };
-  return { rows: [only.row], account: only.account, ...otherAuthorMatch([only.row], typed) };
+  return { rows: [only.row], account: only.account, ...conflictingStudentMatch([only.row], typed) };
 }
 
 /** A mistyped id can be another student's, so the typed name must confirm it. */
 function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
   if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
-  const borrowed = uploaders.length > 0 ? otherAuthorMatch(uploaders, typed) : undefined;
+  const borrowed = uploaders.length > 0 ? conflictingStudentMatch(uploaders, typed) : undefined;
   if (borrowed !== undefined) return borrowed;
   const certain = withName.filter((row) => withName.length === 1 || isSameName(row.name, typed.name));
   const named = withId.filter((row) => row.name === '' || certain.includes(row));

@@ -94,7 +94,7 @@ export interface NodeRingState {
   readonly voteless: Set<NodeId>;
   /** Claimant: the new owners that have received their ranges, with the incarnation that reported it. */
   readonly received: Map<NodeId, number>;
-  /** Claimant: invalid changes, each with the ring version at which it was first seen. */
+  /** Invalid ring changes that the claimant has yet to reject, with the ring version at which it first saw each. */
   readonly pendingRejections: Map<string, RingVersion>;
   claim: Claim | undefined;
   /** The number of elections that this node has started since it last adopted a configuration. */

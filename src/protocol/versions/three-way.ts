@@ -35,8 +35,8 @@ function mergePart(
   path: string,
   disagreements: PathConflict[],
 ): OptionalJson {
-  if (equalParts(base, ours)) return theirs;
-  if (equalParts(base, theirs)) return ours;
+  if (areEqualValues(base, ours)) return theirs;
+  if (areEqualValues(base, theirs)) return ours;
   if (typeof base === 'number' && typeof ours === 'number' && typeof theirs === 'number') {
     const sum = ours + theirs - base; // applies both increments; swapping the sides gives the same rounding
     if (Number.isFinite(sum)) return sum;
@@ -48,7 +48,7 @@ function mergePart(
   if (isArray(ours) && isArray(theirs) && (base === undefined || isArray(base))) {
     return mergeArrays(base ?? [], ours, theirs, path, disagreements);
   }
-  if (equalParts(ours, theirs)) return ours;
+  if (areEqualValues(ours, theirs)) return ours;
   disagreements.push({ path, ours, theirs });
   return UNDECIDED;
 }
@@ -84,7 +84,7 @@ type Items = readonly Json[];
 function mergeArrays(base: Items, ours: Items, theirs: Items, path: string, disagreements: PathConflict[]): Json {
   const field = findIdentityField([base, ours, theirs]);
   if (field !== undefined) return mergeById(field, base, ours, theirs, path, disagreements);
-  if (equalParts(ours, theirs)) return ours;
+  if (areEqualValues(ours, theirs)) return ours;
   if (!mayHideAnEdit(base, ours, theirs)) return mergeAsSets(base, ours, theirs);
   disagreements.push({ path, ours, theirs });
   return UNDECIDED;
@@ -107,7 +107,7 @@ function mergeById(
   const [known, here, there] = [indexById(base), indexById(ours), indexById(theirs)];
   const [ourNames, theirNames] = [[...here.keys()], [...there.keys()]];
   const added = [...new Set([...ourNames, ...theirNames])].filter((name) => !known.has(name)).sort();
-  const names = equalParts(ourNames, theirNames) ? ourNames : [...known.keys(), ...added];
+  const names = areEqualValues(ourNames, theirNames) ? ourNames : [...known.keys(), ...added];
   return names.flatMap((name): Items => {
     const where = `${path}[${field}=${name}]`;
     const item = mergePart(known.get(name), here.get(name), there.get(name), where, disagreements);
@@ -145,7 +145,7 @@ const isArray = (part: OptionalJson): part is readonly Json[] => Array.isArray(p
 const isObject = (part: OptionalJson): part is JsonObject =>
   typeof part === 'object' && part !== null && !Array.isArray(part) && part !== UNDECIDED;
 
-function equalParts(a: OptionalJson, b: OptionalJson): boolean {
+function areEqualValues(a: OptionalJson, b: OptionalJson): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined || a === UNDECIDED || b === UNDECIDED) return false;
   return canonicalText(a) === canonicalText(b);

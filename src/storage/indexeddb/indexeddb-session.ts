@@ -130,7 +130,11 @@ function transact(
       // Sometimes only an individual request carries the quota error.
       transaction.onabort = () => {
         const errors = requests.map((request) => (request.readyState === 'done' ? request.error : null));
-        reject(errors.find(isQuotaError) ?? transaction.error ?? new DOMException('It was aborted.', 'AbortError'));
+        reject(
+          errors.find(isQuotaError) ??
+            transaction.error ??
+            new DOMException('The transaction was aborted.', 'AbortError'),
+        );
       };
       transaction.commit();
     } catch (thrown) {

@@ -15,7 +15,7 @@ export interface MergeCheckInput {
   readonly siblings: readonly unknown[];
   /** Runs in the sandbox. Required unless the options name a module. */
   readonly mergeFunction?: UserFunction | undefined;
-  /** For example `(local, remote, base) => { merged }` or `rxdb`. Default `(base, siblings)`; for a module, inferred. */
+  /** How to call the function, e.g. `(local, remote, base)` or `rxdb`. Inferred for modules, else `(base, siblings)`. */
   readonly signature?: string | undefined;
   readonly model?: ModelSpec<UserFunction> | undefined;
   /** The number of conflicts to generate. Default 1,000. */

@@ -41,7 +41,7 @@ describe('the lab responds to requests that no node can serve', () => {
     });
   });
 
-  it('when the node is killed: a received put is unknown, and a get or an undelivered put fails', () => {
+  it('when the node is killed, a put it had received has an unknown outcome; gets and undelivered puts fail', () => {
     const run = putInProgress(500);
     expectSync(run.apply([get(2, 'cart', 'n1')]));
     runTo(run, run.now + 10);

@@ -133,7 +133,7 @@ interface BucketStripProps {
   readonly scene: TreeScene;
   readonly layout: TreeLayout;
   readonly width: number;
-  /** The height of the tree above the strip. */
+  /** The tree's height in px, without the row of buckets below it. */
   readonly height: number;
 }
 

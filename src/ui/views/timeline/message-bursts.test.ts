@@ -41,7 +41,7 @@ describe('a crowded timeline', () => {
     expect(sum(columns.map((column) => column.lost))).toBe(lost.length);
   });
 
-  it('shows no loss before it happens', () => {
+  it('does not mark messages as lost before they are dropped', () => {
     expect(scene({ knownUntil: CUT_AT - 1 }).bursts.map(({ lost }) => lost)).toEqual([0]);
   });
 

@@ -94,7 +94,7 @@ function writeCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode
 /** Finds the response that gave the writing client its context. */
 function contextCause({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
   if (context.length === 0) return undefined;
-  const response = cluesBefore(mintedAt, model).findLast(
+  const response = causesBefore(mintedAt, model).findLast(
     (clue) => clue.kind === 'response' && clue.client === client && parents.every((id) => clue.ids.includes(id)),
   );
   if (response?.kind !== 'response') return undefined;
@@ -138,7 +138,7 @@ function truncationCause({ dot }: VersionNode, { key }: KeyModel): Cause | undef
 }
 
 function skewCause({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
-  const skew = cluesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
+  const skew = causesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
   if (skew?.kind !== 'skew') return undefined;
   const offset = `${durationText(Math.abs(skew.offsetMs))} ${skew.offsetMs < 0 ? 'behind' : 'ahead'}`;
   return { at: skew.at, text: `${coordinator}’s clock was ${skew.offsetMs === 0 ? 'adjusted' : `set ${offset}`}.` };
@@ -179,7 +179,7 @@ function framesFrom(at: LabTime, { past: { frames, first, end } }: KeyModel): re
   return frames.slice(from, Math.min(end, from + MAX_SEARCH));
 }
 
-function cluesBefore(at: LabTime, { past: { clues, cluesEnd } }: KeyModel): readonly Clue[] {
+function causesBefore(at: LabTime, { past: { clues, cluesEnd } }: KeyModel): readonly Clue[] {
   const end = Math.min(cluesEnd, countBefore(clues, 'at', at + 1));
   return clues.slice(Math.max(0, end - MAX_SEARCH), end);
 }

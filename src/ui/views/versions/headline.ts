@@ -28,7 +28,7 @@ export function headlineOf(model: KeyModel): Headline {
   if (current === undefined) return { headline: `No node holds a version of ${KEY} any more`, detail: '' };
   const statuses = home.map((node) => ({ node, ...replicaStatus(summary, node) }));
   const behind = statuses.filter(({ lacks }) => lacks.length > 0);
-  const detail = behind.length === 0 ? '' : behindText(behind, model);
+  const detail = behind.length === 0 ? '' : staleReplicasText(behind, model);
   const falseSiblings = [...falseSiblingsIn(key)];
   if (falseSiblings.length > 0) {
     const labels =
@@ -74,7 +74,10 @@ const originText = ({ request, client, coordinator }: VersionNode): string =>
   request === undefined ? '' : `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator}.`;
 
 /** Groups the replicas by what they lack: `n1 and n2 lack D4; n5 lacks D3.` */
-function behindText(behind: readonly { node: string; lacks: readonly string[] }[], { key, summary }: KeyModel): string {
+function staleReplicasText(
+  behind: readonly { node: string; lacks: readonly string[] }[],
+  { key, summary }: KeyModel,
+): string {
   const groups = new Map<string, string[]>();
   for (const { node, lacks } of behind) {
     const labels = lacks.length > 3 ? `${lacks.length} of them` : shortLabels(key, lacks);
