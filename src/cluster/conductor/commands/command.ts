@@ -61,8 +61,8 @@ export interface RequestCommand {
  * The causal context of a put or delete: none (undefined), the context that the client last received for the key
  * (`known`), or the context in the response to an earlier request.
  *
- * The log stores these, not the clock, so a replay with another seed or other settings never overwrites versions that its
- * client has not read. A literal clock is logged only if no response in this run supplied it.
+ * The log stores these, not the clock, so a replay with another seed or other settings never overwrites versions that
+ * its client has not read. A literal clock is logged only if no response in this run supplied it.
  */
 export type GivenContext = undefined | 'known' | { readonly answer: RequestId } | Clock;
 

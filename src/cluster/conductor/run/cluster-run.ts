@@ -141,7 +141,7 @@ export class ClusterRun {
     return router.pausedFor(request) ?? loads.waitsFor(request, this.#now, (node) => roster.isPaused(node));
   }
 
-  /** Returns the hex SHA-256 of the trace so far, without messages from other clusters. REQUIRES: hashing is on. */
+  /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */
   hash(): string {
     return this.#state.recorder.hash();
   }
