@@ -1,5 +1,7 @@
 // Converts a logged command to equivalent script steps.
+
 import { assertUnreachable } from '../../base/assert';
+import { omitUndefined } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Command, GivenContext, Link, RequestCommand } from '../../cluster/conductor/commands/command';
@@ -134,6 +136,3 @@ function combineDirections(links: readonly Link[]): readonly (Link & { readonly 
 
 const areSameLinks = (a: readonly Link[], b: readonly Link[]): boolean =>
   a.length === b.length && a.every(({ from, to }, i) => b[i]?.from === from && b[i]?.to === to);
-
-const omitUndefined = (given: object): object =>
-  Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));

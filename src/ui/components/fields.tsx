@@ -3,7 +3,7 @@ import { type ChangeEvent, type ComponentProps, type ReactNode, useRef } from 'r
 import { Button } from './button';
 
 /** CSS classes shared by form inputs. */
-export const INPUT_CLASS =
+const INPUT_CLASS =
   'w-full rounded-md border border-line bg-panel px-2.5 font-mono text-xs text-ink placeholder:text-ink-2 focus:border-accent aria-invalid:border-bad';
 
 type ControlProps<Tag extends 'input' | 'select' | 'textarea', Value = string> = Omit<
@@ -26,8 +26,9 @@ interface SelectProps extends ControlProps<'select'> {
   readonly options: readonly (string | readonly [value: string | number, label: string])[];
 }
 
-export const Select = ({ options, children, onChange, className = 'h-8', ...rest }: SelectProps) => (
-  <select {...rest} onChange={({ target }) => onChange?.(target.value)} className={`${INPUT_CLASS} ${className}`}>
+/** A select with only the given classes, for toolbars. Forms use `Select`. */
+export const PlainSelect = ({ options, children, onChange, ...rest }: SelectProps) => (
+  <select {...rest} onChange={({ target }) => onChange?.(target.value)}>
     {children}
     {options.map((option) => {
       const [value, label] = typeof option === 'string' ? [option, option] : option;
@@ -38,6 +39,10 @@ export const Select = ({ options, children, onChange, className = 'h-8', ...rest
       );
     })}
   </select>
+);
+
+export const Select = ({ className = 'h-8', ...rest }: SelectProps) => (
+  <PlainSelect {...rest} className={`${INPUT_CLASS} ${className}`} />
 );
 
 interface LabelledProps {

@@ -13,10 +13,9 @@ import { useSize } from '../browser/use-size';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
 import { Menu } from '../components/menu';
-import { MenuItem } from '../components/menu-item';
+import { ActionItem, MenuItem } from '../components/menu-item';
 import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
-import { useCanAct } from '../context/page-context';
 import { SideBySide } from '../features/branching/side-by-side';
 import { ClientPanel } from '../features/client-panel/client-panel';
 import { InspectorPanel } from '../features/inspector-panel/inspector-panel';
@@ -155,25 +154,18 @@ function EmbedControls() {
 
 function CompactClusterMenu() {
   const { loadSamples, healAll } = useActions();
-  const canAct = useCanAct();
   const areSettingsHidden = useAreSettingsHidden();
   return (
     <Menu trigger={<IconButton icon={EllipsisVertical} label="Cluster menu" framed />} align="start">
-      <MenuItem disabled={!canAct} onSelect={() => void loadSamples()}>
-        Load sample data
-      </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('cut')} hint="c">
+      <ActionItem onSelect={() => void loadSamples()}>Load sample data</ActionItem>
+      <ActionItem onSelect={() => openDialog('cut')} hint="c">
         Cut a link…
-      </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('partition')} hint="p">
+      </ActionItem>
+      <ActionItem onSelect={() => openDialog('partition')} hint="p">
         Make a partition…
-      </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => void healAll()}>
-        Heal every link
-      </MenuItem>
-      <MenuItem disabled={!canAct} onSelect={() => openDialog('add-node')}>
-        Add a node…
-      </MenuItem>
+      </ActionItem>
+      <ActionItem onSelect={() => void healAll()}>Heal every link</ActionItem>
+      <ActionItem onSelect={() => openDialog('add-node')}>Add a node…</ActionItem>
       <MenuItem disabled={areSettingsHidden} onSelect={() => openDialog('settings')}>
         All settings
       </MenuItem>

@@ -110,18 +110,13 @@ function replicaVerdict({ closedAt, skipped }: RequestView, replica: ReplicaView
   }
 }
 
+const REJECTION_REASONS: Readonly<Record<NonNullable<ReplicaView['refusedFor']>, string>> = {
+  'lost-copies': 'lost data',
+  'newer-ring': 'newer ring',
+  'disk-full': 'disk full',
+  'no-room': 'hint limit reached',
+};
+
 /** Describes a replica's rejection, with the reason if the trace has one. */
-export function rejectionText({ refusedFor }: Pick<ReplicaView, 'refusedFor'>): string {
-  switch (refusedFor) {
-    case 'lost-copies':
-      return 'rejected: lost data';
-    case 'newer-ring':
-      return 'rejected: newer ring';
-    case 'disk-full':
-      return 'rejected: disk full';
-    case 'no-room':
-      return 'rejected: hint limit reached';
-    case undefined:
-      return 'rejected';
-  }
-}
+export const rejectionText = ({ refusedFor }: Pick<ReplicaView, 'refusedFor'>): string =>
+  refusedFor === undefined ? 'rejected' : `rejected: ${REJECTION_REASONS[refusedFor]}`;

@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { covers } from '../../../trace/events/causality';
+import { covers, versionId } from '../../../trace/events/causality';
 import type { KeyView, RequestView, VersionNode } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
@@ -163,7 +163,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
   const [a, b] = pair;
   const known = view.versions.get(a.key);
   const where = positionOf(b);
-  const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : dotId(minted)));
+  const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : versionId(minted)));
   const [left, right] = written;
   if (left === undefined || right === undefined)
     return goalMissed('The history of that key is too long to follow.', where);
@@ -188,9 +188,6 @@ export const wroteOnBothSides: Goal = (attempt) => {
     ? one
     : goalMissed(`${quotedValue(lost.value)} was overwritten by a client that had not read it.`, where);
 };
-
-const dotId = ({ actor, counter }: { readonly actor: string; readonly counter: number }): string =>
-  `${actor}:${counter}`;
 
 /** True if the link between the two coordinators was cut when each request began. */
 function werePartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRequest): boolean {

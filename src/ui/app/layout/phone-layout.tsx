@@ -1,21 +1,21 @@
 // Phone layout: one panel at a time, selected from a bottom tab bar. A lesson or exercise stays visible on every tab.
 
-import { CircleDot, Database, GanttChart, type LucideIcon, PanelRight } from 'lucide-react';
+import { CircleDot, Database, GanttChart, PanelRight } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { useViewSelector } from '../../context/lab-context';
 import { ClientPanel } from '../../features/client-panel/client-panel';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { HistoryBanner } from '../../features/playback/history-banner';
-import { type PhoneTab, useUiStore } from '../../state/ui-store';
+import { useUiStore } from '../../state/ui-store';
 import { CourseCard } from './course-card';
 import { StagePanel, TimelineDiagram } from './stage-panel';
 
-const TABS: readonly { readonly value: PhoneTab; readonly label: string; readonly icon: LucideIcon }[] = [
-  { value: 'ring', label: 'Ring', icon: CircleDot },
-  { value: 'client', label: 'Client', icon: Database },
-  { value: 'inspect', label: 'Inspect', icon: PanelRight },
-  { value: 'timeline', label: 'Timeline', icon: GanttChart },
-];
+const TABS = [
+  { value: 'ring', label: 'Ring', icon: CircleDot, panel: StagePanel },
+  { value: 'client', label: 'Client', icon: Database, panel: ClientPanel },
+  { value: 'inspect', label: 'Inspect', icon: PanelRight, panel: InspectorPanel },
+  { value: 'timeline', label: 'Timeline', icon: GanttChart, panel: TimelineDiagram },
+] as const;
 
 export function PhoneLayout() {
   const tab = useUiStore((ui) => ui.phoneTab);
@@ -31,18 +31,11 @@ export function PhoneLayout() {
       <CourseCard className={`border-b border-line ${tab === 'ring' ? 'max-h-[45%]' : 'max-h-[35%]'}`} />
       {showsHistoryBanner && <HistoryBanner />}
       <div className={`min-h-0 flex-1 ${showsHistoryBanner ? 'pt-3' : ''}`}>
-        <Tabs.Content value="ring" className="h-full">
-          <StagePanel />
-        </Tabs.Content>
-        <Tabs.Content value="client" className="h-full">
-          <ClientPanel />
-        </Tabs.Content>
-        <Tabs.Content value="inspect" className="h-full">
-          <InspectorPanel />
-        </Tabs.Content>
-        <Tabs.Content value="timeline" className="h-full">
-          <TimelineDiagram />
-        </Tabs.Content>
+        {TABS.map(({ value, panel: Panel }) => (
+          <Tabs.Content key={value} value={value} className="h-full">
+            <Panel />
+          </Tabs.Content>
+        ))}
       </div>
       <Tabs.List
         aria-label="Page sections"

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
-import { MenuItem } from '../../components/menu-item';
+import { ActionItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
@@ -31,30 +31,24 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
     <Menu trigger={trigger} align={compact ? 'end' : 'start'}>
       <div className="gap-x-2 sm:columns-2">
         <Group label="Add data">
-          <MenuItem disabled={!canAct} onSelect={() => void loadSamples()}>
-            Load sample data
-          </MenuItem>
+          <ActionItem onSelect={() => void loadSamples()}>Load sample data</ActionItem>
           <MenuItem onSelect={dialogOpener('data')}>Import data…</MenuItem>
           <MenuItem onSelect={() => showTab('load')}>Generate load…</MenuItem>
         </Group>
         <Group label="Break and repair">
-          <MenuItem disabled={!canAct} onSelect={dialogOpener('cut')} hint="c">
+          <ActionItem onSelect={dialogOpener('cut')} hint="c">
             Cut a link…
-          </MenuItem>
-          <MenuItem disabled={!canAct} onSelect={dialogOpener('partition')} hint="p">
+          </ActionItem>
+          <ActionItem onSelect={dialogOpener('partition')} hint="p">
             Make a partition…
-          </MenuItem>
-          <MenuItem disabled={!canAct} onSelect={() => void healAll()}>
-            Heal every link
-          </MenuItem>
+          </ActionItem>
+          <ActionItem onSelect={() => void healAll()}>Heal every link</ActionItem>
           <MenuItem disabled={!canAct || lastFault === undefined} onSelect={() => void undoLastFault()}>
             {lastFault === undefined ? 'Undo last fault' : `Undo: ${lastFault}`}
           </MenuItem>
         </Group>
         <Group label="Configure">
-          <MenuItem disabled={!canAct} onSelect={dialogOpener('add-node')}>
-            Add a node…
-          </MenuItem>
+          <ActionItem onSelect={dialogOpener('add-node')}>Add a node…</ActionItem>
           <MenuItem onSelect={dialogOpener('new-cluster')}>New cluster…</MenuItem>
           <MenuItem onSelect={() => choose({ dialog: 'switch-executor', showsExecutor: true })}>
             Workers or Simulation…

@@ -2,7 +2,7 @@
 import { ArrowDown, ArrowUp, Merge } from 'lucide-react';
 import { LESSON_STAGES } from '../../../course/lessons/lesson-schema';
 import { Button } from '../../components/button';
-import { Input, TextArea } from '../../components/fields';
+import { Input, PlainSelect, TextArea } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
 import { LESSON_STAGE_NAMES } from '../../state/lesson-scene';
 import {
@@ -75,20 +75,15 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
       />
       <label className="mr-3 text-xs text-ink-2">
         View{' '}
-        <select
+        <PlainSelect
           aria-label={`View of step ${place + 1}`}
           value={show?.stage ?? 'ring'}
-          onChange={({ target }) =>
-            change({ show: { ...show, stage: LESSON_STAGES.find((each) => each === target.value) } })
-          }
+          options={LESSON_STAGES.filter((stage) => stage !== 'waterfall' || show?.request !== undefined).map(
+            (stage) => [stage, LESSON_STAGE_NAMES[stage]],
+          )}
+          onChange={(chosen) => change({ show: { ...show, stage: LESSON_STAGES.find((each) => each === chosen) } })}
           className="h-6 rounded-md border border-field-line bg-panel px-1 text-ink"
-        >
-          {LESSON_STAGES.filter((stage) => stage !== 'waterfall' || show?.request !== undefined).map((stage) => (
-            <option key={stage} value={stage}>
-              {LESSON_STAGE_NAMES[stage]}
-            </option>
-          ))}
-        </select>
+        />
       </label>
       {ask === undefined && question !== undefined && (
         <Button look="link" className="text-xs" onClick={() => change({ ask: question })}>

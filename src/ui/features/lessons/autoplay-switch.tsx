@@ -1,5 +1,7 @@
 // Advances the demo after each step, with a checkbox to step through it manually instead.
+
 import { useEffect } from 'react';
+import { Checkbox } from '../../components/fields';
 import { type ActiveLesson, continueLesson, setAutoplay } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 
@@ -19,14 +21,8 @@ export function AutoplaySwitch({ lesson: { autoplay, phase, step, story } }: { r
     return () => clearTimeout(timer);
   }, [advances]);
   return (
-    <label className="flex items-center gap-1.5 text-xs text-ink-2">
-      <input
-        type="checkbox"
-        checked={autoplay}
-        onChange={(event) => setAutoplay(event.target.checked)}
-        className="accent-accent"
-      />
+    <Checkbox className="gap-1.5 text-xs text-ink-2" checked={autoplay} onChange={setAutoplay}>
       Advance automatically
-    </label>
+    </Checkbox>
   );
 }

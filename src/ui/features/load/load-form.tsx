@@ -21,22 +21,22 @@ interface LoadFormProps {
 }
 
 export function LoadForm({ isShort, onMore, onStart }: LoadFormProps) {
-  const choice = useLoadForm();
+  const form = useLoadForm();
   const nodes = useNodes();
   const { startLoad } = useActions();
   const canAct = useCanAct();
-  const via = nodes.some((node) => node === choice.via) ? choice.via : '';
+  const choice = { ...form, via: nodes.some((node) => node === form.via) ? form.via : '' };
   return (
     <form
       aria-label="Load"
       className="space-y-3"
       onSubmit={(event) => {
         event.preventDefault();
-        void startLoad(toLoadOptions({ ...choice, via }));
+        void startLoad(toLoadOptions(choice));
         onStart();
       }}
     >
-      {!isShort && <LoadFields choice={choice} nodes={nodes} via={via} />}
+      {!isShort && <LoadFields choice={choice} nodes={nodes} />}
       <div className="flex items-center gap-3">
         <Button type="submit" look="primary" disabled={!canAct} onClick={ignoreDoubleClick()}>
           Start
@@ -51,13 +51,7 @@ export function LoadForm({ isShort, onMore, onStart }: LoadFormProps) {
   );
 }
 
-interface FieldsProps {
-  readonly choice: LoadFormState;
-  readonly nodes: readonly string[];
-  readonly via: string;
-}
-
-const LoadFields = ({ choice, nodes, via }: FieldsProps) => (
+const LoadFields = ({ choice, nodes }: { readonly choice: LoadFormState; readonly nodes: readonly string[] }) => (
   <>
     <p className="text-xs text-ink-2">
       Simulated clients send reads and writes. The load is part of the run, so a shared link or file replays it.
@@ -105,7 +99,7 @@ const LoadFields = ({ choice, nodes, via }: FieldsProps) => (
       <NumberField label="Value, bytes" name="valueBytes" />
       <Labelled small label="Via">
         <Select
-          value={via}
+          value={choice.via}
           options={[['', 'all nodes'], ...nodes]}
           onChange={(node) => updateForm({ via: node })}
           className="h-7.5 max-w-32"

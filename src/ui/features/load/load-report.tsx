@@ -4,6 +4,7 @@ import type { LabTime } from '../../../base/ids';
 import { countedUntil, type LoadFigures, loadResultOf, recentMetrics } from '../../../trace/projections/load-metrics';
 import { endOf, isLoadRunning } from '../../../trace/projections/loads';
 import type { LoadSpan, LoadsView, LoadView } from '../../../trace/views/views';
+import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { Heading } from '../../components/heading';
 import { NodeName } from '../../components/node-name';
@@ -41,16 +42,13 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
         {names.length === 1 ? (
           <Heading>{plan.load}</Heading>
         ) : (
-          <select
+          <PlainSelect
             aria-label="Load to show"
             value={plan.load}
-            onChange={({ target }) => onChoose(target.value)}
+            options={names}
+            onChange={onChoose}
             className="h-7 rounded-md border border-line bg-panel px-1.5 font-mono text-xs"
-          >
-            {names.map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+          />
         )}
         <span className="text-ink-2">
           {pace}, {durationText(result.ms)} of {durationText((endOf(load) - startedAt) / 1000)}

@@ -4,7 +4,7 @@ import { type NodeId, nodeId } from '../../../base/ids';
 import type { AddNodeOptions } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { INPUT_CLASS } from '../../components/fields';
+import { Input, Labelled, Select } from '../../components/fields';
 import { useActions, useLab, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
@@ -65,21 +65,14 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
       <form id="add-node" onSubmit={submit} className="space-y-3">
         <NodeFieldGrid fields={fields} onChange={(part) => setFields({ ...fields, ...part })} />
         {fields.dc !== undefined && (
-          <label className="block">
-            <span className="mb-1 block">Datacenter</span>
-            <select
+          <Labelled label="Datacenter">
+            <Select
               value={fields.dc}
+              options={datacenters}
               disabled={replaces !== undefined}
-              onChange={({ target }) => setFields({ ...fields, dc: target.value })}
-              className={`${INPUT_CLASS} h-8`}
-            >
-              {datacenters.map((dc) => (
-                <option key={dc} value={dc}>
-                  {dc}
-                </option>
-              ))}
-            </select>
-          </label>
+              onChange={(dc) => setFields({ ...fields, dc })}
+            />
+          </Labelled>
         )}
         <KeyMovementLine fields={fields} replaces={replaces} />
       </form>
@@ -107,52 +100,20 @@ function NodeFieldGrid({ fields, onChange }: NodeFieldGridProps) {
   const live = useNodes().filter((node) => view.nodes.get(node)?.state === 'live');
   return (
     <div className="grid grid-cols-2 gap-3">
-      <label>
-        <span className="mb-1 block">Name</span>
-        <input
-          value={fields.id}
-          placeholder={nextNodeName(view)}
-          maxLength={32}
-          onChange={({ target }) => onChange({ id: target.value })}
-          className={`${INPUT_CLASS} h-8`}
-        />
-      </label>
-      <label>
-        <span className="mb-1 block">Capacity, 1 to 64</span>
-        <input
-          type="number"
-          min={1}
-          max={64}
-          value={fields.capacity}
-          onChange={({ target }) => onChange({ capacity: target.value })}
-          className={`${INPUT_CLASS} h-8`}
-        />
-      </label>
-      <label>
-        <span className="mb-1 block">Rack</span>
-        <input
-          value={fields.rack}
-          placeholder="none"
-          maxLength={32}
-          onChange={({ target }) => onChange({ rack: target.value })}
-          className={`${INPUT_CLASS} h-8`}
-        />
-      </label>
-      <label>
-        <span className="mb-1 block">Joins through</span>
-        <select
-          value={fields.seed}
-          onChange={({ target }) => onChange({ seed: target.value })}
-          className={`${INPUT_CLASS} h-8`}
-        >
+      <Labelled label="Name">
+        <Input value={fields.id} placeholder={nextNodeName(view)} maxLength={32} onChange={(id) => onChange({ id })} />
+      </Labelled>
+      <Labelled label="Capacity, 1 to 64">
+        <Input type="number" min={1} max={64} value={fields.capacity} onChange={(capacity) => onChange({ capacity })} />
+      </Labelled>
+      <Labelled label="Rack">
+        <Input value={fields.rack} placeholder="none" maxLength={32} onChange={(rack) => onChange({ rack })} />
+      </Labelled>
+      <Labelled label="Joins through">
+        <Select options={live} value={fields.seed} onChange={(seed) => onChange({ seed })}>
           <option value="">the first live node</option>
-          {live.map((node) => (
-            <option key={node} value={node}>
-              {node}
-            </option>
-          ))}
-        </select>
-      </label>
+        </Select>
+      </Labelled>
     </div>
   );
 }

@@ -1,8 +1,8 @@
 // Selects the R, W, PR and PW of requests, and shows why the cluster would reject a choice.
-import { thrownMessage } from '../../../base/lab-error';
+import { errorMessageOf } from '../../../base/lab-error';
 import { checkQuorum, QUORUM_NAMES, quorumField } from '../../../lab/settings/quorum-queries';
 import type { QuorumLevel, QuorumOptions, Settings } from '../../../trace/events/event';
-import { INPUT_CLASS } from '../../components/fields';
+import { Select } from '../../components/fields';
 import { useLab } from '../../context/lab-context';
 
 export interface LevelFieldsProps {
@@ -19,7 +19,8 @@ const OPTIONS = [
 
 export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
   const { config } = useLab();
-  const error = quorumError(config, quorum);
+  const quorumError = (levels: QuorumOptions) => errorMessageOf(() => checkQuorum(config, levels));
+  const error = quorumError(quorum);
   return (
     <div className="mt-1.5 grid grid-cols-2 gap-1.5">
       {OPTIONS.map(([option, description]) => {
@@ -27,20 +28,18 @@ export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
         return (
           <label key={option} title={description} className="flex items-center gap-1 text-ink-2">
             <span className="w-5 shrink-0">{option.toUpperCase()}</span>
-            <select
+            <Select
               value={quorum[option] ?? ''}
-              aria-invalid={quorumError(config, { [option]: quorum[option] }) !== undefined}
-              onChange={({ target }) => {
-                const level = levels.find((each) => String(each) === target.value);
+              aria-invalid={quorumError({ [option]: quorum[option] }) !== undefined}
+              options={levels.map(String)}
+              onChange={(chosen) => {
+                const level = levels.find((each) => String(each) === chosen);
                 onChange(quorumField('load', { ...quorum, [option]: level })?.quorum ?? {});
               }}
-              className={`${INPUT_CLASS} h-7 min-w-0 px-0.5! font-sans!`}
+              className="h-7 min-w-0 px-0.5! font-sans!"
             >
               <option value="">default ({option === 'r' || option === 'w' ? config[option] : 0})</option>
-              {levels.map((level) => (
-                <option key={level}>{level}</option>
-              ))}
-            </select>
+            </Select>
           </label>
         );
       })}
@@ -61,12 +60,3 @@ const quorumLevelChoices = ({ n, replicasPerDc }: Settings, selected: QuorumLeve
     selected,
   ]),
 ];
-
-function quorumError(settings: Settings, quorum: QuorumOptions): string | undefined {
-  try {
-    checkQuorum(settings, quorum);
-    return undefined;
-  } catch (thrown) {
-    return thrownMessage(thrown);
-  }
-}

@@ -19,6 +19,9 @@ const numberSetting = (name: string, label: string, description: string, bounds:
 const durationSetting = (name: string, label: string, description: string, atMost?: string): NumberSetting =>
   numberSetting(name, label, description, { unit: 'ms', min: 0.001, atMost });
 
+const probabilitySetting = (name: string, label: string, description: string): NumberSetting =>
+  numberSetting(name, label, description, { unit: 'probability', min: 0, max: 1 });
+
 const choiceSetting = (
   name: string,
   label: string,
@@ -220,16 +223,8 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
     settings: [
       durationSetting('link.latency.minMs', 'Min link latency (ms)', 'Shortest one-way network delay of a message.'),
       durationSetting('link.latency.maxMs', 'Max link latency (ms)', 'Longest one-way network delay of a message.'),
-      numberSetting('link.loss', 'Loss', 'The probability that a message is lost.', {
-        unit: 'probability',
-        min: 0,
-        max: 1,
-      }),
-      numberSetting('link.duplicate', 'Duplication', 'The probability that a message arrives twice.', {
-        unit: 'probability',
-        min: 0,
-        max: 1,
-      }),
+      probabilitySetting('link.loss', 'Loss', 'The probability that a message is lost.'),
+      probabilitySetting('link.duplicate', 'Duplication', 'The probability that a message arrives twice.'),
       durationSetting('disk.minMs', 'Min disk latency (ms)', 'Shortest time that a disk access takes.'),
       durationSetting('disk.maxMs', 'Max disk latency (ms)', 'Longest time that a disk access takes.'),
       choiceSetting('durability', 'Durability', 'When IndexedDB reports a commit as complete.', {
@@ -283,16 +278,15 @@ export const INTER_DC_SETTINGS: readonly NumberSetting[] = [
     'Max inter-DC latency (ms)',
     'Longest one-way delay between datacenters.',
   ),
-  numberSetting('interDcLink.loss', 'Inter-DC loss', 'The probability that a message between datacenters is lost.', {
-    unit: 'probability',
-    min: 0,
-    max: 1,
-  }),
-  numberSetting(
+  probabilitySetting(
+    'interDcLink.loss',
+    'Inter-DC loss',
+    'The probability that a message between datacenters is lost.',
+  ),
+  probabilitySetting(
     'interDcLink.duplicate',
     'Inter-DC duplication',
     'The probability that a message between datacenters arrives twice.',
-    { unit: 'probability', min: 0, max: 1 },
   ),
 ];
 

@@ -4,6 +4,7 @@ import { type NodeId, nodeId } from '../../../base/ids';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
+import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
@@ -119,21 +120,15 @@ function Controls({ nodes, shown, selected, isQuiet }: ControlsProps) {
           Crash {shown} and watch
         </Button>
       )}
-      <select
+      <PlainSelect
         aria-label="Observed node"
         className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
         value={selected === shown ? shown : ''}
-        onChange={({ target: { value } }) =>
-          useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })
-        }
+        options={nodes.map((node) => [node, `Node: ${node}`])}
+        onChange={(value) => useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })}
       >
         <option value="">Node: automatic</option>
-        {nodes.map((node) => (
-          <option key={node} value={node}>
-            Node: {node}
-          </option>
-        ))}
-      </select>
+      </PlainSelect>
     </div>
   );
 }

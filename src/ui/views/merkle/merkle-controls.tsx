@@ -3,6 +3,7 @@ import { type NodeId, nodeId } from '../../../base/ids';
 import type { MerkleSurvey } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
+import { PlainSelect } from '../../components/fields';
 import { useViewSelector } from '../../context/lab-context';
 import { rangeText, replicasOf, roundLabel } from './merkle-text';
 
@@ -93,17 +94,12 @@ function Picker({ name, value, options, onPick }: PickerProps) {
   return (
     <label className="flex max-w-full items-center gap-1.5 text-ink-2">
       {name}
-      <select
+      <PlainSelect
         className="field-sizing-content h-7 max-w-64 min-w-0 rounded-md border border-line bg-panel px-1.5 text-ink"
         value={value}
-        onChange={({ target }) => onPick(target.value)}
-      >
-        {options.map(([option, label]) => (
-          <option key={option} value={option}>
-            {label}
-          </option>
-        ))}
-      </select>
+        options={options}
+        onChange={onPick}
+      />
     </label>
   );
 }

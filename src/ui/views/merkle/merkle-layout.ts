@@ -1,5 +1,6 @@
 // Lays out a Merkle tree level by level. Matching subtrees are collapsed, as are differing subtrees that do not fit.
 // The work and the drawing are therefore bounded by the available width, not by the number of buckets.
+import type { Size } from '../../browser/use-size';
 import { bucketsUnder, differsAt, isEmptyAt, levelOf, type NodeState, stateOf, type TreeScene } from './merkle-scene';
 import { inlineCaption } from './merkle-text';
 
@@ -50,18 +51,8 @@ export function rowCount(scene: TreeScene, opened: number | undefined): number {
   return opened === undefined ? Math.min(scene.depth, PREVIEW_LEVELS + 1) + 1 : scene.depth + 1;
 }
 
-export interface TreeSpace {
-  readonly width: number;
-  readonly height: number;
-}
-
 /** Expands the path to the `focus` bucket first. With `isOpened`, that path also expands matching nodes. */
-export function layoutTree(
-  scene: TreeScene,
-  space: TreeSpace,
-  focus: number | undefined,
-  isOpened: boolean,
-): TreeLayout {
+export function layoutTree(scene: TreeScene, space: Size, focus: number | undefined, isOpened: boolean): TreeLayout {
   const count = rowCount(scene, isOpened ? focus : undefined);
   const roomyRow = (space.height - ROOMY_BOX.height - CAPTION_HEIGHT) / (count - 1);
   const isRoomy = roomyRow >= MIN_ROW.roomy;

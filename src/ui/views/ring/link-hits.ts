@@ -31,17 +31,27 @@ export function distanceToSegment(
   return { distance: Math.hypot(point.x - (a.x + along * dx), point.y - (a.y + along * dy)), along };
 }
 
-export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance: number): LinkHit | undefined {
-  let best: LinkHit | undefined;
-  let nearest = tolerance;
-  for (const line of lines) {
-    const { distance, along } = distanceToSegment(point, line.a, line.b);
-    if (distance <= nearest) {
-      nearest = distance;
-      best = { line, along };
+/** Returns the nearest item within `reach`, or the last of several equally near ones. */
+export function nearestItem<Item>(
+  items: readonly Item[],
+  distanceOf: (item: Item) => number,
+  reach: number,
+): Item | undefined {
+  let best: Item | undefined;
+  let shortest = reach;
+  for (const item of items) {
+    const distance = distanceOf(item);
+    if (distance <= shortest) {
+      best = item;
+      shortest = distance;
     }
   }
   return best;
+}
+
+export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance: number): LinkHit | undefined {
+  const line = nearestItem(lines, ({ a, b }) => distanceToSegment(point, a, b).distance, tolerance);
+  return line && { line, along: distanceToSegment(point, line.a, line.b).along };
 }
 
 /** Returns the direction towards the nearer node if the click is near an end or `oneWay` is set, otherwise both. */

@@ -111,15 +111,9 @@ function moveWithKeys(event: React.KeyboardEvent<HTMLButtonElement>, onClose: ()
     event.stopPropagation();
     onClose();
   }
-  const sibling =
-    key === 'ArrowDown'
-      ? currentTarget.nextElementSibling
-      : key === 'ArrowUp'
-        ? currentTarget.previousElementSibling
-        : null;
-  if (key === 'ArrowDown' || key === 'ArrowUp') {
-    event.preventDefault();
-    event.stopPropagation();
-  }
+  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
+  event.preventDefault();
+  event.stopPropagation();
+  const sibling = key === 'ArrowDown' ? currentTarget.nextElementSibling : currentTarget.previousElementSibling;
   if (sibling instanceof HTMLElement) sibling.focus();
 }

@@ -81,10 +81,7 @@ function statusLabel(peerView: PeerView, shown: NodeView | undefined, role: Ring
   return shown.rebuilding === undefined ? keysText(shown) : 'rebuilding';
 }
 
-interface PeerView {
-  readonly suspicion: NodeStatus['suspicion'];
-  readonly confirmed: number;
-  readonly needed: number;
+interface PeerView extends Pick<NodeStatus, 'suspicion' | 'confirmed' | 'needed'> {
   /** Whether the node's links to all peers that marked it down are cut. */
   readonly isCutOff: boolean;
   readonly description: string;

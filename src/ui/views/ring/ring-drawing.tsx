@@ -127,11 +127,8 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   );
 }
 
-interface RingNodesProps {
+interface RingNodesProps extends Pick<RingDrawingProps, 'frame' | 'scene' | 'view'> {
   readonly patterns: string;
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly view: ClusterView;
   readonly hoveredNode: NodeId | undefined;
 }
 
@@ -164,17 +161,11 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         size={layout.size}
         scale={scale}
         capacity={view.nodes.get(node)?.capacity ?? 1}
-        state={status.state}
-        suspicion={status.suspicion}
-        confirmed={status.confirmed}
-        needed={status.needed}
-        paused={status.paused}
-        role={status.role}
+        {...status}
         label={node === frame.departed ? 'removed' : status.isPlain ? (roleOf(node) ?? status.label) : status.label}
         isNamed={named?.has(node) ?? true}
         condition={status.condition ?? (!status.isPlain && roleOf(node) === 'primary' ? 'primary' : undefined)}
         rack={config.nodes.find(({ id }) => id === node)?.rack}
-        description={status.description}
         selected={selectedNode === node}
         hovered={hoveredNode === node}
         partState={part?.state}

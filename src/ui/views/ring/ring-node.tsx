@@ -9,7 +9,7 @@ import type { NodeStatus, Participation } from './node-status';
 import type { NodeSize } from './ring-geometry';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 
-interface RingNodeProps {
+interface RingNodeProps extends NodeStatus {
   readonly node: NodeId;
   readonly index: number;
   /** Id prefix of the SVG patterns defined by NodePatterns. */
@@ -20,18 +20,9 @@ interface RingNodeProps {
   readonly size: NodeSize;
   readonly scale: number;
   readonly capacity: number;
-  readonly state: NodeStatus['state'];
-  readonly suspicion: NodeStatus['suspicion'];
-  readonly confirmed: number;
-  readonly needed: number;
-  readonly paused: boolean;
-  readonly role: NodeStatus['role'];
-  readonly label: string;
   /** False if a name outside the node would overlap a neighbour's. */
   readonly isNamed: boolean;
-  readonly condition: string | undefined;
   readonly rack: string | undefined;
-  readonly description: string;
   readonly selected: boolean;
   readonly hovered: boolean;
   readonly partState: Participation['state'] | undefined;

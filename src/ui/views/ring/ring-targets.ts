@@ -2,15 +2,14 @@
 import type { NodeId } from '../../../base/ids';
 import type { MessageView } from '../../../trace/views/views';
 import { type HeatSlice, sliceAt } from './heat';
-import type { KeyDot } from './key-dots';
 import { BADGE_RADIUS } from './key-label';
-import { nearestLink } from './link-hits';
+import { nearestItem, nearestLink } from './link-hits';
 import { type LinkIntent, linkIntent } from './link-intent';
 import type { ShownLink } from './link-lines';
-import { type MessagePaths, pointOnPath } from './message-paths';
+import { pointOnPath } from './message-paths';
 import type { MessageSprite } from './message-sprites';
-import { type Point, type RingLayout, rangeAt, type Token, TURN } from './ring-geometry';
-import type { SelectedKeyScene } from './use-ring-scene';
+import { type Point, rangeAt, type Token, TURN } from './ring-geometry';
+import type { RingFrame, RingScene } from './use-ring-scene';
 
 export type Target =
   | { readonly kind: 'node'; readonly node: NodeId }
@@ -22,14 +21,9 @@ export type Target =
   | { readonly kind: 'link'; readonly link: ShownLink; readonly intent: LinkIntent }
   | { readonly kind: 'slice'; readonly slice: HeatSlice };
 
-export interface Scene {
-  readonly layout: RingLayout;
-  readonly points: ReadonlyMap<NodeId, Point>;
-  readonly links: readonly ShownLink[];
-  readonly dots: readonly KeyDot[];
-  readonly paths: MessagePaths;
-  readonly heat: readonly HeatSlice[] | undefined;
-  readonly selectedKey: SelectedKeyScene | undefined;
+export interface Scene
+  extends Pick<RingFrame, 'layout' | 'points' | 'paths'>,
+    Pick<RingScene, 'links' | 'dots' | 'heat' | 'selectedKey'> {
   readonly tokens: readonly Token[];
   /** Returns the messages that move slowly enough to be clicked. */
   readonly sprites: () => readonly MessageSprite[];
@@ -80,23 +74,9 @@ function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, 
   return node === undefined ? undefined : { kind: 'range', node, range };
 }
 
-function nearest<Item>(
-  items: readonly Item[],
-  where: (item: Item) => Point | undefined,
-  point: Point,
-  reach: number,
-): Item | undefined {
-  let best: Item | undefined;
-  let shortest = reach;
-  for (const item of items) {
-    const at = where(item);
-    const distance = at === undefined ? Number.POSITIVE_INFINITY : Math.hypot(at.x - point.x, at.y - point.y);
-    if (distance <= shortest) {
-      best = item;
-      shortest = distance;
-    }
-  }
-  return best;
+function nearest<Item>(items: readonly Item[], where: (item: Item) => Point | undefined, point: Point, reach: number) {
+  const distanceTo = (at?: Point) => (at ? Math.hypot(at.x - point.x, at.y - point.y) : Number.POSITIVE_INFINITY);
+  return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }
 
 /** Compares targets to avoid needless renders. */

@@ -7,7 +7,7 @@ import type { DamagedFile } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { FileInput } from '../../components/fields';
 import { Menu } from '../../components/menu';
-import { MenuItem } from '../../components/menu-item';
+import { ActionItem, MenuItem } from '../../components/menu-item';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 
@@ -32,9 +32,7 @@ export function DiskMenu({ node }: { readonly node: NodeId }) {
           </Button>
         }
       >
-        <MenuItem disabled={!canAct} onSelect={() => void exportDisk(node)}>
-          Export disk
-        </MenuItem>
+        <ActionItem onSelect={() => void exportDisk(node)}>Export disk</ActionItem>
         <MenuItem disabled={!canAct || isLive} onSelect={() => input.current?.click()}>
           Import disk…
         </MenuItem>

@@ -5,7 +5,7 @@ import type { StorageView as EngineView } from '../../../trace/views/views';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
-import { INPUT_CLASS } from '../../components/fields';
+import { Input, PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
@@ -117,25 +117,22 @@ function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
   const keys = new Set((picture ? entriesIn(picture) : []).flatMap(({ key }) => dataKeyOf(key) ?? []));
   return (
     <div data-optional="" className="flex items-center gap-2">
-      <select
+      <PlainSelect
         aria-label="Node"
         value={node}
-        onChange={(event) => select({ selectedNode: nodes.find((each) => each === event.target.value) })}
+        options={nodes}
+        onChange={(value) => select({ selectedNode: nodes.find((each) => each === value) })}
         className="h-7 max-w-28 rounded-md border border-line bg-panel px-1.5 font-mono text-xs"
-      >
-        {nodes.map((each) => (
-          <option key={each}>{each}</option>
-        ))}
-      </select>
-      <input
+      />
+      <Input
         type="search"
         aria-label="Key to follow"
         placeholder="Follow a key"
         list={list}
         maxLength={1024}
         value={chosen}
-        onChange={(event) => onFollow(event.target.value)}
-        className={`${INPUT_CLASS} h-7 max-w-36`}
+        onChange={onFollow}
+        className="h-7 max-w-36"
       />
       <datalist id={list}>
         {[...keys].sort().map((key) => (

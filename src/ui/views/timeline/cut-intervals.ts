@@ -1,4 +1,5 @@
 // Groups simultaneous link cuts into intervals for the timeline.
+import { groupBy } from '../../../base/collections';
 import type { CutBar } from '../../../trace/log/timeline-tracks';
 
 /** An interval with a constant set of cut links, so that a partition appears as one bar. */
@@ -24,11 +25,7 @@ export function cutIntervals(cuts: readonly CutBar[], from: number, to: number):
 
 /** `n1–n5 cut`, `n1→n5 cut`, `6 links cut`. */
 export function cutText(links: readonly CutBar[]): string {
-  const pairs = new Map<string, CutBar[]>();
-  for (const bar of links) {
-    const id = [bar.from, bar.to].sort().join(' ');
-    pairs.set(id, [...(pairs.get(id) ?? []), bar]);
-  }
+  const pairs = groupBy(links, ({ from, to }) => [from, to].sort().join(' '));
   if (pairs.size > 2) return `${pairs.size} links cut`;
   const names = [...pairs.values()].map(([one, other]) =>
     one === undefined

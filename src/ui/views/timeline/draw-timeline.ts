@@ -3,7 +3,7 @@ import type { Arrow, Span } from '../../../trace/log/timeline-tracks';
 import { truncateEnd } from '../../format/truncate';
 import type { Layer } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, type Shape } from '../common/message-styles';
-import { nodeFill, type ResolvedTheme } from '../common/use-theme';
+import { nodeFill } from '../common/use-theme';
 import { cutText } from './cut-intervals';
 import { type BurstDrawOptions, drawBursts, labelBursts } from './draw-bursts';
 import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY } from './timeline-layout';
@@ -192,18 +192,7 @@ function drawReloads(context: Context, { reloads }: TimelineScene, { theme, layo
   }
 }
 
-const outcomeColour = (span: Span, theme: ResolvedTheme): string => {
-  switch (span.outcome) {
-    case 'ok':
-      return theme.ok;
-    case 'failed':
-      return theme.bad;
-    case 'unknown':
-      return theme.warn;
-    case 'running':
-      return theme.accent;
-  }
-};
+const OUTCOME_COLOURS = { ok: 'ok', failed: 'bad', unknown: 'warn', running: 'accent' } as const;
 
 function drawSpan(
   context: Context,
@@ -212,7 +201,7 @@ function drawSpan(
   emphasised: boolean,
 ): void {
   const height = emphasised ? 6 : 4;
-  context.fillStyle = outcomeColour(item, theme);
+  context.fillStyle = theme[OUTCOME_COLOURS[item.outcome]];
   context.globalAlpha = emphasised ? 1 : 0.85;
   context.beginPath();
   context.roundRect(x1, y - height / 2, Math.max(3, x2 - x1), height, 2);

@@ -143,9 +143,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
         usPerPx={() => (control.current().to - control.current().from) / (layout.plot.right - layout.plot.left)}
         goTo={(us) => goTo(us, now)}
       />
-      {hover !== undefined && (
-        <TimelineTooltip target={hover.target} x={hover.x} y={hover.y} size={size} scale={theme.scale} />
-      )}
+      {hover !== undefined && <TimelineTooltip {...hover} size={size} scale={theme.scale} />}
     </>
   );
 }
@@ -209,10 +207,7 @@ function MoreLanes({ layout, scroll, scrollTo }: MoreLanesProps) {
   );
 }
 
-interface TimelineTooltipProps {
-  readonly target: TimelineTarget;
-  readonly x: number;
-  readonly y: number;
+interface TimelineTooltipProps extends Hover {
   readonly size: Size;
   readonly scale: number;
 }

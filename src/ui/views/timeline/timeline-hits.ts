@@ -1,7 +1,7 @@
 // Hit testing for the timeline.
 
 import type { Downtime, Span } from '../../../trace/log/timeline-tracks';
-import { distanceToSegment } from '../ring/link-hits';
+import { distanceToSegment, nearestItem } from '../ring/link-hits';
 import type { CutInterval } from './cut-intervals';
 import type { DrawnArrow, TimelineScene } from './timeline-scene';
 
@@ -36,13 +36,11 @@ export function timelineTargetAt(
 }
 
 function nearestArrow(arrows: readonly DrawnArrow[], x: number, y: number, reach: number, muted: boolean) {
-  let best: { readonly drawn: DrawnArrow; readonly distance: number } | undefined;
-  for (const drawn of arrows) {
-    if (drawn.muted !== muted || drawn.x1 - reach > x || drawn.x2 + reach < x) continue;
-    const { distance } = distanceToSegment({ x, y }, { x: drawn.x1, y: drawn.y1 }, { x: drawn.x2, y: drawn.y2 });
-    if (distance <= (best?.distance ?? reach)) best = { drawn, distance };
-  }
-  return best;
+  const distanceOf = ({ x1, y1, x2, y2 }: DrawnArrow) =>
+    distanceToSegment({ x, y }, { x: x1, y: y1 }, { x: x2, y: y2 }).distance;
+  const candidates = arrows.filter((each) => each.muted === muted && each.x1 - reach <= x && each.x2 + reach >= x);
+  const drawn = nearestItem(candidates, distanceOf, reach);
+  return drawn && { drawn, distance: distanceOf(drawn) };
 }
 
 /** Compares targets to avoid needless renders. */

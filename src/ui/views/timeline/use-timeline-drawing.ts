@@ -5,7 +5,6 @@ import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, CachedLayer, drawOn, shallowEqual } from '../common/canvas';
-import type { ResolvedTheme } from '../common/use-theme';
 import { type CompositeLayer, drawTimeline, type TimelineDrawOptions } from './draw-timeline';
 import type { DrawRunTracks } from './run-tracks';
 import type { TimelineTarget } from './timeline-hits';
@@ -14,16 +13,12 @@ import { type TimeWindow, xOf } from './timeline-scale';
 import { sceneOf, type TimelineScene } from './timeline-scene';
 import type { TimeWindowControl } from './use-time-window';
 
-interface DrawingInputs {
+interface DrawingInputs extends Pick<TimelineDrawOptions, 'layout' | 'scroll' | 'theme' | 'indexOf'> {
   readonly canvas: RefObject<HTMLCanvasElement | null>;
   readonly playhead: RefObject<HTMLDivElement | null>;
   readonly drawBeside: RefObject<DrawRunTracks | undefined>;
   readonly tracks: TimelineTracks;
   readonly control: TimeWindowControl;
-  readonly layout: TimelineLayout;
-  readonly scroll: number;
-  readonly theme: ResolvedTheme;
-  readonly indexOf: (node: string) => number;
   readonly hovered: TimelineTarget | undefined;
 }
 

@@ -1,7 +1,7 @@
 // The key's name in the headline. It opens a searchable list of the keys in the trace.
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { INPUT_CLASS } from '../../components/fields';
+import { Input } from '../../components/fields';
 import { Popover } from '../../components/popover';
 import { useView } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
@@ -44,17 +44,16 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
   };
   return (
     <>
-      <input
+      <Input
         aria-label="Find"
         placeholder="find a key"
         value={search}
-        onChange={(event) => setSearch(event.target.value)}
+        onChange={setSearch}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || search === '') return;
           event.preventDefault();
           choose(keys.includes(search) ? search : (keys[0] ?? search));
         }}
-        className={`${INPUT_CLASS} h-8`}
       />
       <ul className="max-h-64 overflow-y-auto">
         {keys.slice(0, MAX_KEYS).map((key) => {
