@@ -35,6 +35,10 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
     expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
   });
 
+  it('rule 28: a resurrection is reported although the key was purged twice before the restart, seed 4300306', () => {
+    expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+  });
+
   it('rule 30: a cluster settles although its anti-entropy rounds always overlap, seed 3203944', () => {
     expect(runSeed(3203944, { operations: 60, quorums: true }).findings).toEqual([]);
   });

@@ -1,5 +1,6 @@
 // Finds deleted values that reappear after their tombstone was purged, which `grace-only` permits (rule 28). A node emits
 // `KeyResurrected` once per purge, so this also derives further resurrected versions from the rest of the trace.
+import { getOrInsert } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
 import { deletedByPurged, keyHistories } from './key-history';
@@ -17,19 +18,19 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
   const { settings } = opened;
   const histories = keyHistories(events);
   const resurrections: Resurrection[] = [];
-  /** By node and key: tests whether the most recently purged tombstone had deleted a version. */
-  const purged = new Map<string, (dot: Dot) => boolean>();
+  /** By node and key: for each purged tombstone, tests whether it had deleted a version. */
+  const purged = new Map<string, ((dot: Dot) => boolean)[]>();
   for (const event of events) {
     if (event.kind === 'KeyResurrected') {
       resurrections.push({ at: event.at, key: event.key, dots: event.dots });
     } else if (event.kind === 'TombstoneReaped' && event.because === 'grace-only') {
       const history = histories.get(event.key);
       const ofThis = history && { ...history, reaped: [...event.dots] };
-      purged.set(`${event.node} ${event.key}`, deletedByPurged(settings, ofThis));
+      getOrInsert(purged, `${event.node} ${event.key}`, () => []).push(deletedByPurged(settings, ofThis));
     } else if (event.kind === 'VersionStored') {
-      const wasDeleted = purged.get(`${event.node} ${event.key}`);
-      if (wasDeleted === undefined) continue;
-      const old = event.siblings.filter(({ dot }) => wasDeleted(dot));
+      const tests = purged.get(`${event.node} ${event.key}`);
+      if (tests === undefined) continue;
+      const old = event.siblings.filter(({ dot }) => tests.some((wasDeleted) => wasDeleted(dot)));
       // Sibling tombstones reappear together with the value.
       if (old.some(({ value }) => value !== undefined))
         resurrections.push({ at: event.at, key: event.key, dots: old.map(({ dot }) => dot) });

@@ -3,7 +3,7 @@
 import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import type { Settings } from '../../../protocol/settings';
-import { type Clock, covers, type Dot } from '../../../protocol/versions/clock';
+import { type Clock, covers, type Dot, mergeClocks } from '../../../protocol/versions/clock';
 import type { EventBody, LabEvent } from '../../wire/lab-event';
 
 /** The size limit of each of the two maps below. The oldest entries are evicted. */
@@ -17,6 +17,12 @@ interface Purge {
   readonly starts: number | undefined;
 }
 
+// A later tombstone need not cover what an earlier one deleted, because the purge discards the earlier clock.
+const mergePurges = (earlier: Purge, later: Purge): Purge => ({
+  ...later,
+  clock: mergeClocks(earlier.clock, later.clock),
+});
+
 type Stored = Extract<LabEvent, { readonly kind: 'VersionStored' }>;
 
 export class ResurrectionTracker {
@@ -24,8 +30,8 @@ export class ResurrectionTracker {
   readonly #starts = new Map<string, number>();
   /** The clocks of stored tombstones, by node and key. */
   readonly #tombstones = new Map<string, Clock>();
-  /** The purged tombstones, by node and key. */
-  readonly #purges = new Map<string, Purge>();
+  /** By node and key: the purges before the start in which the node last purged the key, and since then, each merged. */
+  readonly #purges = new Map<string, readonly Purge[]>();
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -42,7 +48,13 @@ export class ResurrectionTracker {
     if (event.kind !== 'TombstoneReaped') return undefined;
     const { node, key, dots, at } = event;
     const name = `${node} ${key}`;
-    this.#purges.set(name, { clock: this.#tombstones.get(name) ?? [], dots, at, starts: this.#starts.get(node) });
+    const starts = this.#starts.get(node);
+    const all = [...(this.#purges.get(name) ?? []), { clock: this.#tombstones.get(name) ?? [], dots, at, starts }];
+    const groups = [all.filter((one) => one.starts !== starts), all.filter((one) => one.starts === starts)];
+    this.#purges.set(
+      name,
+      groups.flatMap((group) => (group.length === 0 ? [] : group.reduce(mergePurges))),
+    );
     this.#tombstones.delete(name);
     dropOldest(this.#purges, MAX_ENTRIES);
     return undefined;
@@ -54,14 +66,14 @@ export class ResurrectionTracker {
     if (values.length > 0) this.#tombstones.delete(name);
     else this.#tombstones.set(name, clock);
     dropOldest(this.#tombstones, MAX_ENTRIES);
-    const purge = this.#purges.get(name);
+    const deletedBy = (purge: Purge): Dot[] =>
+      values.map(({ dot }) => dot).filter((dot) => this.#wasDeleted(dot, purge));
+    const purge = this.#purges.get(name)?.findLast((one) => deletedBy(one).length > 0);
     if (purge === undefined) return undefined;
-    const dots = values.map(({ dot }) => dot).filter((dot) => this.#wasDeleted(dot, purge));
-    if (dots.length === 0) return undefined;
     this.#purges.delete(name);
     return purge.starts === this.#starts.get(node)
       ? undefined
-      : { kind: 'KeyResurrected', key, dots, reapedAt: purge.at };
+      : { kind: 'KeyResurrected', key, dots: deletedBy(purge), reapedAt: purge.at };
   }
 
   // A register's tombstone supersedes all earlier versions, ordered by counter and then by actor.
