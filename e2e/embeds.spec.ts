@@ -65,7 +65,7 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
     await button(first, 'Put').click();
     await first.getByRole('tab', { name: 'laptop' }).click();
     await button(first, 'Put').click();
-    await expect(first.getByText('now 2 siblings')).toBeVisible();
+    await expect(first.getByRole('button', { name: /now 2 siblings/ })).toBeVisible();
     await button(first, 'Get').click();
     await expect(first.getByRole('listitem').filter({ hasText: /^get.*2 siblings/ })).toBeVisible();
     await button(first, 'Check').click();

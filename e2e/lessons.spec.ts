@@ -135,7 +135,7 @@ test.describe('on a laptop screen', () => {
     await page.goto('/#lesson=read-path/2');
     await expect(stage(page)).toHaveAttribute('data-stage', 'storage');
     await expect(page.locator('[data-part~=memtable]')).toHaveCSS('outline-style', 'solid');
-    await expect(page.locator('[data-part~=log]')).toHaveCSS('outline-style', 'none');
+    await expect(page.locator('[data-part~=table]').first()).toHaveCSS('outline-style', 'none');
     await page.goto('/#lesson=consistent-hashing');
     await expect(page.locator('[data-ring] [data-node=tokyo]')).toBeVisible();
     await expect(stage(page)).toHaveAttribute('data-stage', 'ring');

@@ -20,7 +20,6 @@ import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
-import { proposeMerge, safeMergeValue } from '../selectors/merge-proposal';
 import { shortfallOf } from '../selectors/quorum-shortfall';
 import { afterDelete, afterPut, afterRead, type ClientForm } from '../state/client-form';
 import { changeForm } from '../state/clients';
@@ -181,10 +180,11 @@ async function safeMergeOf(
   { request, siblings = [] }: OperationResult,
 ): Promise<PlainValue | undefined> {
   if (siblings.length < 2) return undefined;
-  const { findSiblingAncestry: commonGroundOf } = await withChunkRetry(
-    () => import('../../analysis/merging/common-ancestor'),
-  );
-  return safeMergeValue(proposeMerge(siblings, commonGroundOf(lab, request)));
+  const [{ findSiblingAncestry }, { proposeMerge, safeMergeValue }] = await Promise.all([
+    withChunkRetry(() => import('../../analysis/merging/common-ancestor')),
+    withChunkRetry(() => import('../selectors/merge-proposal')),
+  ]);
+  return safeMergeValue(proposeMerge(siblings, findSiblingAncestry(lab, request)));
 }
 
 const POLL_INTERVAL_MS = 5;
