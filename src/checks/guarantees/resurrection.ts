@@ -18,21 +18,26 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
   const exempt = permittedResurrections(run);
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
   // A register read stops at a majority, so a replica that missed a since-purged tombstone may never be repaired.
-  const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy && !run.ringChanges;
-  return [...acknowledgedDeletions(run)]
-    .filter(([{ reaped }]) => !mayStayUnnoticed || reaped.length === 0)
-    .flatMap(([history, deletions]) =>
-      history.primaries.flatMap((node) => {
-        const held = history.held(node);
-        return (held?.siblings ?? []).flatMap((sibling) => {
-          const deletion = sibling.value === undefined ? undefined : deletionOf(sibling, deletions);
-          if (held === undefined || deletion === undefined) return [];
-          if (exempt.has(versionKey(sibling.dot, history.key))) return [];
-          const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
-          return [{ at: held.since, node, key: history.key, sentence }];
-        });
-      }),
-    );
+  const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy;
+  // A ring change must carry the tombstone along. Only a replica that lost it with its disk may then miss the delete.
+  const mayHaveMissed = (node: string, { request }: Deletion): boolean => {
+    const deleted = run.events.findIndex((event) => event.kind === 'RequestReceived' && event.request === request);
+    const wiped = run.events.findLastIndex((event) => event.kind === 'DiskWiped' && event.subject === node);
+    return !run.ringChanges || (deleted !== -1 && wiped > deleted);
+  };
+  return [...acknowledgedDeletions(run)].flatMap(([history, deletions]) =>
+    history.primaries.flatMap((node) => {
+      const held = history.held(node);
+      return (held?.siblings ?? []).flatMap((sibling) => {
+        const deletion = sibling.value === undefined ? undefined : deletionOf(sibling, deletions);
+        if (held === undefined || deletion === undefined) return [];
+        if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissed(node, deletion)) return [];
+        if (exempt.has(versionKey(sibling.dot, history.key))) return [];
+        const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
+        return [{ at: held.since, node, key: history.key, sentence }];
+      });
+    }),
+  );
 }
 
 const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>
