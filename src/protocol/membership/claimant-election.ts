@@ -24,11 +24,14 @@ import type { Claim } from './ring-state';
 
 /** The longest mean wait between two elections of one candidate, in gossip intervals. */
 const MAX_BACKOFF_INTERVALS = 16;
+/** How many `suspectAfterMs` periods a stalled claimant waits for another member to take over. */
+const STALLED_PERIODS = 3;
 
 /** Starts or continues an election if this node should be the candidate. Called every gossip interval. */
 export function tickElection(core: Core): void {
+  const { ringState, settings } = core;
+  ringState.stalledMs = isStalledClaimant(core) ? ringState.stalledMs + settings.gossipIntervalMs : 0;
   if (!shouldBeCandidate(core)) return;
-  const { ringState } = core;
   if (ringState.claim?.isOutbid === true) ringState.claim = undefined;
   const { claim } = ringState;
   if (claim !== undefined && claim.term <= abandonedTerm(core)) beginClaim(core);
@@ -50,6 +53,7 @@ function shouldBeCandidate(core: Core): boolean {
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
+    if (ringState.stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true;
     if (isBlockedByFailedCandidate(core)) {
       probe('failed-candidate-replaced');
       return true;
@@ -66,6 +70,14 @@ function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo } = core.ringState;
   if (rejectedRing === undefined) return false;
   return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
+}
+
+// True if the claimant has work but has promised a higher term to a failed candidate. The first live member takes over
+// only if it made that promise too, so the claimant must eventually start an election itself.
+function isStalledClaimant(core: Core): boolean {
+  const { configuration, promised, promisedTo } = core.ringState;
+  if (configuration.claimant !== core.self || promised <= configuration.term || promisedTo === core.self) return false;
+  return hasPendingChanges(core) && !(core.members.has(promisedTo) && canLead(core, promisedTo));
 }
 
 function beginClaim(core: Core): void {

@@ -99,6 +99,8 @@ export interface NodeRingState {
   claim: Claim | undefined;
   /** The number of elections that this node has started since it last adopted a configuration. */
   claimCount: number;
+  /** Claimant: for how long a promise to a failed candidate has kept it from running ring changes. */
+  stalledMs: number;
   /** The last newer configuration that this node rejected because it has promised a higher term. */
   rejectedRing: RingConfiguration | undefined;
   /** The highest competing term seen. The next election must exceed it. */
@@ -216,6 +218,7 @@ export function recoverRingState(
     pendingRejections: new Map(),
     claim: undefined,
     claimCount: 0,
+    stalledMs: 0,
     rejectedRing: undefined,
     highestTerm: 0,
     lastTracedReason: undefined,
