@@ -56,6 +56,11 @@ export class MembershipMonitor {
       case 'NodeSeenUp':
         this.#unhealthyPeersOf(node).delete(event.of);
         return;
+      case 'RingAdopted':
+        // A node forgets the joining node of a suspended change.
+        for (const change of event.queue)
+          if (change.kind !== 'remove') this.#unhealthyPeersOf(node).delete(change.member.id);
+        return;
       case 'SelfDoubted':
         this.#isolated.add(node);
         return;

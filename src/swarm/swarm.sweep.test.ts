@@ -2,7 +2,9 @@
 // @module-tag long
 
 import { describe, expect, it } from 'vitest';
+import { nodeId } from '../base/ids';
 import { sweep } from '../base/testing/sweep';
+import { foldOf } from '../trace/testing/plain-view';
 import { generatePlan } from './generate-plan';
 import type { Plan } from './plan';
 import { runPlan } from './run-plan';
@@ -37,6 +39,20 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
 
   it('rule 28: a resurrection is reported although the key was purged twice before the restart, seed 4300306', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+  });
+
+  it('rule 28: with grace-only, a wiped register replica may keep a handed-off deleted value, seed 5301399', () => {
+    expect(runSeed(5301399, { operations: 60, scenario: 'forgotten-ring' }).findings).toEqual([]);
+  });
+
+  it('rule 33: a claimant resumes although it promised its vote to a candidate that has left, seed 5306282', () => {
+    expect(runSeed(5306282, { operations: 60, scenario: 'slow-links' }).findings).toEqual([]);
+  });
+
+  it('rule 33: a joining node that was marked down is up when its suspended change resumes, seed 5105961', () => {
+    const outcome = runPlan(generatePlan(5105961, { operations: 60 }));
+    expect(outcome.findings).toEqual([]);
+    expect(foldOf(outcome.events).membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
   });
 
   it('rule 30: a cluster settles although its anti-entropy rounds always overlap, seed 3203944', () => {

@@ -29,6 +29,9 @@ export const membershipProjection: Projection<MembershipState> = {
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
       for (const removed of nodesRemovedBy(event.changes)) forgetSubject(state, event.node, removed);
+      // The joining node of a suspended change is no member until the change resumes.
+      for (const change of event.queue)
+        if (change.kind !== 'remove') forgetSubject(state, event.node, change.member.id);
       return;
     }
     const changes = changesOf(state.get(event.node), event);
