@@ -53,7 +53,6 @@ function shouldBeCandidate(core: Core): boolean {
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
-    if (ringState.stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true;
     if (isBlockedByFailedCandidate(core)) {
       probe('failed-candidate-replaced');
       return true;
@@ -67,7 +66,8 @@ function shouldBeCandidate(core: Core): boolean {
 // True if this node cannot adopt a newer ring because of its promise to a candidate that is down or not in that ring.
 // The node cannot defer to the first live member, because the two rings may disagree on which member that is.
 function isBlockedByFailedCandidate(core: Core): boolean {
-  const { rejectedRing, promisedTo } = core.ringState;
+  const { rejectedRing, promisedTo, stalledMs } = core.ringState;
+  if (stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true; // see `isStalledClaimant`
   if (rejectedRing === undefined) return false;
   return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
 }

@@ -484,6 +484,16 @@ export const MUTATIONS: readonly Mutation[] = [
     firstSeed: 2300252,
   },
   {
+    name: 'stops changing the ring once its claimant has promised a failed candidate (rule 33)',
+    file: 'protocol/membership/claimant-election.ts',
+    from: 'isStalledClaimant(core)',
+    to: 'false',
+    kind: 'expression',
+    scenario: 'slow-links',
+    operations: 60,
+    firstSeed: 5306282,
+  },
+  {
     name: 'crashes on every retry when its disk is nearly full (rule 34)',
     file: 'cluster/node/node-host.ts',
     from: 'this.#spec.neededBytes',
