@@ -10,7 +10,7 @@ interface FailedLoad {
 
 interface FailedLoads {
   readonly loads: readonly FailedLoad[];
-  /** The user closed the error dialog, and nothing has failed since. */
+  /** The user closed the error dialog, and no load that started since then has failed. */
   readonly isDismissed: boolean;
 }
 
@@ -20,6 +20,9 @@ export const useFailedLoads = create<FailedLoads>()(() => ({ loads: [], isDismis
 const IMPORT_FAILED = /dynamically imported module|Importing a module script failed|its script could not be loaded/;
 
 export const isChunkError = (message: string): boolean => IMPORT_FAILED.test(message);
+
+/** Several parts may wait for one chunk. Those that fail after the user has closed the dialog must not reopen it. */
+let dismissals = 0;
 
 interface RetryOptions {
   /** Aborts when the result is no longer needed. */
@@ -34,17 +37,19 @@ interface RetryOptions {
  */
 export async function withChunkRetry<T>(load: () => Promise<T>, options: RetryOptions = {}): Promise<T> {
   for (let wasRetried = false; ; wasRetried = true) {
+    const dismissalsAtStart = dismissals;
     try {
       return await load();
     } catch (thrown) {
       if (!isChunkError(thrownMessage(thrown))) throw thrown;
-      if (options.signal?.aborted === true || !(await askToRetry(wasRetried, options)))
+      const isQuiet = dismissals !== dismissalsAtStart;
+      if (options.signal?.aborted === true || !(await askToRetry(wasRetried, isQuiet, options)))
         throw new LabError('cancelled', 'Cancelled: part of Ringside could not be loaded.', { cause: thrown });
     }
   }
 }
 
-function askToRetry(wasRetried: boolean, { signal, onCancel }: RetryOptions): Promise<boolean> {
+function askToRetry(wasRetried: boolean, isQuiet: boolean, { signal, onCancel }: RetryOptions): Promise<boolean> {
   return new Promise((resolve) => {
     const settle = (shouldRetry: boolean) => (): void => {
       useFailedLoads.setState(({ loads }) => ({ loads: loads.filter((load) => load !== failed) }));
@@ -52,7 +57,10 @@ function askToRetry(wasRetried: boolean, { signal, onCancel }: RetryOptions): Pr
     };
     const failed: FailedLoad = { retry: settle(true), cancel: onCancel ?? settle(false), wasRetried };
     signal?.addEventListener('abort', settle(false));
-    useFailedLoads.setState(({ loads }) => ({ loads: [...loads, failed], isDismissed: false }));
+    useFailedLoads.setState(({ loads, isDismissed }) => ({
+      loads: [...loads, failed],
+      isDismissed: isDismissed && isQuiet,
+    }));
   });
 }
 
@@ -61,6 +69,7 @@ export function retryFailedLoads(): void {
 }
 
 export function cancelFailedLoads(): void {
+  dismissals++;
   useFailedLoads.setState({ isDismissed: true });
   for (const load of useFailedLoads.getState().loads) load.cancel();
 }
