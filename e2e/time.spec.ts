@@ -110,22 +110,17 @@ test('dragging the playhead back shows history and disables actions until return
   });
   await expect(liveNodes(page)).toHaveCount(4);
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  let box = await playhead.boundingBox();
-  await expect // wait until the playhead handle stops moving
-    .poll(async () => {
-      const before = box?.x;
-      box = await playhead.boundingBox();
-      return box !== null && box.x === before;
-    })
-    .toBe(true);
-  if (box === null) throw new Error('there is no playhead');
-  const x = box.x + box.width / 2;
-  await page.mouse.move(x, box.y + 5);
-  await page.mouse.down();
-  for (let to = x - 20; (await liveNodes(page).count()) < 5 && to > 0; to -= 20) await page.mouse.move(to, box.y + 5);
-  await page.mouse.up();
-
-  await expect(page.getByText('You are viewing the past')).toBeVisible();
+  // The timeline can rescale between measuring the handle and pressing it, and the press then misses.
+  await expect(async () => {
+    const box = await playhead.boundingBox();
+    if (box === null) throw new Error('there is no playhead');
+    const x = box.x + box.width / 2;
+    await page.mouse.move(x, box.y + 5);
+    await page.mouse.down();
+    for (let to = x - 20; (await liveNodes(page).count()) < 5 && to > 0; to -= 20) await page.mouse.move(to, box.y + 5);
+    await page.mouse.up();
+    await expect(page.getByText('You are viewing the past')).toBeVisible({ timeout: 5000 });
+  }).toPass();
   await expect(page.getByText('actions are disabled')).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
