@@ -18,11 +18,11 @@ export function withRandomQuorums(
   return steps.map((step) => {
     if (!('command' in step) || step.command.kind !== 'Request') return step;
     const { request } = step.command;
-    const any = random.chance(0.7) ? randomLevel() : undefined;
+    const level = random.chance(0.7) ? randomLevel() : undefined;
     const home = random.chance(0.3) ? randomLevel() : undefined;
     const quorum = quorumField(request.op, {
-      r: any,
-      w: survivesDiskLosses(any) ? any : undefined,
+      r: level,
+      w: survivesDiskLosses(level) ? level : undefined,
       pr: home,
       pw: home,
     });
