@@ -29,7 +29,7 @@ function saveToken(token: string | undefined): void {
 
 const inputById = (id: string): HTMLInputElement => element(id);
 
-/** The invitation from the QR code. A token begins with its room's invitation. */
+/** The invitation in the QR code's URL, if any. A student's token for the same room starts with this string. */
 let invitation = /^#([0-9a-f]{32})$/.exec(window.location.hash)?.[1];
 let client: StudentClient | undefined;
 let unacknowledged = 0;
@@ -81,7 +81,7 @@ function render(): void {
   inputById('code').required = invitation === undefined;
   for (const kind of ['waiting', 'lesson', 'cart']) element(kind).hidden = activity?.kind !== kind;
   if (view === undefined || activity === undefined) return;
-  if (view.state.version !== shownVersion) setText('error', ''); // a rejection applies only to the state that caused it
+  if (view.state.version !== shownVersion) setText('error', ''); // an error about the old state no longer applies
   shownVersion = view.state.version;
   if (activity.kind === 'cart') renderCart({ sides: activity.sides, view, isSending, request });
   if (activity.kind === 'lesson')

@@ -12,13 +12,13 @@ type Input<Call> = Call extends (input: infer Value) => unknown ? Value : never;
 type Output<Call> = Call extends (input: never) => infer Value ? Value : never;
 
 interface ConnectionOptions<Snapshot> {
-  /** The address of the folder that contains the page. */
+  /** The URL of the directory that the page is served from. */
   readonly url: string;
   /** Called for every connection attempt. */
   readonly auth: () => Auth;
   readonly onSnapshot: (snapshot: Snapshot) => void;
   readonly onStatus: () => void;
-  /** Whether to read snapshots periodically, which recovers events that a crashed server did not forward. */
+  /** While this returns true, snapshots are polled to recover any events that a crashed server did not forward. */
   readonly isExpectingEvents: () => boolean;
 }
 
@@ -84,7 +84,10 @@ export class Connection<Api extends Calls> {
     });
   }
 
-  /** Reads a snapshot, which also detects a connection that died during sleep. The timer retries on failure. */
+  /**
+   * Fetches a snapshot, which also detects a connection that died while the device slept. If the fetch fails, the
+   * periodic timer tries again.
+   */
   async sync(): Promise<void> {
     if (this.#isSyncing || !this.socket.connected) return;
     this.#isSyncing = true;

@@ -6,7 +6,7 @@ import type { CartRequest, CartResponse } from '../wire/schemas';
 export type RequestResult = Omit<CartResponse, 'student' | 'seq'>;
 
 interface RequestQueueOptions {
-  /** Durably records a request's start. Returns false if it had already started before the page was reloaded. */
+  /** Durably marks a request as started. Returns false if it was already started before a page reload. */
   readonly claim: (student: number, seq: number) => boolean;
   readonly execute: (student: Participant, request: CartRequest) => Promise<RequestResult>;
   readonly respond: (response: CartResponse) => void;

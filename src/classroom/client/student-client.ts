@@ -57,7 +57,10 @@ export class StudentClient {
     this.#merge({ vote });
   }
 
-  /** Resolves once the request is stored, or rejects with a RejectedError. The response appears in `view`. */
+  /**
+   * Resolves once the request is stored, or rejects with a RejectedError. The teacher's response arrives later, in
+   * `view`.
+   */
   async request(operation: CartOperation): Promise<void> {
     const request: CartRequest = { seq: (this.view?.response?.seq ?? 0) + 1, ...operation };
     await this.#resyncIfRejected(this.#connection.call('request', request));
@@ -67,7 +70,7 @@ export class StudentClient {
   sync = (): Promise<void> => this.#connection.sync();
   close = (): void => this.#connection.close();
 
-  /** A rejection usually means that the view is out of date. */
+  /** Fetches a new snapshot if the call is rejected, because a rejection usually means that `view` is out of date. */
   async #resyncIfRejected(call: Promise<unknown>): Promise<void> {
     await call.catch((thrown: unknown) => {
       void this.sync();

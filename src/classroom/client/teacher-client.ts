@@ -23,7 +23,7 @@ export class TeacherClient {
   /** The latest state, even if the server has not received it yet. */
   state: ClassState | undefined;
   readonly #participants = new Map<number, Participant>();
-  /** Updates that arrived before the first snapshot. */
+  /** Participant updates that arrived before the first snapshot. */
   readonly #early: Participant[] = [];
   readonly #connection: Connection<TeacherCalls>;
   readonly #listeners: TeacherListeners;
@@ -100,7 +100,7 @@ export class TeacherClient {
 
   close = (): void => this.#connection.close();
 
-  /** Changes made while a state is being sent are combined into one event. */
+  /** Sends the latest state. Changes made while an earlier send is in flight are combined into the next one. */
   #sendState(): Promise<void> {
     const sent = this.#publishing.then(async () => {
       const { state } = this;

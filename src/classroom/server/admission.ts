@@ -64,7 +64,7 @@ async function openRoom(
   const [header] = await room.read('header');
   if (header !== undefined) return room;
   if (auth.key === undefined) throw new RejectedError('ended');
-  // Comparing hashes leaks nothing through timing.
+  // Compare hashes instead of the keys themselves, so that timing reveals nothing about the key.
   if (hash(auth.key) !== hash(key) && !(await store.hasKey(auth.key))) throw new RejectedError('bad-key');
   for (;;) {
     const code = randomCode();
@@ -75,9 +75,12 @@ async function openRoom(
   }
 }
 
-/** Past the guess limit a correct code is rejected too; otherwise guessing could simply continue. */
+/**
+ * Finds a room by join code or invitation. Once an address has made too many wrong guesses, even a correct code is
+ * rejected; otherwise the limit would not stop guessing.
+ */
 async function findRoom(code: string, address: string, { store, guesses }: Backend): Promise<Room> {
-  if (code.length === HASH_LENGTH) return new Room(store, code); // an invitation is the room's id
+  if (code.length === HASH_LENGTH) return new Room(store, code); // a QR code's invitation is the room id itself
   const id = await store.idOf(code.replace(/[\s-]/g, '').toUpperCase());
   const count = id === undefined ? await guesses.penalty(address) : await guesses.get(address);
   if (count !== null && count.msBeforeNext > 0 && count.consumedPoints > GUESS_RATE.points)

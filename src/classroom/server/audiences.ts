@@ -12,7 +12,7 @@ export const teacherAudience = ({ id }: Room): string => `${id}/teacher`;
 export const studentsAudience = ({ id }: Room): string => `${id}/students`;
 export const studentAudience = ({ id }: Room, number: number): string => `${id}/${number}`;
 
-/** Disconnects the audience on every server. */
+/** Sends the reason to every socket in the audience and disconnects it, whichever server it is on. */
 export function disconnectAudience(audience: ReturnType<ClassServer['to']>, reason: Rejection): void {
   audience.emit('closed', reason);
   audience.disconnectSockets(true);

@@ -26,7 +26,10 @@ export const memoryBackend = (): Backend => ({
 
 const RECONNECT_MS = 500;
 const HEARTBEAT_MS = 1000;
-/** Redis counts as hung after this many intervals without a response. A stall of this process counts as one. */
+/**
+ * Redis counts as hung after this many heartbeat intervals without a response. If this process itself stalls, the whole
+ * stall counts as only one interval.
+ */
 const MAX_MISSED_HEARTBEATS = 5;
 const CONNECT_TIMEOUT_MS = 10_000;
 const STREAM = `${PREFIX}:events`;
@@ -116,7 +119,10 @@ async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
   }
 }
 
-/** Checks permissions first, because the adapter crashes on a denied subscription and retries a denied read forever. */
+/**
+ * Checks Redis permissions up front, because the Socket.IO adapter crashes if a subscription is denied and retries
+ * forever if a read is denied.
+ */
 async function checkPermissions(redis: Redis): Promise<void> {
   await redis.subscribe([`${PREFIX}#/#`, `${PREFIX}#/#check#`], () => undefined);
   await redis.unsubscribe();

@@ -32,7 +32,7 @@ const validatedHandler =
     return handle(parsed.data);
   };
 
-/** The events that a teacher may send. */
+/** Handlers for the events that a teacher may send. */
 export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string): Handlers<TeacherCalls> => ({
   sync: validatedHandler(emptySchema, async () => {
     const [{ code }, state, participants] = await Promise.all([
@@ -74,8 +74,8 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
 });
 
 /**
- * The events that a student may send. A retry of a stored vote or request succeeds even if the teacher has since
- * frozen input or moved on, because the first attempt counted.
+ * Handlers for the events that a student may send. Resending a vote or request that is already stored succeeds, even if
+ * the teacher has since frozen input or changed the activity.
  */
 export function studentHandlers(io: ClassServer, identity: StudentIdentity): Handlers<StudentCalls> {
   const { room, number, token } = identity;

@@ -66,8 +66,8 @@ export class RedisStore implements RoomStore {
   }
 
   /**
-   * If Redis loses its data, the next server to start creates a new teacher key. A server that has the old key keeps
-   * announcing it in this heartbeat, so that every printed link works on every server.
+   * Checks that Redis responds, and announces this server's teacher key. If Redis loses its data, the next server to
+   * start creates a different key; the announcements let every server accept the teacher links of all the others.
    */
   async heartbeat(): Promise<void> {
     const key = this.#key;

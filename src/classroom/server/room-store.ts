@@ -13,13 +13,16 @@ export interface NewRoom {
 export interface RoomStore {
   /** Stores the key that permits creating rooms, unless one is already stored. Returns the stored key. */
   adoptKey(candidate: string): Promise<string>;
-  /** Whether another server has printed this key. */
+  /** Whether another server uses this teacher key in the link that it printed at startup. */
   hasKey(key: string): Promise<boolean>;
   create(room: NewRoom): Promise<'created' | 'exists' | 'code-taken' | 'full'>;
   idOf(code: string): Promise<string | undefined>;
-  /** A missing field, and every field of a missing room, is undefined. */
+  /** Returns the fields' values. A value is undefined if the field or the room does not exist. */
   read(id: string, fields: readonly string[]): Promise<readonly unknown[]>;
-  /** Writes unless the field has this version or a higher one. Returns its value, or undefined if there is no room. */
+  /**
+   * Writes the field unless its stored version is `version` or higher. Returns the value now stored, or undefined if
+   * the room does not exist.
+   */
   write(id: string, field: string, version: number, value: unknown): Promise<unknown>;
   /** Returns the field's new value, or undefined if the room does not exist. */
   increment(id: string, field: string): Promise<number | undefined>;

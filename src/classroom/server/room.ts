@@ -23,7 +23,7 @@ interface Fields {
   readonly [field: `student:${number}`]: Pick<Participant, 'name' | 'isRemoved'>;
   readonly [field: `vote:${number}`]: Vote;
   readonly [field: `request:${number}`]: CartRequest;
-  /** The last response's `seq`, stored separately so that snapshots need not read every student's cart. */
+  /** The `seq` of the student's last response, stored separately so that snapshots need not read every cart. */
   readonly [field: `answered:${number}`]: number;
   readonly [field: `response:${number}`]: CartResponse;
 }

@@ -77,7 +77,7 @@ export class Sessions {
     });
   }
 
-  /** Logs an unexpected error, unless it repeats the previous one. */
+  /** Returns the rejection to send for an error. Logs unexpected errors, skipping consecutive duplicates. */
   rejectionFor(thrown: unknown): Rejection {
     if (thrown instanceof RejectedError) return thrown.reason;
     const message = thrownMessage(thrown);

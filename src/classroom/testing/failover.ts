@@ -20,7 +20,10 @@ async function waitUntil(isDone: () => boolean): Promise<void> {
   while (!isDone() && Date.now() < deadline) await sleep(50);
 }
 
-/** `when(condition)` reacts to client changes, because thousands of polling loops would starve the process. */
+/**
+ * Creates a student client with a `when(condition)` that rechecks on each client change. It does not poll, because
+ * thousands of polling loops would starve the process.
+ */
 export function watchedStudent(url: string, code: string, name: string) {
   let check = (): void => undefined;
   const client = new StudentClient(url, { code, name }, () => check());
@@ -58,7 +61,7 @@ export async function runFailover(command: readonly string[], roomCount: number,
   try {
     const [victim] = servers;
     if (victim === undefined) throw new Error('No server started.');
-    // An odd number of connections per room puts teachers on both servers.
+    // The balancer is round-robin, so an odd number of connections per room spreads the teachers over both servers.
     for (let i = 0; i < roomCount; i++) rooms.push(await openRoom(network.url, victim.key, roomSize, i % 4 < 2));
     const planned = rooms.reduce((sum, { isPoll }) => sum + roomSize * (isPoll ? 1 : REQUESTS_PER_STUDENT), 0);
     let [sent, acknowledged, answered, inFlightAtKill] = [0, 0, 0, 0];

@@ -16,7 +16,7 @@ export interface Participant {
 
 export interface RoomInfo {
   readonly code: string;
-  /** An unguessable alternative to the code, for the QR code. */
+  /** An unguessable token that the QR code carries in place of the short join code. */
   readonly invitation: string;
   /** The page's address for other devices. Absent if the server listens only on loopback. */
   readonly publicUrl?: string | undefined;

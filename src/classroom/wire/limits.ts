@@ -10,7 +10,7 @@ export const MAX_MESSAGE_BYTES = 64 * 1024;
 
 /** This limit is per student, not per address, because a whole class may share one address. */
 export const STUDENT_RATE = { points: 30, duration: 10 } as const;
-/** Leaves room for a response to every request of a full class. */
+/** High enough for the teacher's page to respond to every request from a full class. */
 export const TEACHER_RATE = { points: 20_000, duration: 10 } as const;
 /** Wrong join codes per address. Invitations from the QR code and tokens cannot be guessed, so they are exempt. */
 export const GUESS_RATE = { points: 120, duration: 60 } as const;
@@ -18,7 +18,9 @@ export const GUESS_RATE = { points: 120, duration: 60 } as const;
 export const MAX_NAME_LENGTH = 24;
 export const MAX_ITEM_LENGTH = 24;
 export const MAX_CART_ITEMS = 300;
-/** A merged cart can exceed MAX_CART_ITEMS. This many items always fit in one message. */
+/**
+ * The most items that a response lists. Merged siblings can exceed MAX_CART_ITEMS; this many still fit in a message.
+ */
 export const MAX_LISTED_ITEMS = 2 * MAX_CART_ITEMS;
 
 /** Omits 0, 1, I, L and O, which are easily confused on a projector. */

@@ -7,7 +7,10 @@ const secret = z.string().regex(/^[0-9a-f]{32}$/);
 const sequence = z.int().min(1);
 const studentNumber = z.int().min(1).max(MAX_JOINS);
 
-/** Replaces invisible characters, which could disguise a name or reorder the text around it. */
+/**
+ * A schema for text typed by a student. Invisible characters are replaced, because they could disguise a name or
+ * reorder the text around it.
+ */
 const studentText = (maxLength: number) =>
   z
     .string()
@@ -31,7 +34,7 @@ const pollSchema = z.strictObject({
   answers: z.array(z.string().max(1000)).min(2).max(5),
   /** Votes per answer. Publishing them closes the poll. */
   counts: z.array(z.int().min(0)).max(5).optional(),
-  /** The index of the correct answer. Published only after the cluster has played the step. */
+  /** The index of the correct answer. Published only after the lesson step has run. */
   correct: z.int().min(0).max(4).optional(),
 });
 
@@ -69,7 +72,7 @@ export const stateSchema = z.strictObject({
 /** A student's vote replaces any with a lower `seq`. */
 export const voteSchema = z.strictObject({ seq: sequence, poll: sequence, choice: z.int().min(0).max(4) });
 
-/** A student has one request at a time. Its `seq` is one more than that of the last response. */
+/** A student has at most one pending request. Its `seq` is the last response's `seq` plus one. */
 export const requestSchema = z.discriminatedUnion('op', [
   z.strictObject({ seq: sequence, op: z.literal('read') }),
   z.strictObject({ seq: sequence, op: z.enum(['add', 'remove']), item: studentText(MAX_ITEM_LENGTH) }),

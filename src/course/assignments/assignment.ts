@@ -69,10 +69,13 @@ export const emptyAssignment = (id: string): Assignment => ({
   items: [],
 });
 
-/** Identifies an item in submissions and grade sheets. Former lesson names are kept, for older graders. */
+/**
+ * Identifies an item in submissions and grade sheets. A renamed lesson keeps the name that the assignment lists, so
+ * that older versions of the grader still find it.
+ */
 export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => `${kind}/${name}`;
 
-/** An item's name in the catalogue. An assignment may list a lesson by its former name. */
+/** Returns the item's current name. It differs from `name` if the assignment lists a lesson that was later renamed. */
 export const catalogueName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string =>
   kind === 'lesson' ? currentLessonName(name) : name;
 
@@ -128,14 +131,14 @@ export function assignmentLink(assignment: Assignment): string {
 export const parseAssignmentLink = (link: string): Assignment =>
   parseAssignment(decodeLinkParameter('assignment', link) ?? '');
 
-/** Ids are compared without case and white space. */
+/** Normalises a student id, so that comparisons ignore case and white space. */
 export const normalizeId = (id: string): string =>
   id
     .normalize('NFKC')
     .replace(/[\s\p{Cf}]/gu, '')
     .toLowerCase();
 
-/** The link parameter that applies the hint policy. */
+/** Returns the URL parameter that hides hints as the assignment's hint policy requires. */
 export const hintParameter = ({ hints }: Assignment): string =>
   ({ all: '', 'all-but-last': '&hide=last-hint', none: '&hide=hints' })[hints];
 

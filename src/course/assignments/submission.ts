@@ -10,7 +10,7 @@ import { type Assignment, assignmentLink, catalogueKey, type Item, studentTaskLi
 const FORMAT = 'ringside-submission';
 
 const line = z.string().trim().min(1, 'must not be empty').max(200);
-/** Validated when it is graded, so that a damaged answer costs only its own points. */
+/** An answer is validated only when it is graded, so that a damaged one loses only its own item's points. */
 const answer = z.record(z.string(), z.unknown()).optional();
 
 const submissionSchema = exactObject('field', {
@@ -19,7 +19,7 @@ const submissionSchema = exactObject('field', {
   assignment: line,
   student: exactObject('field', { name: line, id: line }),
   savedAtMs: z.number(),
-  /** Reopens the assignment when the work is restored. The grader ignores it. */
+  /** The assignment's link, used to reopen it when the work is restored. The grader ignores it. */
   link: z.string(),
   /** The student's work, by `itemKey`. A finished lesson has an empty solution. */
   work: z.record(

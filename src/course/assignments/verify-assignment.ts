@@ -25,7 +25,10 @@ export function solutionFor(assignment: Assignment, item: TaskItem, studentId: s
   };
 }
 
-/** Skips unmodified built-in exercises, whose variants the test suite covers. Rejects with LabError `bad-assignment`. */
+/**
+ * Rejects with LabError `bad-assignment` if an exercise is not solvable. Unmodified built-in exercises are skipped,
+ * because the test suite covers them.
+ */
 export async function verifyAssignment(assignment: Assignment): Promise<void> {
   for (const item of assignment.items) {
     if (item.kind === 'lesson' || item.kind === 'code') continue;

@@ -9,7 +9,7 @@ import { type CheckedCall, type Failure, prepareTrial, type Trial } from './tria
 
 export interface CodeCheck {
   readonly isPassed: boolean;
-  /** The results, in the order of the exercise's examples. The list ends early if a call exceeds a sandbox limit. */
+  /** The result of each example, in order. The list ends early if a call exceeds a sandbox limit. */
   readonly examples: readonly CheckedCall[];
   /** The smallest failing run found. */
   readonly failure: Failure | undefined;
@@ -17,7 +17,10 @@ export interface CodeCheck {
 
 export type CheckStage = 'examples' | 'runs' | 'shrinking';
 
-/** Checks the code for the student. `onProgress` is called before each replay. Rejects like `prepareTrial`. */
+/**
+ * Runs the student's code on the examples and the fault runs. `onProgress` is called before each replay. Rejects with
+ * LabError `bad-config` if the source is too long.
+ */
 export async function checkCode(
   exercise: CodingExercise,
   source: string,
@@ -43,7 +46,7 @@ function findSmallestFailure(trial: Trial, onProgress: (stage: CheckStage) => vo
   for (const seed of SEEDS) {
     onProgress('runs');
     const failure = trial.run(seed);
-    if (failure?.call.error?.isOverLimit) return failure; // too slow to replay many times
+    if (failure?.call.error?.isOverLimit) return failure; // do not shrink: a run that hits a sandbox limit is slow
     if (failure !== undefined && (worst === undefined || severity(failure) > severity(worst))) worst = failure;
   }
   if (worst === undefined) return undefined;

@@ -25,7 +25,10 @@ const COMMON_SETTINGS: SettingsInput = {
 
 export type FaultRun = Run & { readonly until: LabTime };
 
-/** Returns a run in which every node calls the function in `source`. `given` replaces the seed's commands. */
+/**
+ * Returns a run in which every node calls the function in `source`. The commands are generated from `seed`, unless they
+ * are passed as `given`.
+ */
 export function codingRunOf(
   exercise: CodingExercise,
   source: string,

@@ -20,7 +20,9 @@ export interface CheckedCall extends CallResult {
   readonly isCorrect: boolean;
 }
 
-/** A run with its first wrong call. `run.shown` is the position just after that call. */
+/**
+ * A failing run and the first wrong call of the student's function. `run.shown` is the position just after that call.
+ */
 export interface Failure {
   readonly run: FaultRun;
   readonly node: string;
@@ -32,13 +34,14 @@ export interface Failure {
 
 export interface Trial {
   call(args: AnyArguments): CheckedCall;
-  /** Returns undefined if every call is correct. `commands` replace those of the seed. */
+  /** Replays the fault run for `seed`, or `commands` if given. Returns undefined if every call is correct. */
   run(seed: number, commands?: readonly LoggedCommand[]): Failure | undefined;
 }
 
 /**
- * The distinct call arguments of each passing run, by exercise and seed. Runs are deterministic, so any function that
- * is correct on these arguments produces the same run. Grading a class therefore replays each run only once.
+ * Caches the arguments that the function received in each passing run, by exercise and seed. Runs are deterministic, so
+ * another function that is correct on these arguments also passes. When a class is graded, only the first correct
+ * submission needs a replay.
  */
 const passingInputs = new Map<string, readonly string[]>();
 

@@ -8,7 +8,7 @@ import { valueFrom } from '../../protocol/value';
 export type Step = Command | ((number: number) => Command);
 
 type Request = Extract<Command, { kind: 'Request' }>['request'];
-/** A request without the fields that all request kinds share. */
+/** A request without its `request` id and `key`. */
 type Operation<Each = Request> = Each extends unknown ? Omit<Each, 'request' | 'key'> : never;
 
 const requestStep =

@@ -42,16 +42,16 @@ export interface Choice {
   readonly settings: SettingsInput;
 }
 
-/** What differs between students besides node names and placement. */
+/** How the exercise varies between the students of an assignment, besides node names and key placement. */
 export interface Variation {
-  /** The key that each student's variant replaces with a key of its own. */
+  /** The original key name. Each student's variant replaces it with a different one. */
   readonly key?: string;
   readonly target?: Target;
-  /** Rebuilds the goal with a variant's names, if its definition mentions nodes or the key. */
+  /** Rebuilds the goal using the variant's node and key names. Needed only if the goal refers to those names. */
   readonly renameGoal?: (rename: (text: string) => string) => Goal;
 }
 
-/** Ties a goal to one node. */
+/** Restricts a goal so that it must be met on one specific node. */
 export interface Target {
   /** The node that the hints and the reference solution use. */
   readonly node: string;
@@ -74,7 +74,7 @@ export interface Exercise {
   readonly choices?: readonly Choice[];
   /** Setup commands that run before the student starts. `variant` lets the answer differ between attempts. */
   readonly given?: (settings: Settings, variant: number) => readonly LoggedCommand[];
-  /** Lab time after the setup for replicas to converge before the student starts. Default 1000. */
+  /** How long the replicas get to converge after the setup, before the student starts. Default 1000. */
   readonly settlesMs?: number;
   readonly actions: readonly Action[];
   /** The view and the panels that the exercise opens with. Default: the ring and the client. */

@@ -1,4 +1,4 @@
-// Ties a goal to a student's own key or node by hiding everything else from the goal function.
+// Restricts a goal to a student's assigned key or node, by filtering all other events out of the goal function's input.
 import type { LabEvent } from '../../trace/events/event';
 import type { RequestView } from '../../trace/views/views';
 import type { Attempt, Target } from './exercise';

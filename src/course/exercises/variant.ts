@@ -1,6 +1,6 @@
-// Derives one student's variant of an exercise. New node names and a new key give a new placement. Each original node
-// maps to the node at the same position in the new key's preference list, so a solution of the original maps to a
-// solution of the variant. Submissions depend on this derivation: changing it needs a new assignment format version.
+// Derives one student's variant of an exercise. New node names and a new key give a new placement. Nodes are matched by
+// their position in the old and the new key's preference list, so renaming the nodes in a solution solves the variant.
+// Submissions depend on this derivation: changing it needs a new assignment format version.
 
 import { type NodeId, nodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -11,7 +11,7 @@ import type { Settings } from '../../protocol/settings';
 import type { Exercise, Goal } from './exercise';
 import { restrictToKey } from './targets';
 
-/** The node names are airport codes, as data centres often use. */
+/** Node names for variants: airport codes, which datacenters often use as names. */
 const NODE_NAMES =
   'akl ams arn atl bcn bkk bom bos bru cdg cph cpt dfw doh dub dxb eze fra gru hkg iad icn jfk jnb lax lhr lis mel mex muc nbo nrt ord osl pdx prg scl sfo syd tpe vie waw yul yvr zrh'.split(
     ' ',
@@ -22,7 +22,7 @@ export interface Variant {
   readonly exercise: Exercise;
   /** The student's key, if the exercise is about one key. */
   readonly key: string | undefined;
-  /** Translates commands of the original exercise. */
+  /** Rewrites commands of the original exercise to use the variant's node and key names. */
   readonly translate: (commands: readonly LoggedCommand[]) => readonly LoggedCommand[];
 }
 
@@ -59,7 +59,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     const onKey = key === undefined ? attempt : restrictToKey(attempt, key);
     const own = baseGoal(target?.restrict(onKey, renameNode(target.node)) ?? onKey);
     if (own.holds) return own;
-    const any = baseGoal(attempt); // unrestricted, so that feedback describes the whole run
+    const any = baseGoal(attempt); // evaluate on all keys and nodes, for the feedback text
     return any.holds
       ? { ...any, holds: false, says: `${any.says} However, your goal is more specific. ${requirement}` }
       : any;

@@ -4,7 +4,10 @@ import type { TraceLog } from '../../trace/log/trace-log';
 import type { ClusterView } from '../../trace/views/views';
 import type { Expression } from './expression';
 
-/** What a name refers to: a request (`as`), an expression evaluated at the time of its `let`, or a number. */
+/**
+ * What a name in a formula refers to: a request named with `as`, an expression defined with `let` (evaluated at the
+ * time it was defined), or a number.
+ */
 export type Binding =
   | { readonly kind: 'request'; readonly request: RequestId }
   | { readonly kind: 'let'; readonly expression: Expression; readonly from: LabTime; readonly to: LabTime }

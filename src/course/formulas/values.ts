@@ -8,7 +8,7 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 
 const isSummary = (value: unknown): value is ValueSummary => isObject(value) && 'digest' in value && 'preview' in value;
 
-/** Stored values are compared by digest with each other, and by preview text with anything else. */
+/** Equality for formulas. Two stored values are compared by digest; a stored value and a literal, by preview text. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (isSummary(a)) return isSummary(b) ? a.digest === b.digest : a.preview === String(b);
   if (isSummary(b)) return isSame(b, a);

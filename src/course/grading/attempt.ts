@@ -67,14 +67,17 @@ export function checkGoal(trace: TraceLog, started: StartedTask): GoalResult {
   });
 }
 
-/** Replays the student's commands with this seed and evaluates the goal, at the check and again after `graceUs`. */
+/**
+ * Replays the student's commands with this seed and evaluates the goal at `work.until`. If it is not met then,
+ * evaluates it again `graceUs` later.
+ */
 export function checkGoalWithSeed(work: StudentWork, seed: number, graceUs = GRACE_US): GoalResult {
   const events = replaySync({ ...runOfWork(work, seed), until: addTime(work.until, graceUs) });
   const trace = new TraceLog();
   trace.append(events.filter(({ at }) => at <= work.until));
   const onTime = checkGoal(trace, work);
   if (onTime.holds) return onTime;
-  // An autosaved attempt ends at its last command, so a request may be pending and its feedback premature.
+  // An autosaved attempt ends at its last command. If a request is still pending then, use the later feedback.
   const isPending = [...trace.latest().requests.recent.values()].some(({ outcome }) => outcome === 'running');
   trace.append(events.slice(trace.length));
   const late = checkGoal(trace, work);
@@ -88,7 +91,10 @@ export const passesWithSeed = (work: StudentWork, seed: number): boolean =>
 const MAX_ASSIGNED_COMMANDS = 1000;
 const MAX_ASSIGNED_MINUTES = 60;
 
-/** Explains why an attempt is too large for an assignment. The page and the grader apply the same limits. */
+/**
+ * Returns a failed result if an assigned attempt has too many commands or lasts too long. Both the page and the grader
+ * use it.
+ */
 export function exceededLimit({ task, commands, until }: StudentWork): GoalResult | undefined {
   const isWithin = commands.length <= MAX_ASSIGNED_COMMANDS && until <= usFromMs(MAX_ASSIGNED_MINUTES * 60_000);
   if (task.assignment === undefined || isWithin) return undefined;

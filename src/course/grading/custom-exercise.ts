@@ -13,7 +13,7 @@ import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
 import { NOW } from '../formulas/scope';
 
-/** The exercises whose goals do not depend on their own setup. */
+/** Built-in exercises whose goal a custom exercise can reuse, because the goal does not depend on their setup. */
 export const REUSABLE_GOALS = [
   'two-truths',
   'back-to-one',
@@ -84,7 +84,7 @@ export function decodeCustomExercise(name: string, link: string): Exercise | und
   };
 }
 
-/** The formula sees the events since the student started, and the views at the time of the check. */
+/** Builds a goal from a formula, which sees the events since the student started and the latest state of the views. */
 function formulaGoal(formula: string): Goal {
   const expression = parseExpression(formula, new Set());
   return ({ trace, begins }) => {

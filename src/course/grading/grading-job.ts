@@ -21,8 +21,8 @@ export interface GradingJob {
   /** The text of a result file. */
   readonly text: string;
   /**
-   * Selects a sample of the seeds, and must be unpredictable for the student. A result that claims to have passed on
-   * the page is accepted if the whole sample passes. If undefined, every seed is replayed.
+   * Seeds the random choice of which seeds to replay, so students must not be able to predict it. If the result file
+   * claims a pass, only this sample has to pass. If undefined, all seeds are replayed.
    */
   readonly sampleKey?: string | undefined;
 }
@@ -63,7 +63,7 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
   return await grading;
 }
 
-/** Returns the run behind an outcome. Throws LabError `bad-result`. */
+/** Rebuilds the run that a result file records, with the given seed. Throws LabError `bad-result`. */
 export function runOfResult(text: string, seed = 1): Run {
   if (formatOf(text) !== 'code') return runOfWork(parseResultFile(text).work, seed);
   const { exercise, source } = readCodeResult(text);
@@ -121,7 +121,8 @@ function replayResult(result: Result, sampleKey: string | undefined): Outcome {
       return { status: 'solved', reason: '', held: `${SAMPLED_SEEDS} of ${SAMPLED_SEEDS}` };
   }
   let now: Grade = { held: 0, tried: 0, miss: undefined };
-  for (now of grade(work)) if (work.task.assignment !== undefined && !canPass(now)) break; // stop early: points need no exact count
+  // An assignment needs only pass or fail, so stop as soon as the attempt cannot pass.
+  for (now of grade(work)) if (work.task.assignment !== undefined && !canPass(now)) break;
   const held = `${now.held} of ${now.tried}`;
   if (isPassed(now)) return { status: 'solved', reason: '', held };
   return {

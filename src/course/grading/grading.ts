@@ -20,7 +20,7 @@ export interface Grade {
 
 export const isPassed = ({ held }: Pick<Grade, 'held'>): boolean => held >= MIN_PASSING_SEEDS;
 
-/** Whether the remaining seeds can still make the attempt pass. */
+/** Whether the attempt can still pass, assuming that it succeeds on all remaining seeds. */
 export const canPass = ({ held, tried }: Grade): boolean => tried - held <= GRADED_SEEDS - MIN_PASSING_SEEDS;
 
 /** Loads the sandbox, which some exercises need for merge functions. Await this before grading. */

@@ -13,7 +13,7 @@ import { parseTaskLink } from './task';
 const FORMAT = 'ringside-result';
 const VERSION = 1;
 const MAX_COMMANDS = 10_000;
-/** This limit exceeds the lab time that a page reaches when left open for a day. */
+/** The longest run that a result file may record: more lab time than a page left open for a day can reach. */
 const MAX_DURATION_US = usFromMs(24 * 3_600_000);
 const MAX_NAME = 200;
 /** Large, because a link may contain a custom exercise. */
@@ -73,7 +73,7 @@ export function parseResultFile(text: string): Result {
   if (task === undefined)
     throw new LabError('bad-result', 'Invalid result file: its "task" field does not name an exercise.');
   const claimed = { task, choice, variant, until, commands };
-  // End no earlier than the setup, because some goals hold vacuously before the setup has run.
+  // Extend the run to at least the end of the setup, because some goals are trivially true before the setup has run.
   const work = { ...claimed, until: labTime(Math.max(until, setupRunOf(claimed).until)) };
   checkWork(work);
   return { student, work, held, tried };

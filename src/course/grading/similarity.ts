@@ -1,18 +1,20 @@
-// Finds attempts that were copied. Equal choices or equal steps are no evidence, because most exercises have one
-// obvious solution. Equal timing is: two people do not click at the same microseconds.
+// Detects copied attempts by their timing. Identical choices or commands prove nothing, because most exercises have one
+// obvious solution, but two people never click at the same microsecond intervals.
 import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import type { StudentWork } from './attempt';
 
-/** Scripts and a paused lab produce round intervals, which are no evidence of copying. */
+/**
+ * Gaps that are multiples of this are ignored as evidence of copying, because scripts and a paused lab produce them.
+ */
 const ROUND_US = 10_000;
 const MAX_LISTED = 5;
 
 const digest = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
 
 /**
- * A fingerprint of command timing that survives renamed keys and nodes, changed values and a shift in time. Undefined
- * if chance could explain a match.
+ * Hashes the gaps between commands, so it is unaffected by renamed keys and nodes, changed values or a time shift.
+ * Returns undefined if there are too few irregular gaps to rule out a chance match.
  */
 export function timingFingerprint({ task, commands, until }: StudentWork): string | undefined {
   const times = commands.map(({ at }) => at);

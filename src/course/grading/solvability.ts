@@ -24,14 +24,17 @@ export function workFromSteps(task: Task, { solution, choice = 0, waitMs = 1000 
 export function referenceWork(task: Task): StudentWork {
   const { name } = task.exercise;
   if (name !== FIND_THE_LIAR.name) return workFromSteps(task, SOLUTIONS[name] ?? { solution: [] });
-  // This exercise's answer is determined by its setup.
+  // This exercise has no fixed solution: kill the nodes whose clocks its setup skewed.
   const solution = setupRunOf({ task, choice: 0, variant: 1 }).commands.flatMap(({ command }) =>
     command.kind === 'SetClock' && command.offsetMs !== 0 ? [[1000, kill(command.node)] as const] : [],
   );
   return workFromSteps(task, { solution });
 }
 
-/** Returns why the solution does not show that its task is solvable. Stops early if the first `seeds` all pass. */
+/**
+ * Replays a known solution and returns why it fails to prove the task solvable, or undefined if it succeeds. Stops
+ * early if it passes on the first `seeds` seeds.
+ */
 export function solvabilityProblem(solution: StudentWork, seeds: number): string | undefined {
   const [forbidden] = solution.commands.flatMap(
     ({ command }) => forbiddenReason(solution.task.exercise.actions, command) ?? [],

@@ -18,7 +18,7 @@ export interface Task {
   readonly hides: readonly Hidden[];
   /** The id of the assignment that this task belongs to. */
   readonly assignment: string | undefined;
-  /** Set if `exercise` is one student's variant. */
+  /** The student's variant, if `exercise` was personalised for an assignment. */
   readonly personal: Variant | undefined;
 }
 

@@ -21,7 +21,7 @@ export interface Verdict {
   readonly held: string;
   readonly commands: number | '';
   readonly par: number | '';
-  /** Other files with the same timing. */
+  /** The other files whose command timing is identical, which suggests copying. */
   readonly equalTo: string;
   readonly reason: string;
 }

@@ -32,7 +32,7 @@ export type Action =
   /** `i` counts the rounds from 1. */
   | { readonly kind: 'repeat'; readonly rounds: number; readonly actions: readonly Action[] };
 
-/** `reject` receives paths relative to the action list. */
+/** Parses a list of actions. `reject` is called for an invalid one, with its JSON path relative to the list. */
 export const readActions = (given: readonly unknown[], reject: RejectAt): readonly Action[] =>
   given.flatMap((one, i) => readAction(one, (path, message) => reject([i, ...path], message)));
 

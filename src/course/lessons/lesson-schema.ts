@@ -42,7 +42,7 @@ const showSchema = exactObject('field', {
 
 const askSchema = exactObject('field', {
   question: boundedText(300),
-  /** After the step, exactly one condition must hold; it marks the correct answer. */
+  /** The possible answers. After the step, exactly one `if` formula must hold, and its answer is the correct one. */
   answers: z
     .array(exactObject('field', { answer: boundedText(100), if: boundedText(300) }))
     .min(2)

@@ -87,7 +87,10 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
   }
 }
 
-/** Version 1 has no link markup, so terms are linked automatically. So are those of version 3 without markup. */
+/**
+ * Whether the lesson marks its glossary links explicitly: always in format version 2, never in version 1, and in
+ * version 3 only if its text contains link markup. Otherwise terms are linked automatically.
+ */
 const hasTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
   (version === 3 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));

@@ -150,7 +150,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         work: (by) => by.put(key, value, options),
         follow: (form, result, merged) => afterPut(form, key, value, result, merged),
       }),
-    /** If `client` is undefined, no client's causal context is updated. */
+    /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
     get: (client: string | undefined, key: string, options?: GetOptions) =>
       sendRequest({
         client,
@@ -174,7 +174,9 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Merges the siblings, unless the merge would resurrect an item that one of them removed. */
+/**
+ * Returns the merged value of the siblings, or undefined if merging would resurrect an item that one of them removed.
+ */
 async function safeMergeOf(
   lab: ObservableLab,
   { request, siblings = [] }: OperationResult,
@@ -218,7 +220,7 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
  */
 function showPartitionTip(): void {
   const { clients, forms } = useUiStore.getState();
-  if (useTeaching.getState().isTeaching) return; // students are already assigned a node
+  if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {
     id: 'partition',
@@ -299,7 +301,7 @@ export function createSingleFlight(): <T>(key: string, start: () => Promise<T>) 
   };
 }
 
-/** A branch with different settings diverges at time zero. */
+/** The time at which a branch with different settings diverges from its parent run. */
 const BEGINNING = labTime(0);
 
 type Changes = Parameters<typeof branchOf>[2];

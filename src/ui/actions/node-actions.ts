@@ -69,7 +69,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Undo reverts only the nodes that the action changed. */
+/** Actions that kill or start a whole datacenter. Their undo affects only the nodes whose state they changed. */
 function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
     run(async () => {
@@ -105,7 +105,7 @@ function conditionActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Membership changes are not faults, so they have no undo. */
+/** Actions that add, remove or replace a node. They have no undo, because membership changes are not faults. */
 function ringActions(lab: ObservableLab, run: ActionRunner) {
   const notify = (text: string) => void toast(text, { id: 'ring' });
   return {

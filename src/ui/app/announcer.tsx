@@ -39,7 +39,10 @@ const historyText = (at: LabTime): string =>
 const MAX_PER_ANNOUNCEMENT = 3;
 const INTERVAL_MS = 1000;
 
-/** `since` is the lab time at which the page appeared. Events can occur before this component's chunk has loaded. */
+/**
+ * Announces events from lab time `since`, when the page appeared. This component loads lazily, so some of them may
+ * precede its first render.
+ */
 export function Announcer({ since }: { readonly since?: LabTime }) {
   const lab = useLab();
   const [text, setText] = useState('');

@@ -43,7 +43,8 @@ export function LabPage() {
   const isPresenting = useLessonPlayer((player) => player.isPresenting) && lesson !== undefined;
   useLargeType(isPresenting);
   const { isTeaching, hidesStudentText } = useTeaching();
-  // Only the ring is free of text that students typed. A lesson has its own cluster, so it needs no hiding.
+  // While student text is hidden, show only the ring, because the other views display what students typed. A lesson
+  // runs its own cluster, which contains no student text.
   const isRingOnly = hidesStudentText && lesson === undefined;
   const guided = useGuidedLesson();
   const isPractice = (useIsExercise() || lesson !== undefined) && guided === undefined && screen !== 'phone';
@@ -72,7 +73,7 @@ export function LabPage() {
   );
 }
 
-/** Sets `data-presents` on the document while enabled, in any layout. */
+/** While enabled, sets `data-presents` on the document, which switches the CSS to larger type. */
 function useLargeType(enabled: boolean): void {
   useInsertionEffect(() => {
     if (!enabled) return undefined;

@@ -25,7 +25,7 @@ export type PageState =
   | { readonly is: 'refused'; readonly code: string; readonly message: string };
 
 const NOTICE_MS = 15_000;
-/** Shown instead of the lab's `taken` error message, because the UI cannot choose another cluster name. */
+/** Replaces the message of LabError `taken`, whose advice (choose another cluster name) does not apply in the UI. */
 const LOCKED_MESSAGE =
   'Another tab is running this cluster. Close that tab, or reload this one to take the cluster back.';
 

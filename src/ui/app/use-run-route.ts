@@ -97,7 +97,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   return true;
 }
 
-/** Whether the link leads back to the lesson's current step, as after back navigation. */
+/** Whether the URL hash names the lesson step that is already open, as it does after the browser's Back button. */
 function isActiveLesson(hash: string): boolean {
   const { active } = useLessonPlayer.getState();
   if (active === undefined || hash === '') return false;
@@ -121,7 +121,7 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   return run === undefined || openSharedRun((shared, options) => openRun(shared, { ...options, route: hash }), run);
 }
 
-/** An unfinished lesson stays open in the background. The playhead of the run being left is discarded. */
+/** Shows the main cluster's live view. A finished lesson is closed; an unfinished one stays open in the background. */
 function returnToMainCluster(): void {
   const { dialog, choose, goTo } = useUiStore.getState();
   const { active } = useLessonPlayer.getState();
@@ -132,5 +132,5 @@ function returnToMainCluster(): void {
     goTo('live');
     if (mainLab !== undefined) autoResume(mainLab);
   }
-  choose({ dialog }); // switching runs closes any dialog that the link opened
+  choose({ dialog }); // reopen the dialog, which switching runs has closed
 }

@@ -10,7 +10,7 @@ interface FailedLoad {
 
 interface FailedLoads {
   readonly loads: readonly FailedLoad[];
-  /** The user closed the error dialog, and no load that started since then has failed. */
+  /** True if the user closed the error dialog. It is reset when a load that started after that fails. */
   readonly isDismissed: boolean;
 }
 
@@ -21,7 +21,10 @@ const IMPORT_FAILED = /dynamically imported module|Importing a module script fai
 
 export const isChunkError = (message: string): boolean => IMPORT_FAILED.test(message);
 
-/** Several parts may wait for one chunk. Those that fail after the user has closed the dialog must not reopen it. */
+/**
+ * Counts how often the user closed the error dialog. A load that started before the last dismissal does not reopen the
+ * dialog when it fails.
+ */
 let dismissals = 0;
 
 interface RetryOptions {

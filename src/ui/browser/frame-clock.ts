@@ -5,12 +5,14 @@ import { useEffect, useEffectEvent } from 'react';
 import { type LabTime, labTime } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 
-/** Returns the lab time of the next frame it needs: `at` during an animation, or Infinity if it needs none. */
+/**
+ * Draws the frame for lab time `at`. Returns when it next needs a frame: `at` if it is animating, Infinity if never.
+ */
 type FrameListener = (at: LabTime) => number;
 
 /** The playback state that drives the displayed time. */
 interface FrameSource {
-  /** `past` replays from `from`; `still` stays at `now`. */
+  /** 'live' follows the running lab, 'past' replays history starting at `from`, and 'still' stays at `now`. */
   readonly motion: 'live' | 'past' | 'still';
   /** Lab seconds per wall second. */
   readonly pace: number;
@@ -56,7 +58,7 @@ class FrameClock {
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   follow(source: FrameSource): void {
-    this.advance(); // advance with the old `source` first, or the display would skip new events
+    this.advance(); // catch up using the old `source` first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;

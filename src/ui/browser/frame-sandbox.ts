@@ -12,7 +12,7 @@ const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
     { id: 'frame-sandbox', duration: Number.POSITIVE_INFINITY, closeButton: true },
   );
 
-/** A blocked form fires no `submit` event. */
+/** Reports an error if the frame blocks forms. It submits a test form: a blocked one fires no `submit` event. */
 export function checkForms(): void {
   if (!isFramed()) return;
   const form = document.body.appendChild(document.createElement('form'));
@@ -26,7 +26,7 @@ export function checkForms(): void {
   if (!isAllowed) reportBlocked('forms');
 }
 
-/** Checks whenever the user submits a form. Enter also clicks the submit button. */
+/** Checks for blocked forms on every click of a submit button, including the click that Enter simulates. */
 export const warnOnBlockedForms = (): void =>
   document.addEventListener('click', ({ target }) => {
     const button = target instanceof Element ? target.closest('button') : null;

@@ -5,7 +5,10 @@ import { useTypeAhead } from './type-ahead';
 
 type Load<Props> = () => Promise<ComponentType<Props>>;
 
-/** `onClose` marks an open dialog, menu or popover. Keyboard input is buffered until such a component has loaded. */
+/**
+ * A component that receives `onClose` is treated as an open dialog, menu or popover: keyboard input is buffered until
+ * it has loaded.
+ */
 interface OverlayProps {
   readonly onClose?: (() => void) | undefined;
 }
@@ -30,7 +33,7 @@ export const firstPaint = new Promise<void>((resolve) => {
   resolveFirstPaint = resolve;
 });
 
-/** A page that renders no frames may never get an idle callback. */
+/** The longest wait for an idle callback, which a page that renders no frames may never get. */
 const IDLE_TIMEOUT_MS = 300;
 
 export function markFirstPaint(): void {
@@ -46,7 +49,8 @@ function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactN
   };
   const fetchWithChildren = async () => {
     const Fetched = await fetched();
-    // Lazy children, such as a menu's items, must be in the first render to receive the focus.
+    // Wait for all prefetched components: children such as menu items can take the focus only if they are in the first
+    // render.
     if (preloads.includes(fetched)) await Promise.allSettled(preloads.map((preload) => preload()));
     return Fetched;
   };
@@ -60,7 +64,8 @@ function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactN
     const hasStarted = useRef(false);
     useTypeAhead(Shown === undefined && isOpen, () => onClose?.());
     useEffect(() => {
-      // Closing an overlay must not repeat a load that the user has just cancelled.
+      // The effect reruns when an overlay closes. Do not restart the load then, because the user may just have
+      // cancelled it.
       if (Shown !== undefined || (hasStarted.current && !isOpen)) return undefined;
       hasStarted.current = true;
       const needed = new AbortController();

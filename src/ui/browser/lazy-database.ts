@@ -33,7 +33,7 @@ export async function takeRecords(
   store: string,
   keep: (key: string, record: unknown) => Promise<void>,
 ): Promise<void> {
-  const database = await openDB(name); // creates an empty one if there is none
+  const database = await openDB(name); // creates an empty database if it does not exist
   try {
     const keys = database.objectStoreNames.contains(store) ? await database.getAllKeys(store) : [];
     const records = await Promise.all(keys.map((key) => database.get(store, key)));

@@ -46,7 +46,8 @@ async function checkForUpdate(): Promise<void> {
   const found = await serviceWorker.getRegistration().catch(() => undefined);
   const registration = found?.scope === siteUrl() ? found : undefined; // ignore a parent folder's registration
   await (registration?.update() ?? serviceWorker.register('sw.js')).catch(() => undefined);
-  // During an update the active worker may be older than this page, so wait for `controllerchange` instead.
+  // Ask the active worker for its cache status, unless an update is in progress. In that case it may be older than this
+  // page, so wait for `controllerchange`.
   if (registration?.installing === null && registration.waiting === null) registration.active?.postMessage('status');
 }
 

@@ -15,7 +15,7 @@ const CARET_MOVES: Readonly<Record<string, readonly [direction: string, granular
 };
 
 const isCharacter = (key: string): boolean => [...key].length === 1;
-/** Windows reports AltGr as Ctrl+Alt. */
+/** Whether Ctrl or Meta is held. Ctrl+Alt does not count, because that is how Windows reports AltGr. */
 const isChord = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => metaKey || (ctrlKey && !altKey);
 
 /** False for the browser's own shortcuts, such as reload and paste, and during IME composition. */

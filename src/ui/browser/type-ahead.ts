@@ -15,8 +15,8 @@ const buffer: BufferedInput[] = [];
 let replayTimer: ReturnType<typeof setTimeout> | undefined;
 
 /**
- * While `isLoading`, buffers all input once `blocks` has returned true for an input. Escape, or a click outside any
- * dialog or menu, discards the buffer and calls `onCancel`.
+ * Buffers keyboard input while `isLoading`, starting with the first input for which `blocks` returns true. Escape, or a
+ * click outside any dialog or menu, discards the buffer and calls `onCancel`.
  */
 export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: Hold['blocks'] = always): void {
   const cancel = useEffectEvent(onCancel);
@@ -31,7 +31,7 @@ export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: H
     window.addEventListener('pointerdown', onPointerDown, true);
     return () => {
       holds.delete(hold);
-      // If the overlay closed before it loaded, its input must not reach the page as shortcuts.
+      // Replay only if a dialog or menu is open or loading. Otherwise the keys would trigger the page's shortcuts.
       scheduleReplay(() => document.querySelector(OVERLAY) !== null || holds.size > 0);
     };
   }, [isLoading, blocks]);

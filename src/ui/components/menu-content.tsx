@@ -18,7 +18,8 @@ export function MenuContent({ button, align, byKey, onClose, children }: MenuCon
   const interactedOutside = useRef(false);
   const isNew = useRef(true);
   useCloseWatcher(onClose);
-  // Radix cannot tell that the keyboard opened the menu, because the popup mounts after the key press.
+  // Focus the first item if the menu was opened by keyboard. Radix cannot detect this itself, because the popup mounts
+  // after the key press.
   const focusFirstItem = (event: Event) => {
     if (!byKey || !isNew.current || !(event.currentTarget instanceof Element)) return;
     isNew.current = false;

@@ -28,7 +28,7 @@ export function Menu({ trigger, align = 'end', children }: MenuProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<'by pointer' | 'by key'>();
   const isOpen = opened !== undefined;
-  /** On touch, toggling waits for the click, because a pointer-down may start a scroll. */
+  /** On touch screens, holds the toggle until the click event, because a pointer-down may be the start of a scroll. */
   const onTap = useRef<() => void>(undefined);
   return (
     <>

@@ -48,7 +48,7 @@ function useLabContext(): LabContextValue {
 
 export const useLab = (): ObservableLab => useLabContext().lab;
 
-/** For hooks that follow the displayed view without re-rendering. */
+/** Returns the view source without subscribing to it, for hooks that read the view without causing a re-render. */
 export const useViewSource = (): ViewSource => useLabContext().source;
 
 /** Returns the UI actions, which report errors as toasts. */

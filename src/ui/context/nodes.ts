@@ -18,7 +18,7 @@ export function colourIndexOf(lab: ObservableLab, node: string): number {
   return numbers.get(node) ?? formerNumber(node);
 }
 
-/** Derives the index from the name (`n3` → 2). Used for nodes that left before the last page load. */
+/** Derives a colour index from the node's name (`n3` → 2). Used for nodes that left before the last page load. */
 const formerNumber = (node: string): number => Number(/^n(\d+)$/.exec(node)?.[1] ?? 0) - 1;
 
 /** Returns the nodes at the displayed time. The array keeps its identity until membership changes. */

@@ -4,7 +4,10 @@ import { MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { useViewSelector } from './lab-context';
 
-/** False while something is selected or the stage shows another view, and always after the first request. */
+/**
+ * Whether to show the simplified first screen: the main cluster's ring is displayed, nothing is selected, and the
+ * welcome card has not been dismissed, as the first request does.
+ */
 export function useIsFirstScreen(): boolean {
   const isUntouched = useUiStore(
     (ui) =>

@@ -1,5 +1,6 @@
-// The compact layout: a caption, the stage beside one panel, and a control bar. If the frame is narrow or the stage is
-// not showing the ring (outside the course), only one of the two is visible. Spacing overrides are in embed.css.
+// An embed's compact layout: a caption, the diagram beside one side panel, and a control bar. The diagram and the panel
+// are shown one at a time if the frame is narrow, or if a run outside the course shows a view other than the ring.
+// Spacing overrides are in embed.css.
 
 import { EllipsisVertical } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';

@@ -39,7 +39,7 @@ export function bytesText(bytes: number): string {
   return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
 }
 
-/** Shared, because constructing a formatter costs more than formatting a thousand numbers. */
+/** One shared formatter, because constructing one costs more than formatting a thousand numbers. */
 const grouped = new Intl.NumberFormat('en');
 
 /** Formats a count with its noun, such as `1 key` or `3 keys`. */

@@ -35,8 +35,8 @@ export interface HintAge {
 }
 
 /**
- * A hint expires after the hint window or the tombstone grace period, but is dropped only once enough home replicas
- * have its write.
+ * Formats a hint's age and time to expiry. It expires after the hint window or the tombstone grace period, whichever is
+ * shorter, but is dropped only once enough home replicas have its write.
  */
 export function hintAge({ storedAt, kept }: HintView, at: number, settings: Settings): HintAge {
   const ageMs = Math.max(0, (at - storedAt) / 1000);

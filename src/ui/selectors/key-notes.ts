@@ -29,7 +29,7 @@ export function describeKeyNote(key: KeyView, note: KeyNote): string {
 
 type LastWriteWinsNote = Extract<KeyNote, { readonly kind: 'overruled' }>;
 
-/** Uses microsecond precision if the timestamps share a millisecond. */
+/** Formats a write's timestamp, with microseconds if the winner and a loser were written in the same millisecond. */
 function timestampText({ writtenMs }: LastWriteWinsNote['winner'], { winner, losers }: LastWriteWinsNote): string {
   const isClose = losers.some((loser) => Math.floor(loser.writtenMs) === Math.floor(winner.writtenMs));
   return clockText(Math.round(writtenMs * 1000), isClose ? 6 : 3);
@@ -57,7 +57,7 @@ function describeMerge(key: KeyView, note: Extract<KeyNote, { readonly kind: 'me
 const conflictText = ({ path, ours, theirs }: { path: string; ours: string | undefined; theirs: string | undefined }) =>
   `${path === '' ? 'the value' : path}: ${ours ?? 'removed'} or ${theirs ?? 'removed'}`;
 
-/** The last merge of exactly these siblings. */
+/** Returns the note about the most recent merge of exactly these siblings. */
 export const findMergeNote = (key: KeyView, siblings: readonly VersionNode[]) =>
   key.notes.findLast(
     (note): note is Extract<KeyNote, { readonly kind: 'merged' }> =>

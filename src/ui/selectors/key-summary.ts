@@ -5,16 +5,21 @@ import type { ClusterView, HintView, KeyView, VersionNode } from '../../trace/vi
 
 export interface KeySummary {
   readonly key: KeyView | undefined;
-  /** Stored versions that no other stored version supersedes. Under last-write-wins and in `cp`, only the winner. */
+  /**
+   * Stored versions that no other stored version supersedes. With last-write-wins or `cp` consistency, only the winner.
+   */
   readonly siblings: readonly VersionNode[];
-  /** Under last-write-wins and in `cp`, stored versions that will be discarded when their replica receives the winner. */
+  /**
+   * With last-write-wins or `cp` consistency: stored versions that will be discarded when their replica receives the
+   * winner.
+   */
   readonly losing: readonly VersionNode[];
   /** The nodes that store the key, e.g. `on n2 n4 · hint on n1`. */
   readonly where: string;
   readonly hints: readonly HintView[];
 }
 
-/** `includes` limits the summary to the replicas and hints on some nodes. */
+/** Summarises the key's replicas and hints, counting only nodes for which `includes` returns true. */
 export function summarizeKey(view: ClusterView, keyName: string, includes = (_: NodeId) => true): KeySummary {
   const key = view.versions.get(keyName);
   const hints: HintView[] = [];
@@ -93,7 +98,7 @@ function heldVersions(key: KeyView, nodes: readonly NodeId[], hints: readonly Hi
   return [...ids].flatMap((id) => key.versions.get(id) ?? []);
 }
 
-/** Returns the versions that no other version's context covers. A version's context never covers its own dot. */
+/** Returns the versions that are not superseded: those whose dot is not covered by any version's causal context. */
 function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[] {
   const seen = new Map<string, number>();
   for (const { context } of versions)

@@ -53,7 +53,10 @@ export const diskFullText = ({ reason, since }: NonNullable<NodeView['full']>): 
 
 export type RingRole = 'member' | 'joining' | 'leaving';
 
-/** A node that is neither a member nor joining counts as leaving: it is handing off its data before it stops. */
+/**
+ * Returns the node's role in the ring. A node that is neither a member nor joining counts as leaving: it is handing off
+ * its data before it stops.
+ */
 export function ringRole({ ring }: Pick<ClusterView, 'ring'>, node: NodeId): RingRole {
   if (ring.joining.includes(node)) return 'joining';
   const pendingChanges = [...(ring.change === undefined ? [] : [ring.change]), ...ring.queue];

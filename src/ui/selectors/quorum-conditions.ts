@@ -10,7 +10,7 @@ interface Condition {
   readonly counts: (node: NodeId) => boolean;
 }
 
-/** `via` determines which datacenter is local. */
+/** Returns the quorum conditions that the request must meet. The local datacenter is that of the node `via`. */
 export function conditionsOf(request: RequestView, view: ClusterView, via = request.via): readonly Condition[] {
   const { op, quorum, preference } = request;
   const { settings } = view.cluster;
@@ -28,6 +28,8 @@ export function conditionsOf(request: RequestView, view: ClusterView, via = requ
 export const isMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
   [...nodes].filter(counts).length >= needed;
 
-/** Whether both requests need a majority of the same datacenter, so that they overlap even if R + W ≤ N. */
+/**
+ * Whether both requests need a majority of the same datacenter, in which case their quorums overlap even if R + W ≤ N.
+ */
 export const shareDatacenter = (a: RequestView, b: RequestView, view: ClusterView): boolean =>
   conditionsOf(a, view).some(({ dc }) => dc !== undefined && conditionsOf(b, view).some((other) => other.dc === dc));

@@ -91,7 +91,7 @@ function findAlternativeCoordinator(request: RequestView, view: ClusterView): No
   );
 }
 
-// False for a node with a replaced disk, because such a node keeps serving reads while it rebuilds.
+// Whether the node is rebuilding lost data. A replaced disk does not count, because such a node keeps serving reads.
 function isRebuilding(view: ClusterView, node: NodeId): boolean {
   const because = view.nodes.get(node)?.rebuilding?.because;
   return because !== undefined && because !== 'disk-replaced';

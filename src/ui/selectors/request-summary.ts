@@ -9,7 +9,9 @@ export interface Verdict {
   readonly tone: Tone;
 }
 
-/** Names the option that determines the responses needed: PR or PW if it equals that number, otherwise R or W. */
+/**
+ * Returns the name of the quorum that set `needed`: 'PR' or 'PW' if that option equals `needed`, otherwise 'R' or 'W'.
+ */
 export function quorumName({ op, quorum, needed, preference: { length } }: RequestView): string {
   const [name, level] = op === 'get' ? ['R', quorum?.pr] : ['W', quorum?.pw];
   const named: Readonly<Record<string, number>> = { one: 1, quorum: Math.floor(length / 2) + 1, all: length };
@@ -84,7 +86,7 @@ export function replicaRows(request: RequestView): readonly ReplicaRow[] {
 }
 
 function replicaRole({ op, coordinator, preference }: RequestView, { node, standsInFor, state }: ReplicaView): string {
-  // Only an acknowledgement shows that the fallback stored a hint.
+  // Label a fallback as holding a hint only once it has acknowledged the write.
   if (standsInFor !== undefined)
     return `${op !== 'get' && state === 'acknowledged' ? 'hint' : 'fallback'} for ${standsInFor}`;
   if (node === coordinator) return 'coordinator';

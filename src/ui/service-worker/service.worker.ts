@@ -66,10 +66,16 @@ const NETWORK_TIMEOUT_MS = 4000;
 const cachedResponse = (url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> =>
   caches.match(url, { ...options, ignoreVary: true }).catch(() => undefined);
 
-/** For content-hashed files. Searches the caches of all builds, because an open page may belong to an earlier one. */
+/**
+ * Serves content-hashed files from the cache. Searches all builds' caches, because an open page may be from an older
+ * one.
+ */
 const cacheFirst = async (request: Request): Promise<Response> => (await cachedResponse(request.url)) ?? fetch(request);
 
-/** For files whose names never change. The cached copy is used only if the server is unreachable, failing or slow. */
+/**
+ * Serves files without a content hash from the server, and from the cache only if the server is unreachable, failing or
+ * slow.
+ */
 async function networkFirst(request: Request, cacheName: string, cacheKey: string): Promise<Response> {
   const fromServer = fetch(request, { cache: 'no-cache' });
   const response = await Promise.race([fromServer.catch(() => undefined), networkTimeout()]);
@@ -77,7 +83,10 @@ async function networkFirst(request: Request, cacheName: string, cacheKey: strin
   return (await cachedResponse(cacheKey, { cacheName })) ?? fromServer;
 }
 
-/** Never resolves on localhost: a slow local server is merely busy, and may have a newer build. */
+/**
+ * Resolves after NETWORK_TIMEOUT_MS, but never on localhost: a slow local server is only busy, and may have a newer
+ * build.
+ */
 const networkTimeout = (): Promise<undefined> =>
   new Promise((resolve) => {
     if (location.hostname !== 'localhost') setTimeout(resolve, NETWORK_TIMEOUT_MS);

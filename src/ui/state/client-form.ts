@@ -22,7 +22,7 @@ export interface ClientForm {
   readonly via: string;
   /** Sends puts and deletes without a causal context. */
   readonly blind: boolean;
-  /** The levels that replace the cluster's quorums. */
+  /** Per-request quorum levels, which override the cluster's R and W. */
   readonly quorum: QuorumOptions;
   /** The value field has unsaved edits, which responses must not overwrite. */
   readonly typed: boolean;

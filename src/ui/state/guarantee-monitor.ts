@@ -70,7 +70,7 @@ export class GuaranteeMonitor {
     this.#checker = openGuaranteeChecker();
     [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [0, [], 0, undefined];
     const stops = [
-      // While paused, each event is a manual step and should be checked at once.
+      // While the lab is paused, new events come from manual steps, so check them at once.
       this.#lab.trace.subscribe(() => (this.#isPlaying() ? this.#wakeIn(BATCH_PAUSE_MS) : this.#onSeek())),
       // During playback a result may lag, but once the cluster stops a lagging result must be marked stale.
       this.#lab.on('status', () => {
@@ -128,7 +128,8 @@ export class GuaranteeMonitor {
 
   #requestCheck(): void {
     const shown = traceIndexOf(this.#lab, useUiStore.getState().viewPosition);
-    const index = this.#isPlaying() ? Math.min(shown, this.#next) : shown; // at full speed the trace outpaces the batches
+    // During playback, check only the events scanned so far, because the trace can grow faster than it is scanned.
+    const index = this.#isPlaying() ? Math.min(shown, this.#next) : shown;
     if (index > this.#next) return;
     const count = countUpTo(this.#traceIndexes, index);
     if (count === 0) {

@@ -28,7 +28,7 @@ export interface InspectedPosition {
   readonly index: number;
   readonly live: boolean;
   readonly isPlaying: boolean;
-  /** True while a load runs, because its writes may leave no event. */
+  /** True while the load generator runs. Its writes may change data without emitting trace events. */
   readonly hasLoad: boolean;
 }
 
@@ -64,7 +64,8 @@ export class InspectionSource<Q extends Query> {
       this.#asked = position;
       return;
     }
-    // Cancel a replay only once the playhead has stopped; otherwise playback would keep every replay from finishing.
+    // Let a running query finish, unless it is a replay and the playhead has stopped. Cancelling during playback would
+    // keep every replay from finishing.
     if (this.#inFlight !== undefined && (position.isPlaying || this.#inFlight.live)) return;
     const waitMs = position.isPlaying ? this.#askedAtMs + PLAYING_INTERVAL_MS - performance.now() : 0;
     if (waitMs > 0) this.#timer = setTimeout(() => this.moveTo(position), waitMs);

@@ -58,7 +58,9 @@ function updateActiveLesson(changes: Partial<ActiveLesson>): void {
   if (changed.step !== active.step) setRunRoute(active.run, stepRoute(changed));
 }
 
-/** A custom lesson may have the name of a built-in one, so only the address distinguishes them. */
+/**
+ * Whether the lesson is built in. This checks the URL hash, because a custom lesson may reuse a built-in one's name.
+ */
 export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean => hash.startsWith('#lesson=');
 
 /** The route to a lesson's current step. A custom lesson's route has no step. */
@@ -103,7 +105,7 @@ export const startLesson = (
     const story = await withChunkRetry(() => prepareLesson(text), { signal });
     const step = Math.max(0, Math.min(wanted, story.steps.length - 1));
     const at = story.steps[step]?.from ?? BEGINNING;
-    // The remaining commands execute as the lesson advances.
+    // Replay only up to the start of the step. The remaining commands execute as the lesson advances.
     const upToStep = (run: Run): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
     const route = stepRoute({ step, hash });
     await replay(upToStep(story.run), { name: story.here ?? story.title, route, onClose: leaveLesson });
@@ -144,7 +146,7 @@ export function leaveLesson(): void {
   closeRun(active.run, ...active.beside, ...(experimentRun === undefined ? [] : [experimentRun]));
 }
 
-/** Seeks only if the lesson is displayed, so that it never disturbs another run. */
+/** Moves the playhead, but only if the lesson is displayed, so that it never disturbs another run. */
 function goTo({ run }: ActiveLesson, position: ViewPosition): void {
   if (shownLesson()?.run === run) useUiStore.getState().goTo(position);
 }
@@ -230,7 +232,10 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
 
 const asHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
-/** In presentation mode no answer has to be selected, because the audience answers aloud. */
+/**
+ * Whether the user must choose an answer before continuing. Never in presentation mode, where the audience answers
+ * aloud.
+ */
 export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting: boolean): boolean =>
   phase === 'asking' && !answers.has(step) && !isPresenting;
 
@@ -298,7 +303,8 @@ export function returnToLesson(): void {
   if (experimentRun !== undefined) closeRun(experimentRun);
   showCurrentScene();
   const step = active.story.steps[active.step];
-  if (step !== undefined) goTo(active, { at: active.phase === 'asking' ? step.from : step.to }); // discard the other run's position
+  // Replace the playhead position that was carried over from the other run.
+  if (step !== undefined) goTo(active, { at: active.phase === 'asking' ? step.from : step.to });
 }
 
 /** Moves the playhead from the live view back to the current step. An unfinished lesson has no live view. */

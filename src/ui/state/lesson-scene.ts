@@ -20,7 +20,10 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
   readonly highlight: readonly string[];
 }
 
-/** A question shows only its own highlight, because the step's highlight would give away the answer. */
+/**
+ * Returns what the step shows. While its question is open, the step's highlight is withheld, because it would give away
+ * the answer.
+ */
 export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;
@@ -39,7 +42,7 @@ export function showScene({ stage, tab, view, key, node, request }: Scene, run: 
   fillLessonForms(run, time, selectedKey);
   const { select, choose } = useUiStore.getState();
   select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
-  // A phone shows one panel at a time, so switch to the inspector for Merkle trees or storage, which the ring lacks.
+  // If the step is about the Merkle or storage tab, make a phone show the inspector, since it fits only one panel.
   const needsTab = stage === 'ring' && view !== 'ring' && (tab === 'merkle' || tab === 'storage');
   choose({ stage: parseStage(stage) ?? 'ring', phoneTab: needsTab ? 'inspect' : 'ring', explained: undefined });
   if (tab !== undefined) choose({ inspectorTab: tab });
@@ -50,7 +53,10 @@ const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string
     .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []))
     .find((each) => each.request === request)?.key;
 
-/** Fills each form with a key (`shownKey`, or else the last one requested by `time`) and the last value put to it. */
+/**
+ * Fills each client's form with a key and the last value put to that key. The key is `shownKey`, or else the last one
+ * requested up to `time`.
+ */
 function fillLessonForms({ commands }: Run, time: LabTime, shownKey: string | undefined): void {
   const requests = commands.flatMap(({ at, command }) =>
     command.kind === 'Request' ? { at, ...command.request } : [],

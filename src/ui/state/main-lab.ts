@@ -5,7 +5,7 @@ import { toast } from '../browser/toast';
 
 let opening: Promise<PageLab> | undefined;
 
-// The lab can also be replaced from the console before the app has mounted.
+// Subscribed here because the lab can be replaced from the browser console before the app has mounted.
 onLabReplaced((lab) => {
   opening = Promise.resolve({ state: 'open', lab, notice: undefined });
 });

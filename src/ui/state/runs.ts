@@ -75,8 +75,8 @@ export const shownRun = ({ runs, shown }: Runs): OpenRun | undefined => runs.fin
 const MAX_COLUMNS = 3;
 
 /**
- * Returns the ids of the runs shown side by side, in track order and always including the displayed run. Empty when not
- * comparing.
+ * Returns the ids of the runs shown side by side, in opening order and always including the displayed run. Empty when
+ * not comparing.
  */
 export function comparedRunIds({ mainLab, runs, shown, compares }: Runs): readonly string[] {
   const open = [...(mainLab === undefined ? [] : [MAIN_RUN]), ...runs.map(({ id }) => id)];
@@ -199,7 +199,7 @@ function beginOpening(name: string, activity: Activity | undefined, outerSignal:
     if (useRuns.getState().opening?.cancel === end) useRuns.setState({ opening: undefined });
   };
   report(0);
-  previous?.cancel(); // after `report`, or `whenOpened` would resolve between the two openings
+  previous?.cancel(); // must follow `report`, or `whenOpened` would resolve between the two openings
   const { hash } = window.location;
   window.addEventListener('hashchange', () => window.location.hash !== hash && end(), { signal });
   outerSignal?.addEventListener('abort', end, { signal });
@@ -313,7 +313,8 @@ export const mainRunForms = (): UiState['forms'] =>
 
 function switchTo(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
-  // Clear the URL only if it names the run being left. Otherwise it belongs to another page or a pending link.
+  // Write the new run's route to the URL. If it has none, clear the URL only if it names the run being left, because it
+  // may instead name another page or a link that is still opening.
   if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeAddress(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];

@@ -46,7 +46,8 @@ export function findNextStep(trace: TraceLog, index: number, ends: (event: LabEv
 }
 
 /**
- * Returns the index just after the previous matching event, skipping the last one applied. Undefined if there is none.
+ * Returns the index just after the previous matching event, or undefined if there is none. The event just before
+ * `index` is skipped, so that the step always moves back.
  */
 export function findPreviousStep(
   trace: TraceLog,

@@ -38,8 +38,8 @@ export interface PlaybackSegment {
 }
 
 /**
- * The playhead. `index` is the number of trace events applied; without it, all events through `at` apply. `playing`
- * replays up to the live view or to the end of `stretch`.
+ * The playhead position. `index` is the number of trace events applied; if absent, all events up to `at` are applied.
+ * If `playing` is set, history replays until it reaches the live view or the end of `stretch`.
  */
 export type ViewPosition =
   | 'live'

@@ -20,11 +20,11 @@ export interface ShownView {
   readonly tick: number;
 }
 
-/** The time between refreshes: normally, while only background traffic arrives, and under load. */
+/** The time between refreshes: `quiet` applies while only background traffic arrives, and `loaded` under load. */
 const INTERVAL_MS = { normal: 110, quiet: 360, loaded: 1000 };
 /** When the lab sends nothing for this long, pending events are shown. */
 const SETTLE_MS = 160;
-/** Above this many recent events the lab is under load. Each event counts half as much after `HALF_LIFE_MS`. */
+/** The lab counts as under load above this many recent events. The count decays with a half-life of `HALF_LIFE_MS`. */
 const LOADED_EVENTS = 250;
 const HALF_LIFE_MS = 500;
 

@@ -8,14 +8,19 @@ import { lazyDatabase, takeRecords } from '../browser/lazy-database';
 
 const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
 
-/** `exercise` is the text of a result file. Earlier releases saved only that field in `history.state`. */
+/**
+ * A saved attempt. `exercise` is the text of a result file. The other fields have defaults, because earlier releases
+ * did not save them.
+ */
 export const attemptSchema = z.object({
   exercise: z.string(),
   hints: z.int().min(0).default(0),
   savedAtMs: z.number().default(0),
 });
 const solutionSchema = z.object({ name: z.string(), commands: z.int().min(0), result: z.string() });
-/** `solution` is the last source that passed, and `hints` is the number shown. */
+/**
+ * Saved work on a coding exercise. `solution` is the last source that passed, and `hints` is the number of hints shown.
+ */
 const codeSchema = z.object({ source: z.string(), solution: z.string(), hints: z.int().min(0) }).partial();
 
 export type StoredAttempt = z.output<typeof attemptSchema>;
@@ -27,8 +32,9 @@ export interface StoredCode {
 }
 
 /**
- * Blocked storage reads as empty, and damaged records are skipped. A failed write rejects, but its record stays in
- * memory until the page closes, so that a submission still includes it. Without `merge`, a write replaces the record.
+ * Wraps one IndexedDB object store. Blocked storage reads as empty, and damaged records are skipped. A failed write
+ * rejects, but its record stays in memory until the page closes, so that a submission still includes it. A write
+ * replaces the stored record unless `merge` is given.
  */
 function recordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
   const unsaved = new Map<string, T>();
@@ -83,12 +89,15 @@ export async function readSolutions(link?: string): Promise<readonly StoredSolut
   return best === undefined ? [] : [best];
 }
 
-/** Keeps the stored solution if it has fewer commands. */
+/** Saves a solution, unless the stored one has fewer commands. */
 export const writeSolution = solutions.write;
 
 let migration: Promise<void> | undefined;
 
-/** Moves the code out of `ringside-code`, its database in version 1. After a failure, the next page load tries again. */
+/**
+ * Moves saved code out of `ringside-code`, the separate database that version 1 used. If this fails, the next page load
+ * tries again.
+ */
 function migrateCode(): Promise<void> {
   migration ??= takeRecords('ringside-code', 'code', async (name, record) => {
     const old = codeSchema.safeParse(record).data;

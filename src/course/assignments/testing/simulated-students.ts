@@ -36,7 +36,10 @@ export function resultWithJitter(work: StudentWork, seed: string): string {
   );
 }
 
-/** Solves every item. Passing another student's id as `timing` imitates a copy with renamed keys and nodes. */
+/**
+ * Returns a submission that solves every item. `timing` seeds the command delays: pass another student's id to imitate
+ * a submission copied from that student.
+ */
 export function solvedSubmission(assignment: Assignment, name: string, id: string, timing = id): string {
   const solve = (item: Item): Answer => {
     if (item.kind === 'lesson') return {};

@@ -26,7 +26,7 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
     const [client, via] = [pick(random, CLIENTS), pick(random, nodes)];
     if (random.chance(0.3)) return get(client, CART, via);
     if (random.chance(0.1)) return remove(client, CART, via);
-    // Some values repeat, because equal values do not imply equal versions.
+    // Sometimes write the same value again, to catch code that treats equal values as the same version.
     if (count === 0 || random.chance(0.85)) count++;
     return put(client, CART, `v${count}`, via);
   };
@@ -76,7 +76,7 @@ export function writesDuringOutage(random: RandomStream, settings: Settings): Sc
 
 /**
  * A home replica misses a write. Its fallback then crashes with the hint, so only read repair can update the replica.
- * REQUIRES: there is one more node than N.
+ * REQUIRES: the cluster has N + 1 nodes.
  */
 export function missedWrites(random: RandomStream, settings: Settings): Scenario {
   const ring = createRing(settings);
@@ -87,7 +87,7 @@ export function missedWrites(random: RandomStream, settings: Settings): Scenario
   const write = (key: string, value: string) => put('phone', key, value, pick(random, healthy));
   const readAll = () => keys.map((key) => get('laptop', key, pick(random, healthy)));
   return [
-    // The keys start with zero, one and two writes.
+    // Write the first key zero times, the second once and the third twice, before the victim is killed.
     ...withDelays([
       ...keys.flatMap((key, count) => generateList(count, (i) => write(key, `old${i + 1}`))),
       kill(victim),
@@ -98,7 +98,7 @@ export function missedWrites(random: RandomStream, settings: Settings): Scenario
   ];
 }
 
-/** A node misses new keys and overwrites. Nothing reads them, so only anti-entropy can repair it. */
+/** A node is down while keys are created and overwritten. No client reads them, so only anti-entropy can repair it. */
 export function divergingReplicas(random: RandomStream, settings: Settings): Scenario {
   const [victim = '', via] = random.sample(nodeNames(settings), 2);
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);

@@ -9,10 +9,10 @@ import { areSkewedNodesKilled } from '../../exercises/goals/clocks';
 
 const SLOW_MS = -20_000;
 const NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi', 'ivan', 'judy', 'ken', 'lea'];
-/** Enough carts that every node is a replica of one, in any student's placement. */
+/** Owners of the `cart:NAME` keys. There are enough that every node replicates some cart, in any student's variant. */
 const PEOPLE = ['', '2', '3', '4', '5'].flatMap((suffix) => NAMES.map((name) => name + suffix));
 
-/** Each node in turn overwrites a value whose write was coordinated by another replica of the key. */
+/** Builds the setup: skews two nodes' clocks, then has each node overwrite a value written through another replica. */
 function setupCommands({ nodes, ...settings }: Settings, variant: number): LoggedCommand[] {
   const ids = nodes.map(({ id }) => id);
   const nthNode = (i: number): NodeId => ids[i % ids.length] as NodeId;

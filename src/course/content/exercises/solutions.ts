@@ -4,13 +4,13 @@ import { cut, get, heal, kill, put, remove, type Step, setClock, start, wipe } f
 export interface ReferenceSolution {
   readonly choice?: number;
   readonly solution: readonly (readonly [gapMs: number, step: Step])[];
-  /** Lab time between the last step and the check. Default 1000. */
+  /** Lab time to wait after the last step before the goal is checked. Default 1000. */
   readonly waitMs?: number;
 }
 
 const CART = 'cart:alice';
 
-/** The solution for the first attempt (`variant: 1`), with the default key and node names. */
+/** Solutions by exercise name. They assume the first attempt (`variant: 1`) and the default key and node names. */
 export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
   'two-truths': {
     solution: [

@@ -161,7 +161,7 @@ function whyNoHint(attempt: Attempt): GoalResult {
   );
 }
 
-/** Met when anti-entropy alone has rebuilt the disk within MAX_HASHES comparisons. */
+/** Met when anti-entropy alone has rebuilt a wiped disk, using at most MAX_HASHES hash comparisons. */
 export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
   const wiped = events({ from: begins, kind: 'DiskWiped' }).at(-1);
   if (wiped?.kind !== 'DiskWiped') return goalMissed('No disk has been wiped yet.');
@@ -190,8 +190,8 @@ export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
 };
 
 /**
- * Met when a restarted node has an SSTable. The log needs no check: only a write triggers a flush, so the log always
- * has a record to replay too.
+ * Met when a restarted node recovered at least one SSTable. The write-ahead log is not checked: a flush is always
+ * triggered by a new write, so the log always has a record to replay.
  */
 export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(

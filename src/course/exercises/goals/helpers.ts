@@ -30,7 +30,7 @@ export const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): L
 export const returnedValues = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>
   siblings.flatMap(({ value }) => (value === undefined ? [] : [value]));
 
-/** The position of a request's response, for feedback. */
+/** Returns the request's id and response time, so that feedback can link to that point in the trace. */
 export const positionOf = ({ answeredAt, request }: RequestView) => ({ at: answeredAt, request });
 
 export const goalMissed = (says: string, where: Omit<GoalResult, 'holds' | 'says'> = {}): GoalResult => ({

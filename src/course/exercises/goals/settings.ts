@@ -9,8 +9,8 @@ import { acknowledgedBy, clientLabel, goalMissed, goalReached, quotedValue, time
 const MAX_IMBALANCE = 1.15;
 
 /**
- * Met when no node owns much more than its share of keys. `sizes` are the real machine sizes, regardless of the
- * configured capacities.
+ * Met when each node's share of the keys is not much above its share of the total machine size. `sizes` are the true
+ * sizes, which may differ from the capacities that the student configured.
  */
 export const isBalancedFor =
   (sizes: Readonly<Record<string, number>>): Goal =>

@@ -92,7 +92,7 @@ function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefi
 /** Met when all home replicas hold the same single value, written by the student. */
 export const areSiblingsResolved: Goal = (attempt) => singleVersionGoal(attempt, latestKey(attempt));
 
-/** Returns the most recently created key, which is the setup's key unless the student wrote a new one. */
+/** Returns the most recently created key: the one that the setup wrote, unless the student has created another. */
 const latestKey = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
 
 function singleVersionGoal(attempt: Attempt, key: string | undefined): GoalResult {

@@ -6,10 +6,16 @@ const OVERLAY = '[role=dialog],[role=menu]';
 const CONTAINER = 'li,form,section,aside,nav,[role=tabpanel]';
 const SPACE_ACTIVATED = 'button,a,summary,[role=button],[role=separator],[role=slider]';
 
-/** Tracked manually, because `:focus-visible` turns true during the key press that is being handled. */
+/**
+ * Whether the focus came from a click or tap. `:focus-visible` cannot tell us: it turns true as soon as a key is
+ * pressed.
+ */
 let focusedByPointer = false;
 
-/** Whether Space should activate the focused control. After a pointer click, Space still plays and pauses. */
+/**
+ * Whether Space should activate the focused control. If the control was focused by a click, Space toggles playback
+ * instead.
+ */
 export const ownsSpace = (target: Element | undefined): boolean =>
   !focusedByPointer && target?.closest(SPACE_ACTIVATED) != null;
 

@@ -32,7 +32,7 @@ export function useShortcuts(): void {
   }, [lab, actions]);
 }
 
-/** Only the arrow keys auto-repeat, and not during a lesson. Holding any other key would rerun its action. */
+/** Whether holding the key down repeats its shortcut: only for the arrow keys, and not during a lesson. */
 function allowsRepeat(key: string): boolean {
   const lesson = shownLesson();
   return /^Arrow/.test(key) && (lesson === undefined || isLessonFinished(lesson));

@@ -1,4 +1,5 @@
-// The column beside the stage. If the stage shows another view, the ring and the selection's cards move here.
+// The column with the client panel. While the main area shows a view other than the ring, the ring and the selected
+// item's details move into this column.
 import { ClientPanel } from '../../features/client-panel/client-panel';
 import { SelectionCards } from '../../features/inspector-panel/inspector-panel';
 import { useUiStore } from '../../state/ui-store';

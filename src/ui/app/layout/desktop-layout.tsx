@@ -17,7 +17,7 @@ export function DesktopLayout() {
   const isLow = !useBreakpoint('high');
   const key = `${projector ? 'projector' : 'desk'}${isLow ? '.low' : ''}`;
   const defaultSizes = projector
-    ? { client: '24%', inspector: isLow ? '40%' : '31%' } // 40% of the width beside the client panel
+    ? { client: '24%', inspector: isLow ? '40%' : '31%' } // 40% of what the client panel leaves
     : { client: '18.5rem', inspector: '24rem' };
   return <Columns key={key} id={`ringside.${key}`} defaultSizes={defaultSizes} isLow={isLow} />;
 }

@@ -21,7 +21,7 @@ const MIN_SPLIT_WIDTH_PX = 600;
 
 interface LessonLayoutProps {
   readonly lesson: ActiveLesson;
-  /** Set by an embed, which always shows the step's text above the stage. */
+  /** CSS classes for the step's text. Only embeds set this, and they always show the text above the diagram. */
   readonly captionClass?: string;
 }
 

@@ -66,7 +66,7 @@ export function ResizablePanel({
     resize(`${Math.max(0, dragStart.current.size + (edge === 'right' ? moved : -moved))}px`);
   };
   const endResize = () => {
-    const size = lengthOf(panel.current); // CSS may have clamped the size
+    const size = lengthOf(panel.current); // measure again: CSS may have clamped the dragged size
     if (size === dragStart.current.size) return;
     resize(`${size}px`);
     saveSize(size);

@@ -11,7 +11,7 @@ import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun,
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
 
-/** On phones these buttons wrap below the name and close button. */
+/** CSS classes that, on phones, move a button to a second line below the run's name. */
 const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
 
 export function RunStrip() {

@@ -86,7 +86,10 @@ function itemFromForm(run: Run, form: FormData, actions: readonly Action[]): Ite
   return { kind: 'custom', name: randomId(), points: 1, ...exercise };
 }
 
-/** Simultaneous commands cannot be split between the setup and the solution. */
+/**
+ * Lists the commands at which the solution can start. Of simultaneous commands only the first is offered, because they
+ * cannot be split between the setup and the solution.
+ */
 const startOptions = ({ commands }: Run) =>
   commands.flatMap(({ at, command }, i) =>
     at === commands[i - 1]?.at ? [] : [[at, `${i + 1}. ${commandText(command)}`] as const],

@@ -25,7 +25,7 @@ export function changeDraft(change: Partial<Assignment>): void {
   if (draftSchema.safeParse(useDraft.getState()).success) writeStored(STORAGE_KEY, useDraft.getState());
 }
 
-/** Offers to undo, because the old draft may have exercises that were never saved to a file. */
+/** Replaces the draft and shows a toast with Undo, because the old draft may have exercises that were never saved. */
 export function replaceDraft(next: Assignment): void {
   const before = useDraft.getState();
   changeDraft(next);

@@ -51,7 +51,10 @@ async function readItem(assignment: Assignment, item: Item, studentId: string): 
   };
 }
 
-/** If the teacher has reissued the link, the work on unchanged items is carried over. */
+/**
+ * Registers the student for the assignment in this browser. If the teacher has published a new version, the work on
+ * unchanged items is carried over.
+ */
 export async function enrol(assignment: Assignment, student: Student): Promise<void> {
   const { id, title, items } = assignment;
   const link = assignmentLink(assignment);
@@ -81,7 +84,10 @@ export async function restoreSubmission(text: string, open?: Assignment): Promis
 
 const rulesFingerprint = (item: Item): string => JSON.stringify({ ...item, name: catalogueName(item), points: 0 });
 
-/** Never replaces a newer attempt or a shorter solution. */
+/**
+ * Stores the work on items that are the same in both assignments. A newer attempt or a shorter solution already in this
+ * browser is kept.
+ */
 async function storeWork(
   from: Assignment,
   to: Assignment,
@@ -107,7 +113,10 @@ async function storeWork(
   }
 }
 
-/** Code has no timestamp, so a local draft is replaced only if it is unsolved and the file has a solution. */
+/**
+ * Stores the work on a coding exercise. Code has no timestamp to compare, so existing local code is replaced only if it
+ * is unsolved and the file has a solution.
+ */
 async function storeCode(name: string, { solution, attempt = solution, hints = 0 }: ItemWork): Promise<void> {
   const local = await readCode(name);
   if (typeof attempt?.source !== 'string' || local?.solution !== undefined) return;

@@ -26,7 +26,7 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
   const { branchWith } = useActions();
   const [values, setValues] = useState(() => toFormValues(config));
   const [name, setName] = useState('');
-  const editable = SETTINGS.filter((setting) => setting.name in values); // datacenters determine N
+  const editable = SETTINGS.filter((setting) => setting.name in values); // omits N if the cluster has datacenters
 
   const changes = Object.fromEntries([
     ...editable.map((setting) => {

@@ -10,7 +10,7 @@ import { openDialog } from '../../state/ui-store';
 import { describeCausalContext, unmergedSiblingCount } from './causal-context-text';
 import type { useClient } from './use-client';
 
-/** Whether a write is pending. It enters the client's causal context only when its response arrives. */
+/** Whether the client has a write of this key in flight, which its causal context does not include yet. */
 function hasPendingWrite({ recent }: RequestsView, client: string, key: string): boolean {
   for (const request of recent.values())
     if (request.outcome === 'running' && request.op !== 'get' && request.client === client && request.key === key)

@@ -25,7 +25,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
     list.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
   }, [naming]);
   const finishRename = (byKey: boolean) => {
-    isNamedByKey.current ||= byKey; // unmounting the input also fires a blur
+    isNamedByKey.current ||= byKey; // keep true: unmounting the input calls this again, on blur
     setNaming(undefined);
   };
   const addAndNameClient = () => {

@@ -89,7 +89,7 @@ const ANOMALY_TONES: Readonly<Record<Anomaly['kind'], Tone>> = {
   undeleted: 'warn',
 };
 
-/** Selects the anomaly as a JSON string, so that the row re-renders only when its content changes. */
+/** Returns the request's anomaly. It is selected as a JSON string, so that the row re-renders only when it changes. */
 function useAnomaly(request: RequestView): Anomaly | undefined {
   const json = useViewSelector(({ view }) => JSON.stringify(anomalyOf(request, view)));
   return json === undefined ? undefined : (JSON.parse(json) as Anomaly);
@@ -104,7 +104,7 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
 /** Shows the values a get returned or the context a write carried, and a Resolve link if there are siblings. */
 function OutcomeLine({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
-  // Resolve as the client that read the siblings, whose context covers them.
+  // Switch to the client that read the siblings, because its causal context covers them all.
   const openResolveDialog = () => {
     const { clients, client, select, choose } = useUiStore.getState();
     select({ selectedKey: request.key, selectedRequest: request.request });

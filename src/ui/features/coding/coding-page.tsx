@@ -10,7 +10,7 @@ import { CodingWorkspace } from './coding-workspace';
 
 interface CodingPageProps {
   readonly hash: string;
-  /** The lab's dialogs. They act on the run beside the editor, so they need that run to be open. */
+  /** The lab's dialogs. They are rendered only while a run is open beside the editor, because they act on that run. */
   readonly dialogs: ReactNode;
 }
 

@@ -11,7 +11,10 @@ import { useLessons } from '../lessons/lesson-catalogue';
 import { paletteGroups } from './palette-groups';
 import { paletteMatch } from './palette-item';
 
-/** The search may name a lesson that has not loaded yet. */
+/**
+ * Whether Enter was pressed while no item matches. Such an Enter is buffered, because the search may name a lesson that
+ * is still loading.
+ */
 const isEnterWithoutMatch = (input: BufferedInput): boolean =>
   typeof input !== 'string' && input.key === 'Enter' && document.querySelector('[cmdk-item]') === null;
 

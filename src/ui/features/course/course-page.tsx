@@ -32,7 +32,7 @@ import {
 } from '../lessons/lesson-routes';
 import { CourseParts } from './course-parts';
 
-/** Stored progress also includes teachers' custom exercises, which are not part of the course. */
+/** Whether the exercise is part of the course. Stored progress also includes teachers' custom exercises. */
 const isBuiltIn = (name: string): boolean =>
   [...EXERCISES, ...CODING_EXERCISES].some((exercise) => exercise.name === name);
 

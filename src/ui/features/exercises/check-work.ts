@@ -18,7 +18,7 @@ export function captureWork(lab: ObservableLab, { task, choice, variant, begins 
 
 let grading: AbortController | undefined;
 
-/** Checks the open exercise. If it is being restarted, for example with another choice, checks the new attempt. */
+/** Checks whether the open exercise is solved. If a restart is in progress, waits for it and checks the new attempt. */
 export async function checkExercise(): Promise<void> {
   const link = useExercise.getState().open?.task.link;
   await whenOpened();
@@ -27,7 +27,7 @@ export async function checkExercise(): Promise<void> {
   if (open !== undefined && lab !== undefined && open.task.link === link) await checkWork(lab, open).catch(showError);
 }
 
-/** Whenever a request completes, repeats the check if it was waiting for a response. */
+/** If the exercise's check is waiting for a pending request, reruns it each time a request completes. */
 export function recheckAfterResponses(lab: ObservableLab, run: string): void {
   lab.on('events', (events) => {
     const { open } = useExercise.getState();
@@ -46,7 +46,10 @@ function pendingRequest(lab: ObservableLab, { commands }: StudentWork) {
   });
 }
 
-/** Rejects with LabError `grading-failed`. */
+/**
+ * Checks the goal on the current trace and, if it is met, grades it on other seeds. Rejects with LabError
+ * `grading-failed`.
+ */
 async function checkWork(lab: ObservableLab, open: OpenExercise): Promise<void> {
   const { run, task } = open;
   grading?.abort();

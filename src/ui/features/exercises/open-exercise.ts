@@ -18,7 +18,7 @@ export async function openExercise(linked: Task): Promise<boolean> {
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
   showRun(open.run);
-  saveWork(lab, open); // save into the new browser history entry
+  saveWork(lab, open); // navigation created a new history entry, so save the attempt in it
   return true;
 }
 
@@ -41,7 +41,7 @@ interface Attempt {
   readonly hints: number;
 }
 
-/** `load` resolves to undefined on a first visit. */
+/** Opens the exercise and replays the attempt that `load` returns, or only the setup if it returns undefined. */
 function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Promise<boolean> {
   return openRuns(task.exercise.title, { activity: 'exercise' }, async (replay) => {
     const [attempt, solution] = await Promise.all([load(), loadSolution(task)]);
@@ -54,7 +54,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
     });
     await lab.speed('auto');
     await lab.play();
-    const before = useExercise.getState().open; // the student can reveal a hint while the restart is pending
+    const before = useExercise.getState().open; // may include a hint revealed during the restart
     const hints = Math.max(attempt?.hints ?? 0, before?.task.link === task.link ? before.hints : 0);
     const onShow = (run: string): void => {
       const open: OpenExercise = {
@@ -72,7 +72,8 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
       useExercise.setState({ open });
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
       if (task.personal?.key !== undefined) inspectKey(task.personal.key);
-      // Save nothing on a first visit: a record may exist that could not be read, and it must not be overwritten.
+      // Save only if an attempt was loaded. If none was, an unreadable saved attempt may exist and must not be
+      // overwritten.
       if (attempt !== undefined) saveWork(lab, open);
       autosaveWork(lab, run);
       recheckAfterResponses(lab, run);
@@ -81,7 +82,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
   });
 }
 
-/** Saves after each new command. */
+/** Saves the attempt after each new command. */
 function autosaveWork(lab: ObservableLab, run: string): void {
   let saved = lab.commandLog().length;
   const save = (): void => {

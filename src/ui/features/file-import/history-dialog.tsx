@@ -35,7 +35,7 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
   const [onlyMarked, setOnlyMarked] = useState(false);
   const [initial, setInitial] = useState<string>();
   const check = useHistoryCheck(initial);
-  // Highlighting rows scrolls the diagram, so wait until minimisation has finished.
+  // Highlight the counterexample's rows only after minimisation ends, because each change scrolls the diagram.
   const rows = check.minimisation?.state === 'running' ? undefined : check.minimisation?.rows;
   const whole = executions[shown]?.diagram as SpaceTime;
   const isFiltered = onlyMarked && rows !== undefined;

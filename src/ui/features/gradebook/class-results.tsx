@@ -56,7 +56,9 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   );
 }
 
-/** Only a few runs can be open, so each student's run replaces the previous one. */
+/**
+ * The id of the student run opened last. It is closed before the next one opens, because only a few runs can be open.
+ */
 let lastRun = '';
 
 async function showStudentRun(student: StudentGrade, { title, result = '', seed }: ItemGrade): Promise<void> {

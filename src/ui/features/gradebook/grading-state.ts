@@ -60,7 +60,10 @@ async function openSheet(file: File): Promise<void> {
   useGrading.setState({ sheet: { name: file.name, content } });
 }
 
-/** Sorts dropped items into the three inputs. A file with an LMS-style name always counts as a student's upload. */
+/**
+ * Classifies dropped items as the assignment, the grade sheet or student uploads. A file named like a Canvas or Moodle
+ * upload always counts as a student's.
+ */
 export async function chooseDropped(dropped: DroppedItems): Promise<void> {
   const uploads: NamedBlobs[number][] = [];
   for (const item of dropped) {

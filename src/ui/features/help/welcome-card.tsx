@@ -89,7 +89,10 @@ function UseCaseButton({ icon: Icon, label, detail, open }: Use) {
   );
 }
 
-/** Suggests a link between two replicas of the form's key. Cutting most other links would not affect the put. */
+/**
+ * Suggests cutting the link between two replicas of the key in the client form. Cutting most other links would not
+ * affect the put.
+ */
 function SuggestedCut() {
   const { config } = useLab();
   const { key } = useForm();

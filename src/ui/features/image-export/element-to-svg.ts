@@ -53,7 +53,7 @@ export async function elementToSvg(part: Element): Promise<SvgImage> {
   return { svg: replaceControlCharacters(new XMLSerializer().serializeToString(root)), width, height };
 }
 
-/** Keys may contain control characters that are illegal in XML. */
+/** Replaces control characters, which keys may contain but XML forbids. */
 const replaceControlCharacters = (text: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern deliberately matches control characters
   text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd');

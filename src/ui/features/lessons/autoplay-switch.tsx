@@ -9,7 +9,7 @@ import { useUiStore } from '../../state/ui-store';
 const HOLD_MS = 3500;
 
 export function AutoplaySwitch({ lesson: { autoplay, phase, step, story } }: { readonly lesson: ActiveLesson }) {
-  // Wait while the user reads a dialog or has moved the playhead back.
+  // Autoplay advances only while no dialog is open and the playhead is at the end of the step.
   const isAtRest = useUiStore(
     ({ dialog, viewPosition }) =>
       dialog === undefined && viewPosition !== 'live' && viewPosition.at === story.steps[step]?.to,

@@ -29,7 +29,8 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const hasStarted = useViewSelector(
     ({ view }) => scene.request !== undefined && view.requests.recent.has(scene.request),
   );
-  // Substitute a view if the waterfall's request has not started, or if a phone cannot fit three views and requests.
+  // Override the step's view in two cases: a phone too narrow for three clusters shows only the request history, and a
+  // waterfall whose request has not started shows the ring.
   const isCrowded = isNarrow && beside.length > 1 && scene.panels.includes('history');
   const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
@@ -102,7 +103,7 @@ function ClusterTitle({ id }: { readonly id: string }) {
   );
 }
 
-/** Selects the parts to highlight by the `data-part` attribute, which views set on their elements. */
+/** Returns CSS rules that highlight or hide the elements whose `data-part` attribute the scene lists. */
 function partRules({ highlight, hide = [] }: Scene): string {
   const partSelector = (parts: readonly string[]) =>
     `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;

@@ -5,7 +5,7 @@ import { countText } from '../../format/numbers';
 
 export function MovedKeys() {
   const { transfers, ring } = useView().view;
-  const isReplicated = useLab().config.n > 1; // then transfers count copies, not distinct keys
+  const isReplicated = useLab().config.n > 1; // with N > 1, transfers count copies of keys
   const all = [...transfers.values()];
   const total = sum(all, ({ keys }) => keys);
   const change = ring.change ?? ring.changes.at(-1);

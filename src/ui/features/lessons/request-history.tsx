@@ -23,13 +23,13 @@ export function useIsHighlighted(part: string): boolean {
   return lesson !== undefined && currentScene(lesson).highlight.includes(part);
 }
 
-/** The largest font size at which the requests fit the stage, which is 100 cqh high and 100 cqw wide. */
+/** Returns the largest CSS font size at which this many rows and lanes fit the container. */
 const fontSizeFor = (rows: number, lanes: number): string =>
   `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (8 + 15 * Math.max(1, lanes))}cqw), 2rem)`;
 
 interface RequestHistoryProps {
   readonly limit: number;
-  /** On the stage, `lanes` gives each client a column. A `panel` lists only the current step's requests, if it has any. */
+  /** 'lanes' gives each client its own column. 'panel' lists only the current step's requests, if there are any. */
   readonly look?: 'panel' | 'list' | 'lanes';
 }
 
@@ -128,7 +128,10 @@ export function valueText({ op, value, outcome, siblings = [], merged }: Request
   return `returns ${found.length > MAX_VALUES ? `${found.length} values` : found.map(summaryText).join(' | ')}`;
 }
 
-/** Also flags a read that misses a version seen by an earlier read, even if that version was never acknowledged. */
+/**
+ * Returns the label for a request's outcome. A read is also flagged if it misses a version that an earlier read saw,
+ * even if that version was never acknowledged.
+ */
 function outcomeOf(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
   const missed = all.find(({ request: id }) => id === request.missed?.request);
   if (missed?.op === 'put') return { text: `stale: missed ${summaryText(missed.value)}`, tone: 'warn' };

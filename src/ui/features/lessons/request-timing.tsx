@@ -1,4 +1,5 @@
-// The waterfall of the selected request at full size. The highlight `earlier` also shows the previous request.
+// The full-size waterfall diagram of the selected request. If the lesson step highlights 'earlier', the previous
+// request is shown too.
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';

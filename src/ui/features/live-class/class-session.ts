@@ -56,7 +56,10 @@ export function openClass(key?: string): void {
   refresh();
 }
 
-/** Publishes the current lesson step, or else the current sides of the cluster's partition. */
+/**
+ * Keeps the students' phones up to date: publishes the current lesson step or, for the shared cart, the partition's
+ * sides.
+ */
 function syncLessonActivity(teacher: TeacherClient): void {
   const { state, status } = teacher;
   const lesson = shownLesson();

@@ -11,7 +11,7 @@ export interface LiveClass {
 }
 
 interface ClassStore {
-  /** Mutated in place. The object is replaced to signal a change. */
+  /** The class's contents are mutated in place, so this wrapper object is replaced to trigger a re-render. */
   readonly live: LiveClass | undefined;
   readonly dialog: 'join' | 'students' | 'end' | undefined;
 }

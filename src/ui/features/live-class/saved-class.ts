@@ -25,7 +25,7 @@ export function classSecret(): string {
 
 export const forgetClass = (): void => writeStored(STORAGE_KEY, null);
 
-/** Runs `empty` unless it has already succeeded for this room. */
+/** Calls `empty` to empty the shared cart, unless that has already been done for this room. */
 export async function oncePerRoom(code: string, empty: () => Promise<void>): Promise<void> {
   const before = readStored(STORAGE_KEY, schema);
   if (before?.cartOf === code || before?.code === code) return;

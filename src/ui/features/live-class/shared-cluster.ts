@@ -46,7 +46,7 @@ export function cartActivity(): Activity | undefined {
   return mainLab && { kind: 'cart', sides: sidesOf(mainLab) };
 }
 
-/** After a reload, requests can arrive before the cluster is open. */
+/** Waits for the main cluster to open. After a reload, students' requests can arrive before it has. */
 const whenMainLabOpens = (): Promise<ObservableLab> => waitFor(useRuns, () => useRuns.getState().mainLab);
 
 export async function executeOnMainCluster(student: Participant, request: CartRequest): Promise<RequestResult> {
@@ -90,7 +90,10 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   await teacher.publish({ activity: { kind: 'cart', sides: sidesOf(lab) } });
 }
 
-/** Freezes input and lets the accepted requests finish, because the first edit after a heal merges the siblings. */
+/**
+ * Freezes student input and waits for accepted requests to finish. Call it before healing a partition, because the
+ * first edit after the heal would merge the siblings.
+ */
 export async function freezeAndDrain({ teacher, requests }: LiveClass): Promise<void> {
   await teacher.publish({ isFrozen: true });
   await waitFor(useClass, () => requests.size === 0 || undefined);

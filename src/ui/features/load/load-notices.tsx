@@ -11,7 +11,10 @@ const SAMPLE_MS = 3000;
 /** A load counts as falling behind when it runs at less than this fraction of the playback speed. */
 const BEHIND_SHARE = 0.8;
 
-/** Notice that a load on workers is falling behind the playback speed, with an offer to continue it as a Simulation. */
+/**
+ * Warns that a load running on workers cannot keep up with the playback speed, and offers to continue it as an
+ * in-process simulation.
+ */
 export function SlowLoadNotice() {
   const isLoading = useViewSelector(
     ({ view }, { executor, transport }) =>
@@ -50,7 +53,7 @@ function SlowLoadNoticeBody() {
   );
 }
 
-/** Notice below the ring that keys written by metrics-only load are missing from the diagrams. */
+/** A notice below the ring, saying that keys written by a metrics-only load are missing from the diagrams. */
 export function UntracedLoadNotice() {
   const names = useViewSelector(({ view }) =>
     [...view.loads.all.values()].flatMap(({ plan }) => (plan.trace === 'all' ? [] : plan.load)).join(', '),

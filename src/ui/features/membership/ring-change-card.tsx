@@ -10,7 +10,8 @@ export function RingChangeCard() {
   const next = change ?? queue[0];
   if (next === undefined && joining.length === 0) return null;
   const title = next === undefined ? `${joining.join(', ')} requests to join the ring` : describeRingChange(next);
-  const streams = change === undefined ? [] : describeTransfers(view); // else they are the last change's streams
+  // Until a change starts, `view` still holds the previous change's streams.
+  const streams = change === undefined ? [] : describeTransfers(view);
   const queued = change === undefined ? queue.slice(1) : queue;
   return (
     <aside

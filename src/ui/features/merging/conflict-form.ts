@@ -17,7 +17,7 @@ export interface ConflictForm {
   readonly note: string;
 }
 
-/** Outlives the dialog, so that the user can open a counterexample and come back. */
+/** The form's state. It outlives the dialog, so that the user can open a counterexample and come back. */
 export const useConflictForm = create<ConflictForm>()(() => ({
   base: '',
   siblings: ['', ''],

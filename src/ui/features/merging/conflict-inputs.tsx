@@ -16,7 +16,10 @@ function setField(index: number, text: string): void {
   );
 }
 
-/** A single value goes to the `target` field. Without one, the file's name selects the base or a free sibling. */
+/**
+ * Fills the form from files. A lone file with one value goes to the `target` field, if given. Otherwise a file named
+ * "base" or "ancestor" fills the base, and any other fills the first empty sibling.
+ */
 async function loadFiles(files: readonly File[], target?: number): Promise<void> {
   for (const file of files) {
     if (file.size > MAX_FILE_MIB * 2 ** 20)

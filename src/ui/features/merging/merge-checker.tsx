@@ -75,7 +75,10 @@ export function MergeChecker({
   );
 }
 
-/** The preview uses one ancestor per pair of siblings, so it can find violations that the checker misses. */
+/**
+ * Downgrades a 'passed' verdict to 'inconclusive' if the preview failed. The preview uses one ancestor per pair of
+ * siblings, so it can find violations that the checker misses.
+ */
 function reconcileWithPreview(report: MergeReport, preview: Preview | undefined): MergeReport {
   if (
     report.verdict !== 'passed' ||

@@ -13,7 +13,7 @@ interface MergeEditorProps {
   /** The function generated from the data model. */
   readonly template: string;
   readonly preview: Preview | undefined;
-  /** Undefined means that the source is generated from the template. */
+  /** Receives the edited source, or undefined to go back to the generated template. */
   readonly onChange: (text: string | undefined) => void;
   readonly onRetry: () => void;
 }

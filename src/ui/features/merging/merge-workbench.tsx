@@ -86,7 +86,7 @@ function builtInResults(
 
 interface ReplayWithMergeProps {
   readonly text: string;
-  /** Whether the function succeeds on the current siblings. */
+  /** Whether the user's merge function succeeds on the current siblings. */
   readonly works: boolean;
 }
 

@@ -14,7 +14,7 @@ const MAX_NAMED_ITEMS = 4;
 const MAX_NAME_LENGTH = 24;
 
 export interface SiblingOrigins {
-  /** One entry per value in response order; undefined if the version was evicted from the view. */
+  /** Who wrote each value, in response order. An entry is undefined if the view no longer has that version. */
   readonly values: readonly (string | undefined)[];
   /** Origins of tombstone siblings, which have no value in the response. */
   readonly deletions: readonly string[];
@@ -95,8 +95,8 @@ function changesOf(before: PlainValue, after: PlainValue): Changes {
 }
 
 /**
- * Indexes array items by id field or JSON text, and object fields by name. Undefined unless both values are arrays or
- * both are objects.
+ * Splits `value` into a map for diffing against `other`: array items keyed by their id field or JSON text, object
+ * fields by name. Returns undefined unless both are arrays or both are objects.
  */
 function comparableParts(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
   if (Array.isArray(value) && Array.isArray(other)) {

@@ -75,7 +75,8 @@ function LastRingChange() {
   const canAct = useCanAct();
   const { changes, moves } = view.ring;
   const last = changes.at(-1);
-  const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last); // the next change may have started
+  // `moves` may already describe the next change, if that has started.
+  const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last);
   return (
     <div className="px-3.5 pt-1">
       <Button look="quiet" size="small" className="-ml-2" disabled={!canAct} onClick={() => openDialog('add-node')}>

@@ -6,7 +6,10 @@ import type { Ring } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
 import { shortToken } from '../../views/ring/key-walk';
 
-/** `token` is the key's token, or undefined to explain the whole range. */
+/**
+ * Explains in sentences how the replicas were chosen. `token` is the key's token, or undefined to explain a whole
+ * range.
+ */
 export function explainOwnership(
   settings: Settings,
   ring: Ring,

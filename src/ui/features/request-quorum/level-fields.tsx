@@ -52,7 +52,10 @@ export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
   );
 }
 
-/** Always includes `selected`, even if it was chosen in another cluster and is not valid here. */
+/**
+ * Lists the quorum levels to offer. Always includes `selected`, even if it was chosen in another cluster and is not
+ * valid here.
+ */
 const quorumLevelChoices = ({ n, replicasPerDc }: Settings, selected: QuorumLevel = 1): readonly QuorumLevel[] => [
   ...new Set([
     ...QUORUM_NAMES.filter((name) => replicasPerDc !== undefined || !name.endsWith('_quorum')),

@@ -13,7 +13,7 @@ interface SettingBase {
 export interface NumberSetting extends SettingBase {
   readonly kind: 'number';
   readonly unit: 'count' | 'ms' | 'bytes' | 'probability';
-  /** Inclusive minimum, except that the form accepts any duration above 0. */
+  /** The inclusive minimum. For durations it is not enforced: the form accepts any value above 0. */
   readonly min: number;
   readonly max: number | undefined;
   /** Text for a bound that depends on other settings, e.g. `N`. */

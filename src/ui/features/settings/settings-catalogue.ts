@@ -42,7 +42,10 @@ const switchSetting = (name: string, label: string, description: string): Switch
   description,
 });
 
-/** Not in a settings group, because the form edits it together with each node's capacity and rack. */
+/**
+ * The node count setting. It is not in SETTING_GROUPS, because the form edits it together with each node's capacity and
+ * rack.
+ */
 export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',
@@ -52,7 +55,7 @@ export const NODE_COUNT = numberSetting(
   },
 );
 
-/** A test checks that every setting is here. */
+/** The settings, grouped as in the form. A test checks that none is missing. */
 export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Quorums',

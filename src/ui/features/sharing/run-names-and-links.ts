@@ -15,7 +15,7 @@ export const runFileName = (name: string): string => `${toFileName(name, 'run')}
 export interface RunLink {
   /** Undefined if the link could not be built. */
   readonly address: string | undefined;
-  /** A warning about the link, or the reason that there is none. */
+  /** A warning about the link, or the reason why no link could be built. */
   readonly note: string | undefined;
 }
 

@@ -38,8 +38,8 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
 }
 
 /**
- * Checks a saved event index against its time. Accepts indexes from earlier sessions, whose events may not be loaded
- * yet.
+ * Whether a saved trace index agrees with its saved time. An index from an earlier session (zero or negative) is
+ * accepted if its event is not loaded yet.
  */
 function indexMatchesTime(at: number, index: number): boolean {
   const last = labOf(useRuns.getState().shown)?.trace.eventAt(index - 1);

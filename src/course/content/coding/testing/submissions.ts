@@ -2,7 +2,7 @@
 import type { CustomFunctionName } from '../../../../protocol/settings';
 import type { Consequence } from '../../../coding/consequence';
 
-/** Replaces the text `from` in the first correct solution. */
+/** A typical mistake, made by replacing the text `from` with `to` in the first correct solution. */
 type Mistake = readonly [title: string, from: string, to: string, consequence: Consequence['kind']];
 
 export const SUBMISSIONS: Record<
