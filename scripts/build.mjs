@@ -49,7 +49,7 @@ function build() {
     });
     if (run.status !== 0) return false;
   }
-  const licensesPath = join(dist, 'licenses.md'); // Vite's license list omits style sheets and workers
+  const licensesPath = join(dist, 'licenses.md'); // add what Vite omits: packages used by style sheets and workers
   const licensed = readFileSync(licensesPath, 'utf8');
   for (const name of [...builtInPackages(), ...FONTS]) {
     if (licensed.includes(`\n## ${name} - `)) continue;
@@ -59,7 +59,7 @@ function build() {
     const licenseText = text === undefined ? '' : readFileSync(text, 'utf8');
     appendFileSync(licensesPath, `\n## ${name} - ${version} (${license})\n\n${licenseText}`);
   }
-  utimesSync(join(dist, 'index.html'), started, started); // a source edited during the build counts as newer
+  utimesSync(join(dist, 'index.html'), started, started); // backdate, so that edits during the build trigger a rebuild
   return true;
 }
 

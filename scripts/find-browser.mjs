@@ -134,7 +134,7 @@ function playwrightChromiumPath() {
 }
 
 /**
- * Checks the output of `--version`, because some systems ship a stub that only prints installation instructions.
+ * True if `path` is a real browser. Runs `--version`, because some systems ship a stub that only prints instructions.
  * @param {string} path
  */
 export function isBrowser(path, version = /\d+\.\d+/) {

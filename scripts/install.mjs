@@ -10,7 +10,7 @@ export const root = fileURLToPath(new URL('..', import.meta.url));
 const NODE_RANGE = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node;
 
 /**
- * Understands only `^x.y.0` and `>=x.y.0`, because no semver library is installed yet.
+ * Tests a version against NODE_RANGE. Handles only `^x.y.0` and `>=x.y.0`, because semver is not installed yet.
  * @param {string} version
  */
 export function isSupportedNode(version) {

@@ -31,7 +31,7 @@ export async function killProcessTree(child) {
 }
 
 /**
- * Once a child has exited, its id may belong to an unrelated process.
+ * Check this before using a child's process id: after the child exits, an unrelated process may reuse the id.
  * @param {Child} child
  */
 const isRunning = (child) => child.exitCode === null && child.signalCode === null;

@@ -1,6 +1,7 @@
-// Builds lib/ and runs the `ringside-lab` command from it. `assign` needs the build, because an autograder contains it.
+// Builds lib/ and runs the `ringside-lab` command from it. The `assign` subcommand needs lib/, because it packs a copy
+// into the autograder.
 import { ensureLibrary } from './build-library.mjs';
 
 await ensureLibrary();
-const command = '../lib/ringside-lab.js'; // a variable, because the file exists only after the build
+const command = '../lib/ringside-lab.js'; // not a literal import, because the file exists only after the build
 await import(command);

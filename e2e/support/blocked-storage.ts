@@ -1,10 +1,13 @@
-// A browser whose user has blocked cookies and site data.
+// Launches a browser in which cookies and site data are blocked.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { browserLaunchOptions } from '../../scripts/find-browser.mjs';
 
-/** Starts the full Chromium with its setting that blocks cookies and site data. The headless shell has no settings. */
+/**
+ * Starts Chromium with cookies and site data blocked. Uses the full browser, because the headless shell has no such
+ * setting.
+ */
 export function launchWithoutStorage(profile: string) {
   mkdirSync(join(profile, 'Default'), { recursive: true });
   const preferences = { profile: { default_content_setting_values: { cookies: 2 } } };

@@ -13,7 +13,9 @@ const BASE = 'courses/db 101';
 
 export type DeployedSite = Awaited<ReturnType<typeof deploySite>>;
 
-/** Writes the build with `version` in its id and in every asset's name, as if every source had changed. */
+/**
+ * Copies the build to `folder`, adding `version` to its id and to every asset's name, as if every source had changed.
+ */
 function writeBuild(folder: string, version: string): void {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, 'assets'), { recursive: true });

@@ -24,8 +24,8 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
 }
 
 /**
- * Stores a format 1 record of an in-process cluster in localStorage and suppresses autoplay. This avoids starting five
- * unneeded workers, which is half the cost of a test.
+ * Opens the page on an in-process cluster, by planting a saved cluster record (format 1) in localStorage, and
+ * suppresses autoplay. Otherwise the page would start five unneeded workers, which is half the cost of a test.
  */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
   const note = { format: 1, settings: config, seed, executor: 'in-process', session: 1, at: 0 };
@@ -36,7 +36,8 @@ async function openWithoutWorkers(page: Page, config: SettingsInput, seed: numbe
     ),
     await whenLabOpens(page, (lab) => {
       for (const name of ['speed', 'play'] as const) {
-        lab[name] = async () => void Reflect.deleteProperty(lab, name); // ignore the first call, then restore the method
+        // Ignore the page's autoplay call, then restore the method.
+        lab[name] = async () => void Reflect.deleteProperty(lab, name);
       }
     }),
   ];
@@ -67,7 +68,7 @@ export function inPage<Result, Given = undefined>(
 
 export const liveNodes = (page: Page): Locator => page.locator('[data-ring] [data-node][data-state=live]');
 export const ringNode = (page: Page, node: string): Locator => page.locator(`[data-ring] [data-node="${node}"]`);
-/** Link names have the form `n1-n2`, with the nodes in configuration order. */
+/** Locates a link on the ring by its name, such as `n1-n2` (nodes in configuration order). */
 export const ringLink = (page: Page, link: string): Locator => page.locator(`[data-ring] [data-link="${link}"]`);
 export const client = (page: Page): Locator => page.getByRole('form', { name: 'Client' });
 export const clientTab = (page: Page, name: string): Locator =>

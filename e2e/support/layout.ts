@@ -16,7 +16,7 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
       readonly bottom: number;
     }
     const TOLERANCE_PX = 2;
-    // A line box is taller than its glyphs.
+    // Shrinks a line box to about the height of its glyphs, so that adjacent lines do not count as overlapping.
     const glyphBox = (box: DOMRect, fontSize: number, upright: boolean): DOMRect => {
       const spare = Math.max(0, (upright ? box.width : box.height) - 0.8 * fontSize);
       return upright

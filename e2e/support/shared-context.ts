@@ -21,7 +21,7 @@ interface SharedContext {
 
 let shared: SharedContext | undefined;
 
-/** Returns the shared context, or a new one if it was created with options other than `madeFor`. */
+/** Reuses the shared context if it was created with the options in `madeFor`; otherwise replaces it with a new one. */
 export async function contextFor(
   make: () => Promise<BrowserContext>,
   madeFor: string,

@@ -7,7 +7,7 @@ interface Fixtures {
   readonly allowedErrors: RegExp;
   /** Requests a fresh browser context, for tests that are sensitive to earlier storage usage. */
   readonly ownPage: boolean;
-  /** Shows the first visit's screen. By default the welcome card is closed, as for a returning user. */
+  /** Shows the welcome card, as on a first visit. By default it is closed, as for a returning user. */
   readonly firstVisit: boolean;
   readonly watched: undefined;
 }

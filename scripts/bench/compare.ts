@@ -8,7 +8,10 @@ import { root } from '../install.mjs';
 import { classScene, type Figures, idleScene, loadScene, scaleScene, startScene, VIEWS } from './page-scenes';
 import { median } from './variants';
 
-/** Rounds of 2,048 requests. Only the long program exceeds the 400,000 events that may wait to be hashed. */
+/**
+ * Each program's length, in rounds of 2,048 requests. Only the long one fills the backlog of 400,000 unhashed events,
+ * and so pays for hashing.
+ */
 const PROGRAMS = { '10,240 calls': 5, '24,576 calls': 12 };
 
 const { values } = parseArgs({

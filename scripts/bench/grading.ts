@@ -73,7 +73,7 @@ try {
     ids.length,
   );
   if (values.base !== undefined) {
-    // The base checkout grades the same solutions with the same timing, but as stand-alone result files.
+    // The base checkout gets the same solutions as separate result files, one per student and exercise.
     const baseIds = studentIds(values['base-students'] ?? values.students);
     mkdirSync(join(folder, 'results'));
     for (const id of baseIds)

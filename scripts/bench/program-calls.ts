@@ -7,5 +7,5 @@ import { measureSpeeds, sendApiRequests } from './load';
 const [libraryUrl = '', rounds] = process.argv.slice(2);
 const library: { create: typeof create } = await import(libraryUrl);
 const speeds = await measureSpeeds(await library.create({}, { seed: 1 }), sendApiRequests, Number(rounds));
-// The harmonic mean includes the rounds that hash and project a backlog, which a median would ignore.
+// Use the harmonic mean, because a median would ignore the few slow rounds that process the backlog of trace events.
 console.log(speeds.length / speeds.reduce((sum, speed) => sum + 1 / speed, 0));

@@ -21,7 +21,10 @@ export interface Measured {
 const WARM_UP_ROUNDS = 10;
 const discardEvents = (): void => {};
 
-/** A 2 ms gap between operations keeps every time window busy; at 50 ms most windows involve only one node. */
+/**
+ * The base workload. Its 2 ms gap between operations keeps every time window busy; at 50 ms most windows involve only
+ * one node.
+ */
 const dense: Workload = { seed: 1, operations: 4000, gapUs: 2000, keys: 64, hashing: false, events: discardEvents };
 
 export const VARIANTS: readonly Variant[] = [

@@ -8,7 +8,7 @@ import { serve } from '../../src/cli/serve.mjs';
 import { browserLaunchOptions } from '../find-browser.mjs';
 import { root } from '../install.mjs';
 
-/** An init script. tsx injects __name calls into the functions that a page evaluates. */
+/** An init script that defines `__name`, a helper that tsx calls inside the functions that we pass to the page. */
 export const DEFINE_NAME = 'globalThis.__name = (named) => named';
 
 /** @type {<T>(work: (folder: string) => Promise<T>) => Promise<T>} */

@@ -17,7 +17,9 @@ export async function startTeaching(teacher: Page, link: string): Promise<string
   return (await teacher.getByTestId('join-code').textContent()) ?? '';
 }
 
-/** Joins from a phone with its own storage. Without a code, `address` must be an invitation. */
+/**
+ * Joins the class from an emulated phone with its own storage. Without `code`, `address` must be an invitation link.
+ */
 export async function joinClass(browser: Browser, address: string, name: string, code?: string): Promise<Page> {
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true });
   phone.setDefaultTimeout(TIMEOUT_MS);
@@ -36,7 +38,7 @@ export async function addItem(phone: Page, item: string): Promise<void> {
 }
 
 type Students = readonly [Page, Page, Page];
-/** Called at the moments worth inspecting. */
+/** Called with a scene's name at each point where a test may want to inspect the pages. */
 type OnScene = (name: string) => Promise<unknown>;
 
 export async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {

@@ -137,7 +137,7 @@ async function openPart(page: Page, part: string): Promise<boolean> {
   return true;
 }
 
-/** Waits for fonts, inspections and layout. Panels and then diagrams each take a frame to resize. */
+/** Waits until fonts have loaded, no diagram is still fetching data and the layout has had a few frames to settle. */
 function waitForLayout(page: Page): Promise<void> {
   return page.evaluate(async () => {
     await document.fonts.ready;

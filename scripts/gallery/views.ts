@@ -19,7 +19,7 @@ export interface View {
   readonly look: Theme;
   /** The phone tab, tablet drawer or inspector tab to open first. */
   readonly part?: string;
-  /** Default: the ring. */
+  /** The view to show in the page's main area. Default: the ring. */
   readonly stage?: string;
 }
 

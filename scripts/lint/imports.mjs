@@ -26,7 +26,7 @@ console.log(errors.length === 0 ? `No import errors in ${output.modules.length} 
 process.exitCode = errors.length === 0 ? 0 : 1;
 
 /**
- * Returns each cycle as one import per folder on it. Tests are ignored.
+ * Finds import cycles between folders, ignoring tests. Each cycle is listed as one example import per step.
  * @param {import('dependency-cruiser').IModule[]} modules
  */
 function folderCycles(modules) {

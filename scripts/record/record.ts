@@ -47,7 +47,7 @@ async function takePictures(browser: Browser, address: string, folder: string): 
   }
   await page.goto(`${address}#lesson=read-path/3`);
   await page.setViewportSize({ width: 1366, height: 720 });
-  await page.waitForTimeout(8000); // the step plays to its end
+  await page.waitForTimeout(8000); // wait for the lesson step to finish playing
   await saveScreenshot('storage');
   await page.close();
 }

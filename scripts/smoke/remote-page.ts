@@ -84,7 +84,10 @@ export async function openRemotePage(launch: Launch) {
         },
         hash === '' ? path : `${path}#${hash}`,
       ),
-    /** The site starts without its service worker, so that short runs do not wait for it to cache everything. */
+    /**
+     * Adds the service worker to the site. It is left out at first, so that short runs do not wait for it to cache
+     * everything.
+     */
     deployServiceWorker: () => cpSync(join(dist, 'sw.js'), join(site, 'sw.js')),
     stopServer: server.close,
     async close() {

@@ -3,7 +3,7 @@ import type { Heap } from './heaps';
 
 /** The allowed rise of the fitted line, as a fraction of its mean. */
 const MAX_RISE = 0.1;
-/** This much growth is always allowed, because a node's request and Merkle tree caches take long to fill. */
+/** Heap growth up to this size is always allowed, because a node's request cache and Merkle tree cache fill slowly. */
 const SLACK_MIB = 1;
 /** The minimum number of samples for a meaningful fit. */
 const MIN_SAMPLES = 10;

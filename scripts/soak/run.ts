@@ -19,8 +19,8 @@ export interface SoakPlan {
 }
 
 /**
- * Under full load, a real minute covers only seconds of lab time. Short intervals and small buffers ensure that gossip,
- * failure detection, repair and flushes all occur repeatedly.
+ * Short intervals and small buffers, so that gossip, failure detection, repair and flushes all occur repeatedly. Under
+ * full load, a real minute covers only seconds of lab time.
  */
 const FAST_SETTINGS = {
   gossipIntervalMs: 100,
@@ -105,7 +105,7 @@ export class Soak {
     const at = performance.now();
     if (now.operations > this.#progress.operations) this.#progress = { at, operations: now.operations };
     if (at - this.#progress.at > HANG_TIMEOUT_MS) {
-      const why = now.problem === undefined ? '' : `; lab error: ${now.problem}`; // stalls are reported much earlier
+      const why = now.problem === undefined ? '' : `; lab error: ${now.problem}`;
       throw new Error(`no request was answered for ${HANG_TIMEOUT_MS / 1000} s${why}`);
     }
     return now;

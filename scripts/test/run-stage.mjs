@@ -71,7 +71,7 @@ async function execute(stage, run, print) {
 }
 
 /**
- * Windows does not allow colons in file names.
+ * The path of a stage's output file. The colon in a stage name is replaced, because Windows forbids it in file names.
  * @param {Stage} stage
  * @param {Run} run
  * @param {string} suffix

@@ -102,7 +102,7 @@ export const STAGES = [
 export const scriptOf = ({ name }) => name.replace(/:.*/, '');
 
 /**
- * `only` selects stages by name, even long ones. An npm script's name selects all its stages. Throws on an unknown name.
+ * Returns the stages to run. `only` lists stage or npm script names, and overrides `full`. Throws on an unknown name.
  * @param {{ full?: boolean, only?: readonly string[] }} options
  */
 export function selectStages({ full = false, only }) {

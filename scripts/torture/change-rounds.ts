@@ -77,7 +77,8 @@ async function runRound(
   }
 }
 
-// An interrupted change must apply fully or not at all, except that only some of its writes may have completed.
+// Describes how `seen` differs from the expected state, if it does. An interrupted cluster change must be applied fully
+// or not at all, but any number of its puts may have completed.
 function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: boolean): string | undefined {
   const after = CHANGES[change].after(BEFORE);
   const sides = isOver ? [after] : [BEFORE, after];

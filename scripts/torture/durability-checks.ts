@@ -21,8 +21,8 @@ export interface Plan {
   readonly writes: number;
   readonly seed: number;
   /**
-   * Use the headless shell for kill rounds: it has the same storage at half the cost. The visit check always uses the
-   * full browser.
+   * Use the headless shell for the checks that kill a browser: it has the same storage at half the cost. The check that
+   * revisits the page always uses the full browser.
    */
   readonly inShell: boolean;
 }

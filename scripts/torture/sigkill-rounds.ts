@@ -26,7 +26,7 @@ export interface SigkillSpec {
 
 export interface SigkillResult {
   readonly killedBeforeWriting: number;
-  /** Acknowledged transactions checked after a restart; `landed` counts the transactions found. */
+  /** The number of acknowledged transactions checked after restarts. `landed` is the number found on disk. */
   readonly acknowledged: number;
   readonly landed: number;
 }
@@ -37,8 +37,8 @@ const EARLY = { share: 0.15, maxMs: 2_500 };
 const WRITING_MS = 1_500;
 /** The number of kills between deliberately torn records in Chromium's LevelDB log. */
 const TEAR_EVERY = 3;
-// After a torn record, the relaunched browser makes a few writes and idles. They survive the next kill only if its
-// recovery repaired the log.
+// After a torn record, the relaunched browser makes a few writes and then idles. Those writes survive the next kill
+// only if the browser repaired its log on recovery.
 const AFTER_TEAR = { most: 5, restMs: 1_000 };
 
 /** Runs the kill rounds. Throws on the first failure. */

@@ -7,7 +7,10 @@ import { type Plugin, Visitor } from 'vite';
 /** Has the same length as the keyword `import`, which it replaces, so source maps stay valid. */
 const LOADER = '$fetch';
 
-/** All chunks share one download per file. src/ui/browser/chunk-retry.ts recognises the error message. */
+/**
+ * The source of the loader that replaces `import()`. It downloads each file once, however many chunks need it.
+ * src/ui/browser/chunk-retry.ts depends on its error message.
+ */
 const loaderSource = (filesBySpecifier: Readonly<Record<string, readonly string[]>>): string => `
 async function ${LOADER}(specifier) {
   const downloads = (globalThis[Symbol.for('ringside.chunkDownloads')] ??= {});

@@ -20,7 +20,8 @@ export const serviceWorker: Plugin = {
       const pages = Object.values(output).filter(isCachedPage);
       const assets = Object.keys(output).filter((file) => file.startsWith('assets/') && !file.endsWith('.map'));
       const files = [...pages.map(({ fileName }) => fileName), ICON, ...assets.sort()];
-      const hash = createHash('sha256').update(files.join()); // asset names contain content hashes
+      // For assets, hashing the name is enough, because it contains a content hash.
+      const hash = createHash('sha256').update(files.join());
       for (const content of [...pages.map(({ source }) => source), readFileSync(join(ROOT, 'public', ICON))])
         hash.update(content);
       const build = hash.digest('hex').slice(0, 16);
@@ -36,7 +37,7 @@ export const serviceWorker: Plugin = {
   },
 };
 
-/** A classic script, because Firefox ESR has no module service workers. */
+/** Bundles the service worker as a classic script, because Firefox ESR does not support module service workers. */
 async function bundleWorker(precache: object) {
   const result = await bundle({
     configFile: false,

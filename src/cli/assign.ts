@@ -16,7 +16,7 @@ import { readText, writeText } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
 import type { SubcommandMain } from './subcommand';
 
-/** The Node.js of Gradescope's default image is too old. */
+/** The autograder's setup script. It installs Node.js if the image's is too old, as in Gradescope's default image. */
 const SETUP = `#!/usr/bin/env bash
 set -euo pipefail
 if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null; then exit 0; fi
@@ -30,7 +30,7 @@ sha256sum --check --ignore-missing SHASUMS256.txt
 tar -xzf "$archive" -C /usr/local --strip-components=1
 `;
 
-/** Gradescope runs this in /autograder, with half a processor. */
+/** The autograder's entry script. Gradescope runs it in /autograder, with half a CPU. */
 const RUN = `#!/usr/bin/env bash
 exec node source/lib/ringside-lab.js grade --assignment source/assignment.json --gradescope . --jobs 1 --timeout 240 --deadline ${DEFAULT_DEADLINE_SECONDS}
 `;
@@ -56,7 +56,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   );
 };
 
-/** Includes this installation's bundled command, so that grading downloads nothing. */
+/** Builds the autograder zip. It includes this installation's lib/, so that grading downloads nothing. */
 async function autograderZip(assignment: Assignment): Promise<Uint8Array> {
   const lib = new URL('lib/', import.meta.resolve('ringside-lab/package.json'));
   const files: Zippable = {

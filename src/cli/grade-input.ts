@@ -21,7 +21,7 @@ export async function readUploads(
   const entries: FileEntry[] = [];
   const addPath = async (path: string, mayDescend: boolean): Promise<void> => {
     if (entries.length >= MAX_FILES) throw downloadTooLarge();
-    // If listing or `stat` fails, `readBytes` reports the cause.
+    // If `readdir` or `stat` fails, treat the path as a file; `readBytes` then reports the cause.
     const children = mayDescend ? await readdir(path, { withFileTypes: true }).catch(() => undefined) : undefined;
     if (children === undefined) {
       const found = await stat(path).catch(() => undefined);

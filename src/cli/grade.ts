@@ -79,7 +79,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   return gradeForGradescope(assignment, values.gradescope, limits);
 };
 
-/** Student text must not send escape sequences to the terminal. */
+/** Removes control characters, so that text written by a student cannot send escape sequences to the terminal. */
 const stripControlCharacters = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
 const printError = (line: string): void => console.error(stripControlCharacters(line));
 

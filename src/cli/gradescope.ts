@@ -96,9 +96,13 @@ async function gradescopeResults(
   };
 }
 
-/** An autograder sees one submission at a time, so it can only compare the file with the account that uploaded it. */
+/**
+ * Flags a submission whose id does not match the uploading account. An autograder sees one submission at a time, so it
+ * cannot compare students with each other.
+ */
 async function identityFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
-  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}'); // the file is absent in a local trial
+  // The metadata file is absent when the autograder runs outside Gradescope.
+  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}');
   const { users } = parseFile(text, metadataSchema, 'no-json', 'submission metadata');
   if (users.length === 0) return [];
   const ids = users

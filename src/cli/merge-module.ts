@@ -25,8 +25,8 @@ export interface ModuleJob {
 interface ThreadData extends ModuleJob {
   readonly role: typeof ROLE;
   /**
-   * The call counter: 0 while the module loads. It is then incremented before and after each call, so it is even during
-   * one.
+   * A shared counter for detecting hangs: 0 while the module loads, then even during a call of the merge function and
+   * odd between calls.
    */
   readonly calls: Int32Array;
 }
@@ -37,7 +37,7 @@ if (workerData?.role === ROLE) void serveCheck(workerData);
 
 async function serveCheck({ input, path, exportName, calls }: ThreadData): Promise<void> {
   const reply = (message: Reply) => parentPort?.postMessage(message);
-  // Keeps the thread alive while a promise is pending, so that the timeout reports it.
+  // Keep the thread alive, so that a promise that never settles is reported as a timeout instead of ending the thread.
   parentPort?.on('message', () => {});
   try {
     const module = await importModule(path);
@@ -86,7 +86,7 @@ async function requireTypeScript(file: string): Promise<object> {
         transforms: ['typescript', 'imports'],
         disableESTransforms: true,
       });
-      // TypeScript sources import each other as `./name.js`, although the file is `name.ts`.
+      // Drop `.js` from a relative import if no such file exists: TypeScript sources import `name.ts` as `./name.js`.
       const linked = code.replace(/(?<=require\(')(\.[^']*)\.js(?='\))/g, (whole, stem) =>
         existsSync(resolve(name, '..', whole)) ? whole : stem,
       );

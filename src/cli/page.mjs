@@ -32,7 +32,7 @@ export function pageOptions(args) {
  * @param {{ port: number, open: boolean }} options
  */
 export async function servePage(folder, options) {
-  const { serve } = await import('./serve.mjs'); // `npm start` loads this file before it installs the packages
+  const { serve } = await import('./serve.mjs'); // lazy, because `npm start` loads page.mjs before installing packages
   const { port, close } = await serve(folder, options.port);
   const address = `http://localhost:${port}/`;
   console.log(`\nRingside is ready: ${address}\nStop it with Ctrl-C.`);

@@ -17,7 +17,7 @@ export function staticFiles(folder) {
     const { url, path } = parseUrl(request.url ?? '/') ?? {};
     if (url === undefined || path === undefined) return reject(response, 400, 'Malformed URL.');
     request.url = url.pathname.replace(/\/$/, '/index.html');
-    // sirv throws on a reversed range and on a file that is deleted while it is being opened.
+    // Prevent two sirv crashes: on a reversed Range header, and on a file that is deleted while it is being opened.
     delete request.headers.range;
     response.once('pipe', (file) => file.once('error', () => response.destroy()));
     sendFile(request, response, () => {

@@ -159,7 +159,7 @@ export async function runSubcommand(name: string, args: readonly string[], as: s
       const isMisspelt = thrown.code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION';
       console.error(`${(isMisspelt && unknownOptionMessage(args, subcommand)) || thrown.message}\n${usage}`);
     } else console.error(thrown instanceof LabError ? thrown.message : thrown);
-    process.exit(subcommand.errorExitCode ?? 1); // threads may still be running
+    process.exit(subcommand.errorExitCode ?? 1); // exit explicitly, because worker threads may still be running
   }
 }
 

@@ -3,7 +3,10 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { Worker, type WorkerOptions } from 'node:worker_threads';
 
-/** The URL of tsx's ES module API, the only build that can register a loader. Undefined if `from` cannot import tsx. */
+/**
+ * Resolves tsx's ES module API, because its CommonJS build cannot register a loader. Undefined if `from` cannot import
+ * tsx.
+ */
 export function resolveTsxApi(from: string): string | undefined {
   try {
     return pathToFileURL(createRequire(from).resolve('tsx/esm/api').replace(/cjs$/, 'mjs')).href;

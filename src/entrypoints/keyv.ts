@@ -37,7 +37,7 @@ const METHODS = [
 type Capabilities = {
   readonly compatible: true;
   readonly store: 'keyvStorage';
-  /** Keyv passes expiry as an absolute time, which this adapter stores. */
+  /** Asks Keyv to pass each expiry to this adapter as an absolute time. */
   readonly expires: true;
   readonly methods: Record<(typeof METHODS)[number], { readonly exists: true; readonly methodType: 'async' }>;
 };
@@ -99,7 +99,7 @@ export class RingsideStore {
     return mapInBatches(keys, (key) => this.has(key));
   }
 
-  /** `expiry` is in ms: since 1970, or from now under Keyv 5. */
+  /** `expiry` is an absolute time in ms since 1970 under Keyv 6, and a time to live in ms under Keyv 5. */
   set(key: string, value: unknown, expiry?: number): Promise<boolean> {
     const expires = (expiry ?? Number.POSITIVE_INFINITY) + (this.#isKeyv5 ? realClock.epochMs() : 0);
     const permanent = typeof value === 'string' ? value : { value };
@@ -123,7 +123,7 @@ export class RingsideStore {
     });
   }
 
-  /** Typed for Keyv 6. Keyv 5 gets the single boolean that it expects. */
+  /** Returns one boolean per key under Keyv 6. Under Keyv 5 it returns a single boolean, despite the declared type. */
   async deleteMany(keys: readonly string[]): Promise<boolean[]> {
     const deleted = await mapInBatches(keys, (key) => this.delete(key));
     return this.#isKeyv5 ? (deleted.every(Boolean) as never) : deleted;

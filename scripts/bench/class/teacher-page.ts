@@ -15,7 +15,7 @@ export async function measureTeacherPage(command: readonly string[], size: numbe
     await Promise.all(students.map(({ joined }) => joined));
     for (const button of ['Continue', 'Open the shared cart', 'Split the room']) await clickButton(teacher, button);
     await waitForText(classBar(teacher), 'Side A');
-    // The script is a string, because tsx adds helper calls to named functions.
+    // Pass the script as a string: tsx would add helper calls to a named function, and the page lacks those helpers.
     await teacher.evaluate(`{
       window.frames_ = [];
       const record = (at) => { window.frames_.push(at); requestAnimationFrame(record); };

@@ -110,8 +110,9 @@ async function databaseRecords(count: number): Promise<number> {
 }
 
 /**
- * Returns the time windows per second that five workers reach with no protocol work. In each window, `writers` of them
- * commit `bytes`, and each sends as many bytes to `peers` others. The defaults describe a saturated cluster.
+ * Returns how many simulation time windows per second five workers complete when they do only I/O. In each window,
+ * `writers` of them commit `bytes` to disk, and each sends `bytes` to `peers` others. The defaults match a saturated
+ * cluster.
  */
 async function bareWindows(count: number, { writers = 5, peers = 4, bytes = 4096 } = {}): Promise<number> {
   const names = ['a', 'b', 'c', 'd', 'e'];

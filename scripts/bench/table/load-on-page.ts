@@ -21,7 +21,7 @@ interface Run {
 const loadMs = (clients: number): number => Math.min(4000, Math.max(1000, 60_000 / clients));
 /** JIT warm-up for the workers: the first 5,000 requests run at half the speed reached after 50,000. */
 const WARM_UP_MS = 2000;
-/** The minimum latency of the default links. */
+/** The length of a simulation time window, which is the minimum latency of the default links. */
 const WINDOW_MS = 5;
 
 export async function measureLoadOnPage(

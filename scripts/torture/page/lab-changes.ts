@@ -63,7 +63,7 @@ export const CHANGES = {
     after: (before) => ({ ...before, cut: ['n1>n2', 'n2>n1'] }),
     writes: ['first'],
   },
-  // If a wiped node reused its actor ID, older versions would supersede its new writes.
+  // Checks that a wiped node gets a new actor ID. With its old one, older versions would supersede its new writes.
   wiped: {
     act: async (lab) => {
       await lab.wipe('n3');

@@ -21,8 +21,8 @@ export interface SiblingAncestry {
 }
 
 /**
- * Returns undefined if the values are unavailable (after a reload, or binary) or there are several lowest common
- * ancestors.
+ * Finds the common ancestor and the merges of a read's siblings. Returns undefined if their values are unavailable
+ * (after a reload, or binary) or there are several lowest common ancestors.
  */
 export function findSiblingAncestry(lab: ObservableLab, request: RequestId): SiblingAncestry | undefined {
   const { requests, versions } = lab.trace.latest();
@@ -63,7 +63,10 @@ function findMergeOrder(lab: ObservableLab, key: KeyView, ids: readonly string[]
   return first === undefined || rest.length < others.length ? undefined : { first: first.part, rest };
 }
 
-/** Returns the common ancestor of `ids` or, given `next`, of `next` and the merge of `ids`. */
+/**
+ * Returns the common ancestor of the versions `ids`. With `next`, returns the common ancestor of their merge and
+ * `next`.
+ */
 function findCommonAncestor(
   lab: ObservableLab,
   key: KeyView,

@@ -7,7 +7,10 @@ import { startMergeWorker } from './checker-client';
 import type { MergeWorker } from './merge.worker';
 import type { Preview, PreviewRequest } from './preview';
 
-/** The sandbox limits steps, but a single step, such as searching a very long string, can be slow. */
+/**
+ * The time limit for a preview. The sandbox limits only the number of steps, and one step, such as searching a very
+ * long string, can be slow.
+ */
 const LIMIT_SECONDS = 10;
 
 export class Previewer {

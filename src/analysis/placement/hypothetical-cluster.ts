@@ -51,7 +51,7 @@ export function buildHypotheticalCluster(start: PlacementStart, steps: readonly 
   return withEnoughRanges(steps.reduce(applyStep, cluster));
 }
 
-/** The store requires at least one range per unit of capacity. */
+/** Doubles `partitions` until there is at least one range per unit of node capacity, as the store requires. */
 function withEnoughRanges(cluster: HypotheticalCluster): HypotheticalCluster {
   const capacity = cluster.members.reduce((sum, node) => sum + node.capacity, 0);
   let { partitions } = cluster;

@@ -32,7 +32,7 @@ export interface Ownership {
   readonly absent: readonly { readonly node: NodeId; readonly fallback: NodeId | undefined }[];
 }
 
-/** `range` is an index into the ring that results from `changes`. */
+/** Explains which nodes replicate a range. `range` is its index in the ring after `changes` are applied. */
 export function ownershipOf(
   settings: Settings,
   changes: readonly RingChange[],

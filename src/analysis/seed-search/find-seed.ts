@@ -7,7 +7,7 @@ import type { Anomaly } from './anomalies';
 import type { SearchWorker } from './search.worker';
 
 const MAX_WORKERS = 4;
-/** Queued calls keep a worker busy while the main thread renders. */
+/** Calls queued per worker, so that workers stay busy while the main thread renders. */
 const CALLS_PER_WORKER = 8;
 
 interface FindOptions {

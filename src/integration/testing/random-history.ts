@@ -190,7 +190,7 @@ function* healingSteps(
 ): Generator<ScriptStep> {
   if (healMs === undefined) return;
   yield { heal: [] };
-  // Concurrent histories keep their lossy links and may never become idle, so they do not wait for that.
+  // Concurrent histories keep their lossy links and may never become idle, so skip both the link reset and `whenIdle`.
   const nodes = concurrent ? [] : nodesOf(lab);
   const settle: ScriptStep[] = concurrent ? [] : [{ whenIdle: true }];
   for (const [i, a] of nodes.entries())

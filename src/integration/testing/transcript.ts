@@ -71,7 +71,7 @@ export async function playTranscript(lab: Lab, { blocks }: Transcript): Promise<
   return played;
 }
 
-// `put KEY JSON via n1 context C as A`, `cut n1 n3 one-way`, `partition n1 n2 | n3`, …
+// Parses a command such as `put KEY JSON via n1 context C as A`, `cut n1 n3 one-way` or `partition n1 n2 | n3`.
 function parseStep(command: string, disks: ReadonlyMap<string, string>): ScriptStep {
   const [verb = '', ...rest] = command.split(' ');
   const options: Record<string, unknown> = {};

@@ -24,14 +24,14 @@ interface Columns {
 export const isFilled = (cell: string | undefined): boolean => cell !== undefined && cell.trim() !== '';
 export const countFilled = ({ cells }: NumberedRow): number => cells.filter(isFilled).length;
 
-/** Ties go to the value that occurs first. */
+/** Returns the most frequent value. Ties go to the one that occurs first. */
 export function mostCommon<Value>(values: readonly Value[]): Value | undefined {
   const counts = new Map<Value, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
 }
 
-/** `names` is empty if the table has no header. */
+/** Determines the table's columns and width. `names` is the header row, or empty if there is none. */
 export function columnsOf(names: Cells, body: readonly NumberedRow[]): Columns {
   const filled: number[] = [];
   for (const { cells } of body)

@@ -76,7 +76,7 @@ function revisionsById(revisions: readonly Located<Revision>[]) {
 
 const revisionGeneration = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
 
-/** Returns an empty list if the document has a single leaf. */
+/** Returns the conflict among a document's leaf revisions, or an empty list if it has only one leaf. */
 function conflictOf(key: string, all: readonly Revision[]): readonly StoredConflict[] {
   const ancestors = new Set(all.flatMap(ancestorsOf));
   const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));

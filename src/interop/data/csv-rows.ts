@@ -10,13 +10,13 @@ interface CsvRows {
   readonly dialect: string;
 }
 
-/** In tie-break order. The comma is last because it also occurs in numbers and prose. */
+/** Candidate separators; the earlier one wins a tie. The comma is last because it also occurs in numbers and prose. */
 const SEPARATORS = { '\t': 'tabs', ';': 'semicolons', '|': 'pipes', ',': 'commas' } as const;
 type Separator = keyof typeof SEPARATORS;
 
 const SAMPLE_ROWS = 200;
 const SAMPLE_CHARACTERS = 10_000;
-/** Allowance above the entry limit for titles, empty rows and the header. */
+/** Rows allowed beyond the entry limit, to make room for titles, empty rows and the header. */
 const SPARE_ROWS = 100;
 
 /** Splits CSV text into rows of cells. Throws LabError `bad-data`. */

@@ -9,8 +9,8 @@ import { multipartData, startsLikeHttpResponse } from './multipart';
 const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
 
 /**
- * Returns undefined for any other text. A Riak response body does not contain its key, so `fileName` is used. Throws
- * LabError `bad-data`.
+ * Returns undefined unless the text is a database export. For a Riak response, whose body lacks the key, `fileName` is
+ * the fallback key. Throws LabError `bad-data`.
  */
 export function detectDatabaseExport(text: string, fileName = 'siblings'): DataFile | undefined {
   if (startsLikeHttpResponse(text)) return multipartData(text, fileName);

@@ -46,7 +46,10 @@ export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined
   };
 }
 
-/** An export has no key schema, so this uses conventional names, then the pagination cursor, then a unique attribute. */
+/**
+ * Guesses the primary key, which exports do not declare. Tries conventional names, the pagination cursor's attributes
+ * and finally a unique attribute.
+ */
 function primaryKey(
   records: readonly Located<Fields>[],
   names: readonly string[],
@@ -68,7 +71,10 @@ function unwrapItems(value: unknown): readonly unknown[] {
   return tables.every(Array.isArray) ? unwrapItems(tables) : [value];
 }
 
-/** Returns undefined if any attribute is malformed. Numbers that stay text are appended to `longNumbers`. */
+/**
+ * Decodes typed attributes; returns undefined if any is malformed. Numbers too long for a double are kept as text and
+ * appended to `longNumbers`.
+ */
 function decodeMap(map: unknown, longNumbers: string[]): Fields | undefined {
   if (!isObject(map)) return undefined;
   const fields = Object.entries(map).map(([name, attribute]) => [name, decodeAttribute(attribute, longNumbers)]);

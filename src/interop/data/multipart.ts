@@ -13,7 +13,7 @@ const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?con
 
 export const startsLikeHttpResponse = (text: string): boolean => RESPONSE_START.test(text);
 
-/** Returns undefined for other text. Throws LabError `bad-data`. */
+/** Parses a multipart response; returns undefined if the text is not one. Throws LabError `bad-data`. */
 export function multipartData(text: string, fileName: string): DataFile | undefined {
   const sample = text.slice(0, SAMPLE_CHARACTERS);
   const boundary = FIRST_PART.exec(sample)?.[1];

@@ -91,7 +91,7 @@ export function isKeysTable(rows: readonly Cells[]): boolean {
   return header !== -1 && body.filter((cells) => TYPES.includes(typeCellOf(cells))).length >= body.length / 2;
 }
 
-/** Rows with the same key become siblings. REQUIRES: `isKeysTable`. */
+/** Rows with the same key become siblings. REQUIRES: the rows are in Ringside's own CSV format. */
 export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries' | 'skipped' | 'notes'> {
   const entries = new Map<string, Entry>();
   const skipped: SkippedEntry[] = [];

@@ -49,8 +49,8 @@ export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyVal
   }
 }
 
-// Includes hints, which may be the only copy of a write, and purged tombstones, which hide deleted values on a node
-// that was offline.
+// Merges a node's stored versions into `sets`. This includes hints, which may be the only copy of a write, and purged
+// tombstones, which override deleted values still held by a node that was offline.
 function addVersionSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], settings: Settings): void {
   const { merge } = versioningOf(settings);
   for (const [name, bytes] of records) {

@@ -130,7 +130,10 @@ function isUnitsRow(row: NumberedRow, below: readonly NumberedRow[]): boolean {
   return isUnit.includes(true) && isUnit.every((unit, at) => unit || UNIT_PLACEHOLDER.test(cellAt(row, at)));
 }
 
-/** A label alone is not enough: the row must also contain a column's sum, or lack a cell that every other row has. */
+/**
+ * True if the row holds totals. A label such as "total" is not enough: the row must also contain a column's sum, or
+ * lack a cell that every other row has.
+ */
 function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow[]): boolean {
   const isLabelled = TOTAL_LABEL.test(cellAt(row, label));
   const amounts = row.cells.slice(isLabelled ? label + 1 : label).filter(isFilled);
@@ -178,7 +181,7 @@ const CELL_TYPES = Object.entries({
 
 const cellTypeOf = (cell: string): string | undefined => CELL_TYPES.find(([, pattern]) => pattern.test(cell))?.[0];
 
-/** Gives `user17` and `user4`, or `cart:ann` and `cart:bob`, the same pattern. */
+/** Reduces a cell to its shape, so that `user17` matches `user4` and `cart:ann` matches `cart:bob`. */
 const cellPattern = (cell: string): string => cell.replace(/:\S+/, ':').replace(/\d+/g, '0');
 
 /**
@@ -198,7 +201,10 @@ function detectHeader(rows: readonly NumberedRow[]): Header {
   return { row: isHeader === false ? 0 : (first?.number ?? 0), isAssumed: isHeader === undefined };
 }
 
-/** Returns undefined if the evidence is balanced. */
+/**
+ * Decides whether `first` is a header by comparing it with the rows below. Returns undefined if the evidence is
+ * balanced.
+ */
 function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boolean | undefined {
   const cells = first.cells.map((cell) => cell.trim());
   if (/^(?:id|key)$/i.test(cells[0] ?? '')) return true;

@@ -25,7 +25,10 @@ export const exportJepsen = (events: readonly LabEvent[]): string =>
     return [f, [traced.received.key, invoked], [traced.received.key, completed]];
   });
 
-/** Stands for a missing key and is written at the start. nil would not do: Knossos accepts a nil read in any state. */
+/**
+ * The value of a missing key, written at the start of each history. nil cannot be used, because Knossos accepts a nil
+ * read in any state.
+ */
 const ABSENT = toKeyword('absent');
 /** A zip without the Zip64 extension cannot hold more files. */
 const MAX_ZIP_FILES = 65_535;
@@ -49,8 +52,8 @@ export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuff
 }
 
 /**
- * Transactions for Elle's rw-register checker. It requires unique writes, so a value is the number of the request that
- * wrote it. A version written outside the trace is identified by its dot.
+ * Exports transactions for Elle's rw-register checker. Elle requires unique values, so each value is replaced by the
+ * number of the request that wrote it, or by its dot if that write is not in the trace.
  */
 export function exportElle(events: readonly LabEvent[]): string {
   const requests = collectRequests(events);

@@ -34,7 +34,7 @@ export function exportPerfetto(events: readonly LabEvent[]): string {
   return JSON.stringify({ displayTimeUnit: 'ms', traceEvents: [...names, ...slices, ...others] });
 }
 
-/** Requests of a node may overlap, so each has a track of its own. */
+/** Returns the slice for a request. Each request gets its own track, because the requests of a node may overlap. */
 function requestSlice(traced: TracedRequest, pid: number, end: number): readonly Entry[] {
   const { received, answered } = traced;
   const { request, op, key, client, value, at } = received;
@@ -57,7 +57,8 @@ function messageEntries(events: readonly LabEvent[], pidOf: (node: string) => nu
   const entries: Entry[] = [];
   for (const event of events) {
     if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') continue;
-    // A flow binds to the enclosing slice on its thread, so simultaneous messages need separate threads.
+    // Perfetto attaches a flow (arrow) to the slice around it on the same thread, so simultaneous messages need
+    // separate threads.
     const moment = `${event.node} ${event.at}`;
     const tid = (threads.get(moment) ?? MAIN_THREAD) + 1;
     threads.set(moment, tid);

@@ -35,7 +35,7 @@ interface Container {
   readonly prefix: string;
   readonly depth: number;
   readonly participant?: Participant | undefined;
-  /** The upload to whose size and file limits this container's contents are charged. */
+  /** The upload whose size and file limits this container's contents count towards. */
   readonly owner?: string | undefined;
 }
 

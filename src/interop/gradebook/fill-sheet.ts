@@ -89,7 +89,10 @@ function gradeForCell(cell: Cell | undefined, [student, second]: readonly Studen
   return { student, points: student.points, cell };
 }
 
-/** Uses the sheet's usual decimal mark. If it has none, semicolon separators imply a comma, as in Excel. */
+/**
+ * Returns the decimal mark that most of the sheet's numbers use. On a tie, a semicolon separator implies a comma, as in
+ * Excel.
+ */
 function decimalMarkOf({ rows, separator }: Sheet): string {
   const marks = rows.flat().map(({ value }) => /^\d+([.,])\d{1,2}$/.exec(value)?.[1]);
   const lead = marks.filter((mark) => mark === ',').length - marks.filter((mark) => mark === '.').length;
@@ -119,7 +122,7 @@ function scalePoints(points: number, total: number, maximum: string, notes: Set<
   return isScaled ? roundPoints((points * max) / total) : points;
 }
 
-/** Moodle renders comments as HTML. */
+/** Formats the feedback comment. It is HTML-escaped, because Moodle renders comments as HTML. */
 const feedbackHtml = ({ items }: StudentGrade): string =>
   FEEDBACK_PREFIX +
   items

@@ -66,7 +66,8 @@ export async function gradeClass(
     })),
   );
   const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
-  // Seeds are sampled by a hash of everyone's work, so the sample is reproducible but no student can predict it.
+  // A hash of all submissions decides which seeds are replayed, so the sample is reproducible but no student can
+  // predict it.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
   const isSampled = !allSeeds && roster.students.length > 1;
   const outcomes = await runJobs(
@@ -81,8 +82,8 @@ export async function gradeClass(
         items.map((item) => ({ ...item, ...byText.get(item.result) })),
       ),
     );
-    // A solution works only for its own id's variant, so a later file with a mistyped id must not replace a better one.
-    // An incomplete grade might be the best, so it goes to the teacher for review.
+    // Keep the best grade, not the latest: exercise variants depend on the student id, so a later upload with a
+    // mistyped id would fail. A grade without points might be the best, so it wins and the teacher reviews it.
     const best = grades.reduce((a, b) => ((b.points ?? Infinity) > (a.points ?? Infinity) ? b : a));
     const others = grades.filter((other) => other !== best);
     for (const { file } of others) replaced.set(file, best.file);

@@ -30,7 +30,7 @@ interface Typed {
 
 const rowLabels = (rows: Rows): string => shortList(rows.map(({ label }) => label));
 const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
-/** Excel removes the leading zeros of numbers. */
+/** Lets ids match even after Excel has removed their leading zeros. */
 const withoutLeadingZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
 
 export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrade) => Match {
@@ -73,7 +73,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   };
 }
 
-/** Reports a file whose id or name points to a student outside `rows`. */
+/** Returns a suspect match if the id or name typed in the file belongs to a student outside `rows`. */
 function conflictingStudentMatch(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
   const [what, others] =
     withId.length > 0 ? ['id', withId] : ['name', withName.filter((row) => isSameName(row.name, name))];
@@ -90,7 +90,10 @@ function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
   return conflictingStudentMatch(rows, typed) ?? { rows, account };
 }
 
-/** The number in a path may belong to a group or a file name, so a name or the typed id must confirm it. */
+/**
+ * Matches a row by the account number in the file's path. That number may really be a group id or part of a file name,
+ * so a name or the typed id must confirm it.
+ */
 function matchAccount(candidates: readonly { account: Participant; row: SheetStudent }[], typed: Typed): Match {
   const { name, withId, withName } = typed;
   const named = candidates.filter(
@@ -100,7 +103,8 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
   );
   const typedWords = wordsOf(name);
   const confirmed = candidates.filter(({ account, row }) => {
-    // If the sheet has neither the typed name nor the id, trust the number only if the path names the author.
+    // If neither the typed name nor the typed id is in the sheet, trust the account number only if the path contains
+    // part of the typed name.
     const isPerson =
       row.group === '' && wordsOf(account.name).some((word) => word.length > 1 && typedWords.includes(word));
     if (withName.length === 0) return withId.length === 0 ? isPerson : withId.includes(row);
@@ -119,7 +123,9 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
   return { rows: [only.row], account: only.account, ...conflictingStudentMatch([only.row], typed) };
 }
 
-/** A mistyped id can be another student's, so the typed name must confirm it. */
+/**
+ * Matches a row by the id that the student typed. A mistyped id can be another student's, so the typed name must agree.
+ */
 function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
   if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
@@ -133,7 +139,7 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   return rows.length === 1 ? { rows } : { rows: named, problem: 'several rows have this id' };
 }
 
-/** Corrects the uploaders and flags with what the sheet shows about groups and the owners of ids. */
+/** Uses the sheet's group memberships and student ids to correct each submission's uploader and flags. */
 export function withSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
   const match = rowMatcher(sheet);
   const students = gradebook.students.map((student) => {

@@ -18,7 +18,10 @@ const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
 const CANVAS_ANONYMOUS = /^(LATE_)?anon_([A-Za-z0-9]+)_(?:\d+_|text\.html$|link\.html$)/;
 const CANVAS_USER = /(_LATE|_late)?_(\d+)(?=_(?:\d+_.|text\.html$|link\.html$))/g;
 
-/** Uses the outermost path segment that matches, because the student controls the segments below it. */
+/**
+ * Reads the uploader from a download path. Uses the outermost segment that matches, because the student controls the
+ * segments below it.
+ */
 export function participantOf(path: string): Participant | undefined {
   const parts = path.split(/[\\/]/);
   for (const [i, part] of parts.entries()) {

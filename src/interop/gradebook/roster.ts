@@ -59,8 +59,8 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
 }
 
 /**
- * Uses only the first two interpretations of a path. Later ones mostly come from digits in the file's own name, which
- * differ between the files of one group.
+ * The key that groups uploads by account. For an ambiguous path it uses only the first two interpretations: later ones
+ * mostly come from digits in the file's own name, which differ between one group's files.
  */
 const accountKey = (participant: Participant): string =>
   (participant.readings?.slice(0, 2) ?? [participant]).map(participantKey).join();
@@ -71,7 +71,10 @@ export const supersededFile = (path: string, by: string): Roster['files'][number
   note: `${by} is from the same student and counts instead.`,
 });
 
-/** Identifies a student across typed ids. Ignores file names that only resemble Canvas's (hw_3_1001_ann.json). */
+/**
+ * Returns a key that is the same for all of a student's uploads, whichever id they typed. Undefined if the file name
+ * only resembles a Canvas upload (hw_3_1001_ann.json).
+ */
 function ownerOf({ participant, submission }: Upload): string | undefined {
   if (participant === undefined || submission === undefined) return undefined;
   const { name } = submission.student;

@@ -84,10 +84,10 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
   );
 }
 
-/** Data tools save a numeric column with empty cells as `101.0`. */
+/** Turns `101.0` back into `101`. Data tools add the decimals when a numeric column has empty cells. */
 const stripZeroDecimals = (id: string): string => id.replace(/^(\d+)[.,]0+$/, '$1');
 
-/** Undefined for a row without an account, such as Canvas's `Points Possible`. */
+/** Reads a student from a row. Returns undefined for a row without an account, such as Canvas's `Points Possible`. */
 function studentOf(
   cells: Row,
   headings: readonly string[],
@@ -115,7 +115,10 @@ export function checkSheetSize(sizeBytes: number): void {
   if (sizeBytes > MAX_SHEET_MIB * 1024 * 1024) throw sheetError(`it is larger than ${MAX_SHEET_MIB} MiB`);
 }
 
-/** Keeps a byte-order mark, and adds one to Windows-1252 text so that Excel reads the UTF-8 output correctly. */
+/**
+ * Decodes the sheet. Keeps its byte-order mark, and adds one to Windows-1252 text so that Excel reads the UTF-8 output
+ * correctly.
+ */
 function decodeSheet(bytes: Uint8Array, encoding: string | undefined): Pick<Sheet, 'text' | 'isEncodingAssumed'> {
   if (isZip(bytes)) throw sheetError('it is a workbook or a zip. Export it as CSV');
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb;

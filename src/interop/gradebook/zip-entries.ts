@@ -76,7 +76,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
   return { path: decodeName(zip.subarray(at + 46, nameEnd)).replaceAll('\\', '/'), sizeBytes, read };
 }
 
-/** Many archivers write UTF-8 names without setting the flag for it. */
+/** Decodes a name as UTF-8 if possible, else as Latin-1. Many archivers write UTF-8 without setting the UTF-8 flag. */
 const decodeName = (bytes: Uint8Array): string => tryTextOf(bytes) ?? strFromU8(bytes, true);
 
 function inflateEntry(packed: Uint8Array, sizeBytes: number): Uint8Array {

@@ -20,7 +20,7 @@ const isCollection = (value: unknown): value is Iterable<unknown> => Array.isArr
 const isRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
 const endTimeOf = ({ to }: Call): number => to ?? Infinity;
 
-/** Returns undefined for any other workload. */
+/** Checks a set or counter history. Returns undefined for any other workload. */
 export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
   if (!paired.some(({ f }) => f === 'add') || paired.some(({ f }) => f !== 'add' && f !== 'read')) return undefined;
   const hasTuples = paired.every(
@@ -46,7 +46,10 @@ export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
 const elementListText = (elements: readonly string[]): string =>
   elements.slice(0, MAX_LISTED).join(', ') + (elements.length > MAX_LISTED ? ', …' : '');
 
-/** An element is lost if the last read lacks it, although that read began after it was acknowledged or seen. */
+/**
+ * Checks a grow-only set. An element is lost if the last read lacks it, although the read began after the element was
+ * acknowledged or seen.
+ */
 function checkSet(calls: readonly Call[]): WorkloadResult {
   const model = 'grow-only set, as Jepsen’s set-full checker: stale reads are allowed';
   const adds = new Map(calls.filter(({ f }) => f === 'add').map((add) => [ednText(add.argument), add]));
@@ -95,7 +98,10 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   return { valid: true, message: `Valid set: ${counts}.`, model, evidence: [] };
 }
 
-/** Each read must lie between the sums of the adds that certainly preceded it and that possibly preceded it. */
+/**
+ * Checks a counter. Each read must lie between two bounds, computed from the adds that certainly preceded it and those
+ * that may have.
+ */
 function checkCounter(calls: readonly Call[]): WorkloadResult {
   const adds = calls.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
   const reads = calls.filter(isRead);

@@ -35,7 +35,7 @@ export function pairCalls(events: readonly JepsenEvent[], spans: readonly Span[]
   });
 }
 
-/** jepsen.independent wraps every value as [key value]. */
+/** Separates the key from an operation's values, which jepsen.independent wraps as [key value]. */
 export function splitTuple(call: Call): Call {
   const [key, argument] = call.argument as readonly unknown[];
   return { ...call, key, argument, result: isPair(call.result) ? call.result[1] : call.result };

@@ -25,7 +25,7 @@ export interface HistoryVerdict {
 
 export interface HistoryCheck {
   readonly verdict: HistoryVerdict;
-  /** Each step does a bounded amount of work. Empty unless the history is invalid. */
+  /** Yields ever smaller counterexamples, with bounded work per step. Empty unless the history is invalid. */
   readonly counterexamples: IterableIterator<Counterexample>;
 }
 
@@ -95,7 +95,10 @@ function workloadCheck({ valid, message, model, evidence }: WorkloadResult): His
   };
 }
 
-/** Makes a quick pass first, so that a hard register cannot delay an obvious violation in another one. */
+/**
+ * Checks each register for linearizability. A quick pass comes first, so that a hard register cannot delay finding an
+ * obvious violation in another.
+ */
 function searchRegisters(registers: readonly (readonly Operation[])[]) {
   const violations: Violation[] = [];
   const checkRegister = (operations: readonly Operation[], steps: number): boolean => {
@@ -115,7 +118,9 @@ function searchRegisters(registers: readonly (readonly Operation[])[]) {
 
 const hasSiblings = ({ output }: Operation): boolean => output?.kind === 'found' && output.values.length > 1;
 
-/** True if no operation completed before the blocked one began, so it may have seen the initial value. */
+/**
+ * True if the offending operation (`blocked`) began before any other completed, so it may have read the initial value.
+ */
 const dependsOnInitialValue = ({ operations, blocked }: Violation): boolean =>
   !hasSiblings(blocked) &&
   operations.every(({ returnedAt }) => returnedAt === undefined || returnedAt > blocked.calledAt);

@@ -28,7 +28,7 @@ interface JepsenEvents {
 const SAMPLE_CHARACTERS = 50_000;
 const COLUMNS = String.raw`:?([\w-]+)[ \t]+:(invoke|ok|fail|info)[ \t]+:?(\S+)[ \t]*(.*)`;
 const TEXT_EVENT = new RegExp(String.raw`^[ \t]*${COLUMNS}`, 'm');
-/** Some forks print a timestamp in brackets after the logger's name. */
+/** Matches an operation in jepsen.log. Some Jepsen forks print a timestamp in brackets after the logger's name. */
 const LOGGED_EVENT = new RegExp(
   String.raw`jepsen\.(?:util|print|generator\.interpreter)(?::| -)?[ \t]+(?:\[[\d ]+\] )?${COLUMNS}`,
 );
@@ -48,8 +48,8 @@ function detectSyntax(text: string): JepsenEvents['syntax'] | undefined {
 export const isJepsen = (text: string): boolean => detectSyntax(text) !== undefined;
 
 /**
- * Decodes a jepsen.log that is not valid UTF-8, such as one with a Windows error message. Returns undefined for any other
- * file, or if an operation is affected.
+ * Decodes a jepsen.log that is not valid UTF-8, such as one with a Windows error message. Returns undefined for any
+ * other file, or if an operation's line has invalid bytes.
  */
 export function decodeJepsenLog(bytes: Uint8Array): string | undefined {
   const text = new TextDecoder().decode(bytes);
@@ -114,7 +114,7 @@ function parseLines(text: string, syntax: 'jepsen.log' | 'text'): Omit<JepsenEve
         return rejectData(`a second test starts on line ${i + 1}: split the log there`);
       if (syntax === 'text' && /^\s*\d+\s+:/.test(line))
         return rejectData(`line ${i + 1} is not a complete Jepsen operation`);
-      // A log does not show the :final? field.
+      // Logs omit the :final? field, so treat everything after Maelstrom's recovery message as final.
       isFinal ||= isMaelstrom && line.includes('Waiting for recovery');
       if (line.trim() !== '') ignored.push(i + 1);
       continue;

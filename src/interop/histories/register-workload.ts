@@ -13,7 +13,10 @@ export interface RegisterWorkload {
 
 const isCollection = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
-/** Returns the reason, as a clause, if the register model does not apply. `initial` is in `ednText` form. */
+/**
+ * Groups the calls by register. If the register model does not apply, returns the reason as a clause. `initial` is in
+ * `ednText` form.
+ */
 export function registerWorkload(paired: readonly Call[], initial: string): RegisterWorkload | string {
   const hasKeyField = paired.some(({ key }) => key !== undefined);
   const hasTuples =
@@ -36,7 +39,10 @@ export function registerWorkload(paired: readonly Call[], initial: string): Regi
   };
 }
 
-/** Some clients choose the value to write themselves and report it only on completion. */
+/**
+ * Returns the value that a write or compare-and-set stores. Some clients choose it themselves and report it only on
+ * completion.
+ */
 function writtenValue({ f, argument, result }: Call): unknown {
   if (f === 'write') return argument ?? result;
   return f === 'cas' && isPair(argument) ? argument[1] : undefined;

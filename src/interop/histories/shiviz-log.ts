@@ -85,7 +85,10 @@ function compileEventPattern(source: string): RegExp {
   }
 }
 
-/** Spaces before a line break can hide every event from an expression that spans several lines. */
+/**
+ * Normalises whitespace if the pattern matches nothing, because trailing spaces can break a pattern that spans several
+ * lines.
+ */
 const normaliseSpacingIfUnmatched = (log: string, pattern: string): string =>
   compileEventPattern(pattern).test(log)
     ? log
@@ -105,7 +108,7 @@ function splitExecutions(
   }));
 }
 
-/** Also returns the text that the pattern did not match. */
+/** Returns the events that the pattern matches, and the text that it did not match. */
 function matchEvents(
   body: string,
   pattern: string,
@@ -182,7 +185,9 @@ function inferEvents(log: string): readonly ClockedEvent[] {
   return events;
 }
 
-/** Picks a host whose counter advanced by one, preferring one that the line mentions. */
+/**
+ * Guesses which host logged an event: one whose clock counter advanced by one, preferably one that the line mentions.
+ */
 function inferHost(text: string, clock: ReadonlyMap<string, number>, counts: ReadonlyMap<string, number>): string {
   const next = [...clock.keys()].filter((host) => clock.get(host) === (counts.get(host) ?? 0) + 1);
   return next.find((host) => text.includes(host)) ?? next[0] ?? clock.keys().next().value ?? '';

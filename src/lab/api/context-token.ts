@@ -10,7 +10,7 @@ import type { Clock } from '../../protocol/versions/clock';
 
 const PREFIX = 'ctx1:';
 const MAX_TEXT = 100_000;
-/** This limit is far above any real counter or lab time, yet low enough that sums keep their precision. */
+/** The largest counter or time in a token: far above any real value, yet low enough that sums stay exact. */
 const MAX_NUMBER = 2 ** 48;
 const contextSchema = z.object({
   key: z.string(),
@@ -25,7 +25,7 @@ const contextSchema = z.object({
     .max(10_000),
 });
 
-/** Returns undefined for an empty clock. */
+/** Encodes a key's vector clock as a context token. Returns undefined for an empty clock. */
 export const encodeContext = (key: string, clock: Clock): string | undefined =>
   clock.length === 0
     ? undefined

@@ -178,8 +178,8 @@ export interface Lab {
   /** Returns the durable state of a live or stopped node as a zipped LevelDB directory. */
   exportDisk(node: string): Promise<Uint8Array>;
   /**
-   * Replaces a stopped node's disk with an exported zip and gives the node a new vector clock identity. Rejects with
-   * LabError `bad-import` or `node-runs` without changing anything.
+   * Replaces a stopped node's disk with an exported zip and gives the node a new actor ID in vector clocks. Rejects
+   * with LabError `bad-import` or `node-runs` without changing anything.
    */
   importDisk(node: string, zip: Uint8Array): Promise<void>;
   /** Suspends the node. On resume it processes all overdue messages and timers in order. */
@@ -242,8 +242,8 @@ export interface Lab {
   status(): LabStatus;
 
   /**
-   * Returns the current session's events. With `from`, also includes earlier sessions once they have been restored
-   * after a reload.
+   * Returns the events since the last page reload. With `from`, also returns earlier events once their replay has
+   * finished.
    */
   events(filter?: EventFilter): readonly LabEvent[];
   /** Returns one view of the cluster, now or at an earlier lab time (µs). */

@@ -115,7 +115,7 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
 }
 
 async function cleanUpRunDisks(): Promise<void> {
-  const place = await import('./run-disks').catch(() => undefined); // the next run or visit cleans up instead
+  const place = await import('./run-disks').catch(() => undefined); // on failure, the next run or visit cleans up
   await place?.removeOrphanedRunDisks();
 }
 
@@ -172,7 +172,8 @@ async function takeLock(name: string, steal: boolean): Promise<boolean> {
   return true;
 }
 
-// Waits briefly after the lock is released, because a reloading tab will reclaim its cluster.
+// Waits until no tab holds the cluster. After a release it pauses and checks again, because a reloading tab reclaims
+// its lock.
 async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean> {
   for (;;) {
     if ((await whenLockReleased(name, signal)) === 'aborted') return false;

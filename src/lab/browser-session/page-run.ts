@@ -34,7 +34,9 @@ export interface PageRun {
   close(): Promise<void>;
 }
 
-/** Longer runs replay in process, which avoids disk I/O and is more than ten times as fast. */
+/**
+ * Runs longer than this replay in process instead of on workers, which avoids disk I/O and is over ten times as fast.
+ */
 const MAX_WORKER_REPLAY_US = 600_000_000;
 
 const endOf = ({ until, commands }: Run): LabTime => until ?? labTime((commands.at(-1)?.at ?? 0) + 1);
@@ -83,8 +85,8 @@ async function openAtStart(run: Run, executor: ExecutorName): Promise<OpenedRun>
 }
 
 /**
- * Returns undefined if the run must replay in process: it has too many nodes, storage is unavailable, it is long, or it
- * spans reloads and so starts from in-memory disks.
+ * Replays the run on workers. Returns undefined if it must replay in process instead: it has too many nodes, storage is
+ * unavailable, it is long, or it spans reloads and so starts from in-memory disks.
  */
 async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
   if (run.sessions !== undefined || endOf(run) > MAX_WORKER_REPLAY_US) return undefined;

@@ -55,7 +55,9 @@ export function restoreHistory(lab: RingLab): () => void {
   return client.terminate;
 }
 
-/** Resolves to the cause if the history cannot be restored. */
+/**
+ * Replays earlier sessions and prepends their events to the trace. Resolves to the cause if they cannot be restored.
+ */
 async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker>): Promise<string | undefined> {
   const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;

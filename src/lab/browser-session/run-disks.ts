@@ -38,7 +38,7 @@ export async function removeOrphanedRunDisks(): Promise<void> {
 const tryLock = (name: string): Promise<TabLock | undefined> =>
   lockTab(name, { steal: false, onStolen: () => undefined }); // run locks are never stolen
 
-// A disk that cannot be deleted yet is retried at the next cleanup.
+// Deletes a run's disks and releases its lock. The next cleanup retries any disk that could not be deleted.
 async function deleteRunDisks(name: string, lock: TabLock): Promise<void> {
   const databases = await listDatabases(nodeResource(name, ''));
   const disks = databases.map((database) =>

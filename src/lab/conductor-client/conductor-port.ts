@@ -43,8 +43,8 @@ export interface CallResult<Name extends CallName> {
 }
 
 /**
- * The result of opening. It includes `part` because a worker's feed and results use separate channels and can arrive in
- * either order.
+ * The result of opening a conductor. `part` is the feed part to wait for: a worker sends its feed and its results on
+ * separate channels, so they can arrive in either order.
  */
 export interface OpenResult {
   readonly value: OpenedSession;

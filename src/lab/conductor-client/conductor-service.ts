@@ -85,7 +85,10 @@ export class ConductorService implements ConductorPort {
       : undefined;
   }
 
-  /** Sends a new part but waits only for earlier ones, so the run continues while the façade processes it. */
+  /**
+   * Sends the buffered events as a new feed part, but waits only for earlier parts to be consumed. The run thus
+   * continues while the façade processes the new one.
+   */
   private flushAndWait(): Promise<void> {
     const before = this.delivered;
     this.flush();

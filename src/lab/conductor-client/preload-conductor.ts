@@ -8,7 +8,7 @@ type StartedConductor = WorkerClient<ConductorWorker>;
 
 let ready: StartedConductor | undefined;
 
-/** Starts a worker for the next `takeConductor` call. If the worker fails to start, that call reports it. */
+/** Starts a worker for the next lab to use. If the worker fails to start, opening that lab reports the error. */
 export function prepareConductor(): void {
   try {
     ready ??= startConductor();

@@ -34,7 +34,10 @@ export class AwaitedPromise<T> extends Promise<T> {
   }
 }
 
-/** Turns a synchronous error into a rejection. Not an async function, because that would await the result. */
+/**
+ * Turns a synchronous error into a rejection. It is not `async`, because that would await the result and so start an
+ * on-demand lab's clock.
+ */
 export function rejectOnThrow<T>(start: () => Promise<T>): Promise<T> {
   try {
     return start();

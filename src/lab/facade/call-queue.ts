@@ -24,7 +24,10 @@ const SECOND_US = 1_000_000;
 
 type Work = (port: ConductorPort) => Promise<CallResult<CallName>>;
 type RunName = 'runUntil' | 'runUntilDone' | 'runUntilIdle';
-/** Advances the clock towards a target. The result is `false` if a wake condition in `moments` stopped it early. */
+/**
+ * Advances the clock towards a target. The result is `false` if the clock stopped early at one of `moments`, to let a
+ * client program resume.
+ */
 type Run<Name extends RunName> = (
   port: ConductorPort,
   moments: WakeConditions | undefined,
@@ -123,7 +126,7 @@ export class CallQueue {
     );
   }
 
-  /** Submits a named client's request without waiting for the current run of the clock to end. */
+  /** Submits a named client's request. If the clock is running, it goes out at the next stop, not after the run. */
   submitFor(command: RequestCommand): Promise<void> {
     if (this.#runs === 0) return this.submit(command);
     this.#ports.programs.enqueue(command);
@@ -248,7 +251,7 @@ export class CallQueue {
     }
   }
 
-  // Submits requests that a listener queued too late for the clock run that just ended.
+  // Submits the requests that a listener queued after the clock's last stop, which would otherwise stay unsent.
   #submitRemaining(): void {
     for (const command of this.#ports.programs.takeQueued()) {
       const { request } = command.request;

@@ -12,7 +12,10 @@ import type { OperationResult, PlainValue } from '../api/lab-api';
 interface PendingOperation {
   readonly op: 'put' | 'get' | 'delete';
   readonly key: string;
-  /** True for a named client's request, which resolves at the response even for a write. */
+  /**
+   * True for a named client's request. It resolves when the response arrives, without waiting for the remaining
+   * replicas.
+   */
   readonly byName: boolean;
   readonly resolve: (result: OperationResult) => void;
   readonly reject: (reason: unknown) => void;
@@ -25,8 +28,8 @@ export class PendingOperations {
   isLastWriteWins = false;
 
   /**
-   * Registers a request. Gets and named clients' requests resolve at the response. Other writes resolve once every
-   * replica is accounted for, with the outcome and time of the response.
+   * Registers a request. A get or a named client's request resolves when the response arrives. Other writes resolve
+   * only once every replica's outcome is known, but still report the response's outcome and time.
    */
   expect({ request, op, key, client }: ClientRequest<unknown>): Promise<OperationResult> {
     return new Promise((resolve, reject) => {

@@ -477,8 +477,8 @@ export class RingLab implements ObservableLab {
     this.queue.progress.advance(part);
   }
 
-  // Responses are buffered until the current run of the clock stops, because feed batching depends on machine speed. A
-  // playing lab never stops, so it normally delivers them immediately.
+  // True if responses must be held until the clock stops, so that their delivery does not depend on how fast the
+  // machine batches events. A playing lab never stops, so it normally delivers them immediately.
   private buffersResponses({ transport }: LabStatus): boolean {
     if (this.programs.active) return transport !== 'playing' || this.queue.isRunning;
     return transport !== 'playing' && this.queue.isRunning;

@@ -12,7 +12,10 @@ export interface CheckReport {
   readonly passed: boolean;
 }
 
-/** REQUIRES: if all faults have been healed, the lab is idle. Throws LabError `incomplete-trace`. */
+/**
+ * Runs all checks on the lab's trace. If all faults have been healed, wait until the lab is idle before calling this.
+ * Throws LabError `incomplete-trace`.
+ */
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const verdicts = checkRun(lab.events());
   return { verdicts, passed: failedVerdicts(verdicts).length === 0 };

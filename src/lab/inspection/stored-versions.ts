@@ -8,8 +8,9 @@ import { parentsOf, untracedVersion } from '../../trace/projections/version-grap
 import type { ClusterView, HintView, HolderView, KeyView, VersionNode } from '../../trace/views/views';
 
 /**
- * Returns a view whose versions and hints cover only `name`, corrected by records that were read at `at`. Later traced
- * changes take precedence. A version that the trace lacks has no number, so its label is its dot.
+ * Returns a view whose versions and hints cover only the key `name`, updated with the disk records read at `at`.
+ * Changes traced after `at` take precedence. A version that is missing from the trace is labelled with its dot instead
+ * of a number.
  */
 export function withStoredRecords(
   view: ClusterView,

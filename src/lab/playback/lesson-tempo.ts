@@ -15,7 +15,7 @@ const MAX_GAP_S = 1.3;
 const LONG_GAP_US = 10_000;
 const MAX_TOTAL_S = 11;
 
-/** `events` are those in (from, to]. A `slowness` of 2 doubles the duration. */
+/** Computes the tempo for a step whose `events` lie in (from, to]. A `slowness` of 2 doubles the duration. */
 export function lessonTempo(events: readonly LabEvent[], from: LabTime, to: LabTime, slowness = 1): Tempo {
   const times: readonly number[] = [...new Set([from, ...events.filter(isNotable).map(({ at }) => at), to])];
   const gaps = times.map((at, i) => MAX_GAP_S * Math.sqrt(Math.min(1, (at - (times[i - 1] ?? at)) / LONG_GAP_US)));

@@ -19,7 +19,7 @@ const CHECK_BYTES = 3;
 const MAX_TEXT_BYTES = 4 * 1024 * 1024;
 /** The highest compression ratio that deflate can reach. */
 const MAX_DEFLATE_RATIO = 1032;
-/** Browsers accept longer URLs, but few mail and chat programs do. */
+/** The length limit of a link. Browsers accept longer URLs, but few mail and chat programs do. */
 const MAX_CHARACTERS = 16_000;
 /** Input limit for decoding, far above the length of any shareable link. */
 const MAX_READ_CHARACTERS = 100_000;
@@ -113,7 +113,7 @@ function normalizeLink(address: string): string {
   return text.replace(/[\s\u00ad\u200b-\u200d\u2060\ufeff]/g, '');
 }
 
-/** Trailing text is harmless, because a deflate stream marks its own end. */
+/** Decodes and inflates a link's payload. Trailing text is harmless, because a deflate stream marks its own end. */
 function unpackPayload(encoded: string): Uint8Array {
   if (encoded.length > MAX_READ_CHARACTERS) throw linkError('it exceeds the maximum link length', ASK_AGAIN);
   const whole = encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded;

@@ -69,7 +69,7 @@ export const savedRunText = (id: number): Promise<string> =>
     return text;
   });
 
-/** Also throws LabError `bad-run` if the run is corrupt. */
+/** Loads and parses a saved run. Rejects with LabError `bad-run` if it is corrupt. */
 export const openSaved = async (id: number): Promise<Run> => parseRun(await savedRunText(id));
 
 /** Returns a function that undoes the deletion. */

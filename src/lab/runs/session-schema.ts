@@ -71,7 +71,7 @@ const reach = exactObject('field', {
   flips: count.optional(),
 });
 
-/** Validates by decoding, because a snapshot of several megabytes is too large for the base64 regex. */
+/** A base64 disk snapshot. It is validated by decoding, because several megabytes are too much for the base64 regex. */
 const diskSnapshot = z.string().transform((text, context) => {
   try {
     return fromBase64(text);

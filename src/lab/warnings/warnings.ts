@@ -52,7 +52,7 @@ export function warnOnMerges(warnings: Warnings, source: string, events: readonl
       );
 }
 
-/** Returns a name that is the same in all events about one ring change. */
+/** Returns a key that identifies a ring change across all of its events. */
 const changeKey = (change: RingChange): string =>
   `${change.kind === 'add' ? '' : change.node} ${change.kind === 'remove' ? '' : change.member.id}`;
 

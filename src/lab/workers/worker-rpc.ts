@@ -9,7 +9,10 @@ type Reply = { readonly value: unknown } | { readonly code: ErrorCode; readonly 
 type Dispatch = (method: string, ...args: unknown[]) => Promise<Reply>;
 
 export interface WorkerClient<Api extends Methods> {
-  /** Function arguments arrive as asynchronous callbacks. Rejects with the LabError that the method threw, or with `unexpected`. */
+  /**
+   * Calls a worker method; function arguments become asynchronous callbacks. Rejects with the method's LabError, or
+   * with LabError `unexpected` for any other error.
+   */
   call<Name extends keyof Api & string>(
     method: Name,
     ...args: Parameters<Api[Name]>
@@ -33,8 +36,8 @@ export function serveWorker(api: Methods): void {
 }
 
 /**
- * Connects the page to a worker. If the worker fails, calls reject with a LabError that has `code` and names the worker
- * by `label`; `signal` terminates it. The caller constructs the worker, because Vite only bundles a literal `new
+ * Connects the page to a worker. If the worker fails, calls reject with a LabError built from `code` and `label`.
+ * Aborting `signal` terminates the worker. The caller constructs it, because Vite only bundles a literal `new
  * Worker(new URL(…))`.
  */
 export function connectWorker<Api extends Methods>(

@@ -17,8 +17,8 @@ import type { MergeCheck } from './check-input';
 import type { LoadedCode, MergeResult } from './user-code';
 
 /**
- * Returns the signature that the user chose, or else the default. For a module, the default follows its parameter
- * names.
+ * Returns the signature that the user chose, or else the default. For a function from a module, the default is inferred
+ * from the function's parameter names.
  */
 export function statedSignature(
   { signature, siblings }: MergeCheck,
@@ -48,7 +48,10 @@ export function signatureByNames(check: MergeCheck, code: LoadedCode): string | 
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
 }
 
-/** Returns signatures with the base in other positions, or none if a parameter name confirms its position. */
+/**
+ * Returns variants of `signature` with the `base` argument in the other positions. Returns none if the function's
+ * parameter names confirm where `base` goes.
+ */
 export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
   const roles = positionalRoles(signature);
   const position = roles.indexOf('base');
@@ -84,7 +87,10 @@ function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boole
   );
 }
 
-/** Two probe conflicts: the first two siblings, and one sibling with itself (which any function should handle). */
+/**
+ * Two conflicts for testing a signature: one sibling against itself, which any function should handle, and the first
+ * two siblings.
+ */
 function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [

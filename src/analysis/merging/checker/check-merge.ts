@@ -95,11 +95,14 @@ export async function runMergeCheck(
 interface CallDecision {
   readonly signature: string;
   readonly decision: Decision;
-  /** True if the signature differs from the one that the user chose or that a cluster would use. */
+  /** True if `signature` is the checker's suggestion, not the one that the user chose or that a cluster would use. */
   readonly isCallSuggested: boolean;
 }
 
-/** A violation counts only if the function also fails under every other plausible signature. */
+/**
+ * Decides the verdict and the signature that it applies to. A violation counts only if the function also fails under
+ * every other plausible signature.
+ */
 function* decideWithCall(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const root = resolveModel(check, check.model);

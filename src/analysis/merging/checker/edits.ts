@@ -33,7 +33,10 @@ export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
 export interface EditContext {
   /** An index into CLIENTS. */
   readonly client: number;
-  /** Shifts which entry of a per-client counter each client owns. Constant within one conflict. */
+  /**
+   * Constant within one conflict. It varies generated data between conflicts, such as which counter entry a client
+   * owns.
+   */
   readonly round: number;
   /** The random stream that chooses the field or item. Clients with equal streams edit the same one. */
   readonly where: RandomStream;
@@ -171,8 +174,8 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
       isClock(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true,
     );
   }
-  // A last-write-wins object may be rewritten with the same content. Other timestamps advance only when their record
-  // changes.
+  // Prefer editing a content field, because timestamps normally advance only as a side effect of an edit. In a
+  // last-write-wins object, a client may also change just the timestamp.
   const content = editable.filter(([, child]) => spec.type === 'lww' || !isTime(child.spec));
   if (editable.length === 0) return value;
   const [name, child] = pick(where, content.length > 0 ? content : editable);
@@ -194,14 +197,14 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   return advanceTimestamps(field, edited, name, context);
 }
 
-/** In one of this many conflicts, all clients write under the same id, as two tabs of a browser do. */
+/** Once per this many conflicts, all clients use the same writer id, as two tabs of a browser do. */
 const SHARED_WRITER_INTERVAL = 4;
 
 /** Advances the timestamps and sets the writer ids that follow an edit of the field `name`. */
 function advanceTimestamps(field: Field, value: Json, name: string, context: EditContext): Json {
   const { spec, children } = field;
   if (!isObject(value)) return value;
-  // `titleUpdatedAt` tracks only `title`.
+  // True if `meta` is named after a field other than the edited one, as `titleUpdatedAt` is named after `title`.
   const tracksOther = (meta: string) =>
     spec.type === 'record' &&
     [...children.keys()].some((one) => one !== name && meta.startsWith(one) && /[A-Z_]/.test(meta.charAt(one.length)));
@@ -291,7 +294,8 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
     const updated = item.spec.nullable && what.chance(0.2) ? null : editValue(item, part, original.get(id), context);
     return updated === undefined || updated === part ? value : fromEntries(field, current.set(id, updated));
   }
-  // Never remove an item that the base lacks: its tombstone would rightly hide another client's addition.
+  // With tombstones, remove only items of the base. A tombstone for a new item would also delete another client's
+  // addition of that item.
   if (spec.tombstones !== undefined && !original.has(id)) return value;
   const rest = entries.filter(([other]) => other !== id);
   if (operation === 'move') return fromEntries(field, rest.toSpliced(what.integer(0, rest.length), 0, [id, part]));
@@ -315,7 +319,7 @@ function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext
     const id = spec.type === 'map' ? String(identity) : itemId(spec, identity);
     if (taken.has(id) || hasTombstone(context.tombstones, referenceTo(spec, id, identity))) continue;
     if (item === undefined) return [id, identity];
-    // The example depends only on the id, so that clients who add the same item agree on its constants.
+    // Choose the sample from the id alone, so that clients who add the same item give it the same constant fields.
     const created = createValue(item, pick(randomStream(0, id), item.samples), context);
     if (created !== undefined) return [id, withKey(created)];
   }

@@ -84,7 +84,10 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
 }
 
-/** `policy` applies if one sibling removed this field and the other updated it. */
+/**
+ * Checks the merge result for one field. `policy` says who wins if one sibling removed the field and the other updated
+ * it.
+ */
 export function checkField(field: Field, at: string, merge: Merge, policy?: RemovalPolicy): FieldError | undefined {
   const { base, ours, theirs, merged } = merge;
   const { type } = field.spec;
@@ -114,7 +117,7 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
   if (policy === 'remove-wins') return expectAllowed(removed, 'a removal wins over a concurrent update');
   if (policy === 'update-wins' && !isEquivalent(field, base, kept))
     return expectAllowed([kept], 'an update wins over a concurrent removal');
-  // Observed-remove semantics: the removal cancels the changes that it observed, so only the concurrent update
+  // Also accept observed-remove semantics: the removal clears what the base held, and only the concurrent update
   // survives.
   if (exists(merged) && checkValues(field, at, { base, ours: empty, theirs: kept, merged }) === undefined)
     return undefined;
@@ -218,7 +221,8 @@ function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): read
 function laterSides(field: Field, merge: Merge, times: Merge): readonly OptionalJson[] {
   const order = compare({ type: 'timestamp' }, times.ours, times.theirs);
   if (order !== 0) return [order > 0 ? merge.ours : merge.theirs];
-  // On a tie, the changed side should win. A two-way merge cannot tell which side changed, so accept either.
+  // The timestamps tie. If one side equals the base, the other should win, but a merge function that ignores the base
+  // cannot tell them apart, so accept either.
   return [merge.ours, merge.theirs].some((side) => textOf(side) === textOf(merge.base))
     ? [merge.ours, merge.theirs]
     : tieWinners(field, merge);
@@ -239,7 +243,10 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
   );
 }
 
-/** Drops items that have a tombstone in a sibling and are not in the base: they could be either new or removed. */
+/**
+ * Leaves out the items that are not in the base but have a tombstone in a sibling. They cannot be checked, because they
+ * could be either new or removed.
+ */
 function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
   const isShown = ([id, item]: readonly [string, Json]) =>
@@ -327,7 +334,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
       child.spec.type !== 'ignore'
     )
       return fieldError(child, path, 'is missing, although both siblings have it');
-    // Additions and removals are checked even if the content of the items is not.
+    // The content of a `custom` item is not checked, but its addition or removal still is.
     const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
     const found =
       spec.type === 'record'

@@ -9,7 +9,7 @@ import { CLIENTS, editValue } from './edits';
 import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
-/** In one of this many histories, collections grow to dozens of items. */
+/** Once per this many histories, collections grow to dozens of items. */
 const GROWTH_INTERVAL = 50;
 
 /** An edit, stored as random seeds so that it stays valid when minimisation removes earlier edits. */
@@ -98,7 +98,7 @@ function applySteps(
             tick: 100 * index + 2 * ownSteps + what.integer(1, 2),
             seed: what.chance(0.7) ? step.where : step.what,
           });
-    // A value that was invalid before the merge does not count as a violation.
+    // Discard an edit that breaks the invariant by itself, so that the merge is not blamed for it.
     const rejection = code.checkInvariant(next, { base, siblings: [next, base ?? next] });
     if (rejection !== undefined && isPresent(base)) coverage?.addRejection(rejection);
     else {

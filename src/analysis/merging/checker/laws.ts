@@ -47,7 +47,9 @@ export type Outcome = Violation | Merged;
 export const isUsable = ({ underflowed, declined, isInvalid }: Merged): boolean =>
   !(underflowed || declined || isInvalid);
 
-/** REQUIRES: at least two siblings. */
+/**
+ * Checks the field rules and all laws on one conflict, merging its siblings in order. REQUIRES: at least two siblings.
+ */
 export function* checkConflict(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
   const [a, b, ...rest] = siblings;
   const ab = yield* checkPair(subject, base, a, b);
@@ -135,7 +137,8 @@ function* checkAssociativity(
     ({ isReorder, field }) => !isReorder && field.spec.type !== 'text',
   );
   if (change === undefined || !isUsable(left) || !isUsable(right)) return undefined;
-  // Updates that cancel out (+1 and -1) are invisible, so no function can detect their conflict with a removal.
+  // Two updates can cancel out (+1 and -1) in an intermediate merge. No function can then see that they conflict with a
+  // removal, so this is not a violation.
   const changesSamePath = (value: OptionalJson) => diff(root, base, value).some(({ at }) => isWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);
   if (isRemoval && changesSamePath(b) && !(changesSamePath(ab) && changesSamePath(bc.merged))) return undefined;

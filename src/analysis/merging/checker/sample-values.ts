@@ -22,7 +22,7 @@ export function shiftDate(date: string, steps: number): string {
   return shifted.replace('T', date.charAt(10)) + date.slice(local.length);
 }
 
-/** Indexes an endless sequence of the samples followed by their variations. Equal indexes give equal values. */
+/** Returns the value at `index` in an endless, deterministic sequence: first the samples, then variations of them. */
 export function nthValue(samples: readonly Json[], index: number): Json {
   return samples[index] ?? varyValue(samples[index % samples.length] ?? 'item', index - samples.length);
 }
@@ -34,7 +34,7 @@ function varyValue(value: Json, n: number): Json {
   if (typeof value === 'string') return varyText(value, n);
   if (isArray(value)) return value.map((item, i) => (i === n % value.length ? varyValue(item, n) : item));
   if (!isObject(value)) return value;
-  // Two different objects never share an id.
+  // Vary one property, and always change the id, so that two different objects never share one.
   return Object.fromEntries(
     Object.entries(value).map(([name, part], i, all) => {
       if (/^(_?id|uuid|tag)$/.test(name)) return [name, typeof part === 'number' ? 1_000_000 + n : `${part}-${n}`];

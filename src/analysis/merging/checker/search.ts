@@ -45,7 +45,7 @@ export interface Trial {
   readonly root: Field;
   readonly coverage: Coverage;
   readonly violation: Violation | undefined;
-  /** The fields with inferred types for which another candidate type might avoid the violation. */
+  /** The fields whose type was only inferred, and for which another candidate type might avoid the violation. */
   readonly guesses: readonly Field[];
 }
 
@@ -84,7 +84,8 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
     .map((value) => emptyValueOf(root, value))
     .filter((value) => !fallsBelowMinimum(root, { base: value, ours: value, theirs: value, merged: value }))
     .filter((value) => code.checkInvariant(value, { base: value, siblings: [value, value] }) === undefined);
-  // The base is listed twice, because some changes (null to a value, false to true) can only start from it.
+  // List the base twice so that more histories start from it: some edits (null to a value, false to true) are possible
+  // only there.
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
 }
 
@@ -130,7 +131,8 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
       }
       return 'clean';
     }
-    // A batch of sandbox calls cannot await a promise or survive an exceeded limit, so the rest then run unbatched.
+    // Batch the sandbox calls if possible. A batch cannot await a promise or continue after exceeding a limit; the
+    // remaining calls then run unbatched.
     const step = code.canBatch() ? code.sandbox.batch((run) => playBatch(run).next()) : undefined;
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
     // Batched calls share globals, so a failure counts only if it recurs with isolated calls, as on a node.
@@ -172,7 +174,8 @@ function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isG
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
   // Generated edits may have produced a value, such as a negative count, that never occurs in real data.
   const generated = fieldsWithNewValues(root, isGenerated ? [base, ...siblings] : []);
-  // Metadata fields are suspects too: updating one changes an object that is compared as a whole.
+  // Also consider metadata fields, because an updated timestamp changes an enclosing object that is compared as a
+  // whole.
   const isMetadata = ({ spec, candidates }: Field) => isTime(spec) || candidates.some(({ type }) => type === 'ignore');
   return allFields(root).filter(
     (field) =>

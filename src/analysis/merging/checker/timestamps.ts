@@ -9,7 +9,10 @@ const MINUTE_MS = 60_000;
 // biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
 const isoText = (ms: number): string => new Date(ms).toISOString();
 
-/** The zones in which clients write this field. Empty if every time is UTC, so that times may be compared as text. */
+/**
+ * The time zones that generated edits use for this field. Empty if all times are UTC, because a function may then
+ * compare them as text.
+ */
 export function zonesOf({ spec, samples }: Field): readonly string[] {
   const seen = distinct(samples.filter(isDate).map(zoneOf)).filter(Boolean);
   const [first] = seen;

@@ -23,7 +23,7 @@ import type { ModuleFunction } from './module-function';
 interface EditArguments {
   readonly client: string;
   readonly id: string;
-  /** Greater than the tick of every edit that the client has seen. */
+  /** The edit's logical time: greater than that of every edit that the client has seen. */
   readonly tick: number;
   readonly seed: number;
 }
@@ -55,7 +55,8 @@ export interface UserCode {
   checkInvariant(merged: OptionalJson, conflict: Conflict): string | undefined;
 }
 
-// `random` is the Park-Miller generator. An edit may mutate its argument instead of returning a value.
+// Wraps a user's edit operation and gives it a seeded `random` (Park-Miller). The operation may mutate its argument
+// instead of returning a value.
 const EDIT_ADAPTER = `(edit) => (value, [{ seed, ...context }]) => {
   let state = seed + 1;
   const random = () => (state = (state * 48271) % 2147483647) / 2147483647;

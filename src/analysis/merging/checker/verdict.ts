@@ -72,7 +72,8 @@ export function* decideVerdict(search: Search): Steps<Decision> {
 
 function* counterexampleDecision(search: Search, trial: Trial, found: Violation): Steps<Decision> {
   const base = withModel(search, trial.model);
-  // An ambiguous field's real type may not be among its candidates: a bit mask looks like any other number.
+  // If the field's type is ambiguous, every candidate may be wrong (a bit mask looks like any other number). Then
+  // report only a lost edit, which is a violation under any type.
   const field = allFields(trial.root).find(({ path }) => path === found.path);
   const violation =
     found.law === 'model' && field?.source === 'ambiguous'
@@ -84,7 +85,8 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
   }
   const violations = [violation];
   const check = { ...base.check, conflicts: Math.min(base.check.conflicts, FURTHER_CONFLICTS) };
-  // Data loss is not a violation if another plausible model allows it.
+  // If the finding is an algebraic law, the search has already ruled out data loss under some plausible model, so skip
+  // those checks.
   const cleared: readonly Law[] = isAlgebraic(violation.law) ? ['model', 'invariant', 'error'] : [];
   for (;;) {
     const skipped = [...cleared, ...violations.map(({ law }) => law)];
@@ -144,7 +146,7 @@ function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, i
   return values === undefined ? '' : ' This assumes that it has no other values.';
 }
 
-/** Returns the inferred types on which a pass depends. */
+/** Returns a question for each inferred field type that the pass depends on, asking the user to specify the type. */
 function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonly string[] {
   const fields = allFields(root).flatMap((field) => {
     const {
@@ -194,7 +196,7 @@ interface Explored {
   readonly causes: ReadonlySet<string>;
 }
 
-/** These types assume that clients never make some edit, so they are tried after all other candidates. */
+/** True for types that rule out some edits, such as `constant`. They are tried after all other candidates. */
 const isRestriction = ({ type, values, growOnly }: FieldSpec): boolean =>
   type === 'constant' || values !== undefined || growOnly === true;
 
@@ -219,11 +221,12 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     return fits.get(trial) ?? 0;
   }
 
-  /** True if `other` is the better counterexample, after `field` was given another type. */
+  /** True if trial `other`, in which `field` has another type, gives a better counterexample than `best`. */
   function* isBetterModel(field: Field, other: Trial, best: Trial): Steps<boolean> {
     if (isRecord(field.spec) || other.assumptions.get(field.path)?.type === 'text')
       return (yield* cachedFitScore(other)) > (yield* cachedFitScore(best)) + FIT_MARGIN;
-    // Retyping a container only hides the guessed types inside it, so that counterexample is no more certain.
+    // Prefer `other` if it no longer depends on a guess about `field`. A collection is excluded, because changing its
+    // type only hides the guesses about its items.
     return field.item === undefined && !other.guesses.some(({ path }) => path === field.path);
   }
 

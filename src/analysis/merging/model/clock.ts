@@ -42,7 +42,10 @@ export function hlcFields(value: unknown): readonly string[] | undefined {
     : undefined;
 }
 
-/** The radix of an HLC's wall time. Hexadecimal milliseconds have 11 digits, or more with leading zeros. */
+/**
+ * Guesses whether an HLC's wall time is decimal or hexadecimal. In hexadecimal, epoch milliseconds have only 11
+ * significant digits.
+ */
 export const radixOf = (wall: string): number => (/^0*[1-9]\d{11,}$/.test(wall) ? 10 : 16);
 
 /** The parts of a timestamp in order of significance. Undefined for any other value. */

@@ -113,8 +113,8 @@ export const isTombstoneOf = (tombstone: Json, reference: OptionalJson): boolean
   (isObject(tombstone) && Object.values(tombstone).some((part) => part === reference));
 
 /**
- * Finds the field of `record` that lists what was removed from its collection `name`. `isShown` is true if the data has
- * a removal together with its tombstone; otherwise only the field's name suggests it.
+ * Finds the field of `record` that lists what was removed from its collection `name`. `isShown` is true if a sibling
+ * both removed an item and listed it there, and false if only the field's name suggests it.
  */
 export function findTombstones(
   record: Occurrences,

@@ -41,7 +41,10 @@ export interface EditedPlace {
   readonly merged: OptionalJson;
 }
 
-/** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
+/**
+ * Lists the places that the siblings edited. Without a base, every value on which they differ counts as an edit. Omit
+ * `result` if the merge failed.
+ */
 export function editedPlaces(conflict: Conflict, result?: { readonly value: OptionalJson }): readonly EditedPlace[] {
   const walk = (
     at: string,
@@ -121,7 +124,10 @@ function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
   return values.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
 }
 
-/** `edits`: the values of all siblings that changed this place, including `value`. */
+/**
+ * Classifies one sibling's edit as kept, combined or dropped. `edits` has the values of all siblings that changed this
+ * place, including `value`.
+ */
 function outcomeOf(
   base: OptionalJson,
   value: OptionalJson,

@@ -23,7 +23,9 @@ export interface Inference {
    * them.
    */
   readonly candidates: readonly FieldSpec[];
-  /** True if another candidate is as likely as the first and contradicts it, so a pass is inconclusive. */
+  /**
+   * True if a second candidate is equally likely but requires different merge results, so that a pass is inconclusive.
+   */
   readonly isAmbiguous?: boolean;
 }
 
@@ -112,7 +114,7 @@ const withGrowOnlyVariant = (spec: FieldSpec, seen: Occurrences): FieldSpec[] =>
   ...specsIf(!hasRemoval(spec, seen), { ...spec, growOnly: true }),
 ];
 
-/** The ways to merge an object with fixed fields, starting with the one that loses no edit. */
+/** The candidate types for an object with fixed fields, starting with the one whose merge loses no edit. */
 export function recordDesigns(seen: Occurrences, isRoot: boolean): FieldSpec[] {
   const samples = samplesOf(seen).filter(isObject);
   const clocks = findClocks(seen);
@@ -229,7 +231,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
         { ...ordered, moves },
         ...specsIf(!moves && !inserts, { ...ordered, appendOnly: true, growOnly: !hasRemoval(ordered, seen) }),
       ),
-      // Clients that mark items as deleted do not also remove them.
+      // Clients that flag items as deleted do not also remove them, so keep only the grow-only variant, if any.
       ...unordered.flatMap((spec) => withGrowOnlyVariant(spec, seen).slice(hasFlags ? -1 : 0)),
       ...specsIf(lacksKey, { type: 'custom', unordered: true }),
     ],

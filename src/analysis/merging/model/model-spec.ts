@@ -37,7 +37,10 @@ export interface FieldSpec {
   readonly type: FieldType;
   /** The field or fields that identify a list item. */
   readonly key?: string | readonly string[] | undefined;
-  /** The timestamp field of a last-write-wins object. In a record, of each register: `*` is the register's name. */
+  /**
+   * For a last-write-wins object, its timestamp field. For a record, the timestamp of each register, where `*` stands
+   * for the register's name (`*UpdatedAt`).
+   */
   readonly by?: string | undefined;
   /** The field of the same record in which clients list their removals from this collection. */
   readonly tombstones?: string | undefined;

@@ -56,7 +56,7 @@ function endsWithWord(words: string): (name: string) => boolean {
   return (name) => pattern.test(name.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_.-]/g, ' '));
 }
 
-/** Field names determine which candidate type is tried first. */
+/** Tests for conventional field names. A field's name decides which of its candidate types is tried first. */
 export const NAMES = {
   quantity: endsWithWord('qty|quantity'),
   counter: endsWithWord('count|counter|stock|balance|likes|views|votes|visits|hits|clicks|downloads'),

@@ -34,7 +34,7 @@ import {
 
 const DEFAULT_TOLERANCE = 1e-9;
 
-/** By path: the candidate types to use instead of the first choice. */
+/** Maps a field's path to the candidate type to assume instead of the first one. */
 export type Assumptions = ReadonlyMap<string, FieldSpec>;
 
 interface Position {
@@ -82,7 +82,8 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     for (const rule of exact) unused.delete(rule);
     const implied = position.implied.get(path);
     const stated = exact[0]?.spec;
-    // The user's type may add options to an implied type, but cannot change the type of a key or a clock.
+    // The enclosing record may fix this field's type, as for a key or a clock. The user may then add options, but not
+    // change the type.
     const given = implied === undefined || implied.some(({ type }) => type === stated?.type) ? stated : undefined;
     const below = matching.flatMap((rule) => rule.segments[segments.length] ?? []);
     const inferred: Inference = given
@@ -123,7 +124,10 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
   );
 }
 
-/** `below`: the next path segment of each type that the user gave inside this field. */
+/**
+ * Infers a field's candidate types. `below` names the children that the user's model specifies, directly or through a
+ * deeper path.
+ */
 function inferPosition(
   { path, name, seen, keys = [], clocks = [], inLww }: Position,
   below: readonly string[],
@@ -180,7 +184,7 @@ const containsTime = (value: unknown): boolean =>
 
 const TIME: readonly FieldSpec[] = [{ type: 'timestamp' }, { type: 'version' }];
 
-/** `lists`: the record's collections that have tombstones. */
+/** Describes each child of a record for type inference. `lists` are the record's collections that have tombstones. */
 function childPositions(spec: FieldSpec, position: Position, lists: readonly Field[]): readonly Position[] {
   if (!isRecord(spec)) return [];
   const { path, seen, keys = [], inLww } = position;
@@ -199,7 +203,7 @@ function childPositions(spec: FieldSpec, position: Position, lists: readonly Fie
       );
   if (deletedFlag !== undefined) addImpliedSpecs(deletedFlag, { type: 'register' });
   for (const { tombstones = '' } of lists.map((list) => list.spec)) {
-    // If tombstones contain times, the function may purge old ones, so they may also go unchecked.
+    // If tombstones contain times, the function may purge old ones, so `ignore` (not checked) is also a candidate type.
     const canExpire = samplesOf(occurrencesAt(seen, tombstones)).some(containsTime);
     addImpliedSpecs(tombstones, { type: 'tombstones' }, ...(canExpire ? [{ type: 'ignore' } as const] : []));
   }
