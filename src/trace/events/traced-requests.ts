@@ -17,7 +17,7 @@ export function collectRequests(events: readonly LabEvent[]): readonly TracedReq
       all.set(event.request, { received: event, answered: undefined });
     if (event.kind !== 'RequestAnswered') continue;
     const traced = all.get(event.request);
-    // Only the entry node's response reaches the client. If that node died, the lab responds instead.
+    // Only the entry node's response reaches the client. If that node died, the lab sends the response in its place.
     if (traced?.answered !== undefined || (event.node !== LAB && event.node !== traced?.received.node)) continue;
     if (traced !== undefined) all.set(event.request, { ...traced, answered: event });
   }

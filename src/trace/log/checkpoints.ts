@@ -12,9 +12,9 @@ export interface CheckpointLimits {
   /** Initial number of events between checkpoints. */
   readonly spacing: number;
   readonly count: number;
-  /** The limit on total entries across all checkpoints, which bounds memory when views are large. */
+  /** Limit on the total number of view entries stored in all checkpoints. It bounds memory when views are large. */
   readonly weight: number;
-  /** Spacing and number of the finer checkpoints that each cursor keeps. */
+  /** Spacing and maximum number of the extra, closely spaced checkpoints that speed up stepping backwards. */
   readonly trailSpacing: number;
   readonly trailCount: number;
 }
@@ -44,7 +44,7 @@ export class Checkpoints {
     return this.kept.findLast(({ checkpoint }) => checkpoint.index <= index)?.checkpoint ?? this.base;
   }
 
-  /** Cursors call this after every event; it stores a checkpoint when one is due. */
+  /** Stores a checkpoint if one is due at `index`. Cursors call this after every event. */
   offer(index: number, state: FoldState): void {
     if (index % this.spacing !== 0 || index <= (this.kept.at(-1)?.checkpoint.index ?? this.base.index)) return;
     const weight = weightOf(state);

@@ -21,7 +21,10 @@ export class Comparison {
     this.#other = other;
   }
 
-  /** Returns undefined while one trace is a prefix of the other. Each call resumes where the previous one stopped. */
+  /**
+   * Returns the first difference, or undefined if the traces match so far. Each call resumes where the last one
+   * stopped.
+   */
   first(): Difference | undefined {
     while (this.#found === undefined) {
       const [one, other] = [this.#one.eventAt(this.#same), this.#other.eventAt(this.#same)];

@@ -23,8 +23,8 @@ export interface Span {
   readonly op: 'put' | 'get' | 'delete';
   readonly key: string;
   /**
-   * The lane to draw in: the coordinator, the entry node until a coordinator is chosen, or `lab` if no node accepted
-   * the request.
+   * The timeline lane in which the request is drawn: its coordinator's, or its entry node's until a coordinator is
+   * chosen. It is 'lab' if no node accepted the request.
    */
   node: NodeId | 'lab';
   readonly from: LabTime;
@@ -47,7 +47,7 @@ export interface CutBar {
   until: LabTime | undefined;
 }
 
-/** This limit covers a full trace, because a message produces two events and a request at least four. */
+/** Enough arrows and spans for a full trace, because a message produces two events and a request at least four. */
 const MAX_ARROWS = MAX_EVENTS / 2;
 const MAX_SPANS = MAX_EVENTS / 4;
 const MAX_OTHER_ITEMS = 4_000;
@@ -76,9 +76,12 @@ export class TimelineTracks {
   private readonly inFlight = new Map<MessageId, Arrow>();
   private readonly running = new Map<RequestId, Span>();
   private readonly down = new Map<NodeId, Downtime>();
-  /** Whether anti-entropy is enabled and so will rebuild an empty disk. */
+  /** Whether anti-entropy is enabled. Without it, a node with an empty disk is not rebuilt. */
   private hasAntiEntropy = false;
-  /** Separate from `down`, because a paused node can also be rebuilding or have a full disk. */
+  /**
+   * Ongoing pauses. They are tracked apart from `down`, because a paused node can also be rebuilding or have a full
+   * disk.
+   */
   private readonly pauses = new Map<NodeId, Downtime>();
   /** Nodes whose replaced disks are not yet rebuilt. */
   private readonly replaced = new Set<NodeId>();
@@ -159,7 +162,7 @@ export class TimelineTracks {
         this.applyLink(event);
         return;
       case 'LabOpened':
-        // Nodes count as down until NodeStarted, because some stay down after a reload.
+        // After a page reload some nodes stay down, so each node is shown as down until its NodeStarted event.
         if (event.session > 1) this.endSession(event.at);
         this.hasAntiEntropy = event.settings.antiEntropy;
         for (const { id } of event.settings.nodes) this.beginDowntime(id, event.at, 'not started');
@@ -207,7 +210,10 @@ export class TimelineTracks {
     }
   }
 
-  /** Closes everything open at a reload. The new session immediately reports its running nodes and cut links. */
+  /**
+   * Ends all open messages, requests and faults at a page reload. The new session then reports which nodes are running
+   * and which links are still cut.
+   */
   private endSession(at: LabTime): void {
     pushWithLimit(this.reloads, at, MAX_OTHER_ITEMS);
     for (const arrow of this.inFlight.values()) {
@@ -263,7 +269,8 @@ export class TimelineTracks {
   ): void {
     const known = this.running.get(event.request);
     if (known === undefined) {
-      // A request that no node accepted starts with the lab's response. Any other unknown request has already finished.
+      // If no node accepted the request, its first event is the lab's response. All other events without a running span
+      // belong to requests that have already finished.
       if (event.kind === 'RequestReceived' || (event.kind === 'RequestAnswered' && event.node === 'lab'))
         this.beginSpan(event);
       return;
@@ -312,7 +319,7 @@ export class TimelineTracks {
     pushWithLimit(this.cuts, bar, MAX_OTHER_ITEMS);
   }
 
-  /** Ends the cuts of a departed node, which will never be healed. */
+  /** Ends the cut-link bars of a node that left the cluster, because no event will ever heal those links. */
   private endLinks(node: NodeId, at: LabTime): void {
     for (const [id, bar] of this.cut) {
       if (bar.from !== node && bar.to !== node) continue;

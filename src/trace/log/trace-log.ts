@@ -1,4 +1,4 @@
-// The event log, with the cluster view at any point in it as a pure function of (events, time).
+// The event log. It can compute the cluster view at any past time by replaying the events up to that time.
 
 import { assert } from '../../base/assert';
 import { countWhile } from '../../base/collections';
@@ -16,7 +16,8 @@ export const MAX_EVENTS = 400_000;
 export interface TraceLimits {
   readonly events: number;
   /**
-   * Maximum backlog of unapplied events. Further events are applied on arrival, so the first view request stays fast.
+   * How many events may wait to be applied to the view. Beyond this backlog, events are applied as they arrive, so that
+   * the next call for a view does not have to replay many.
    */
   readonly unfolded: number;
   readonly checkpoints: CheckpointLimits;
@@ -25,8 +26,9 @@ export interface TraceLimits {
 export const TRACE_LIMITS: TraceLimits = { events: MAX_EVENTS, unfolded: 5_000, checkpoints: CHECKPOINT_LIMITS };
 
 /**
- * The trace of one session, optionally linked to earlier ones. Each session has its own log because it starts from the
- * disks alone. Earlier sessions use negative indexes, so prepending them shifts nothing.
+ * The trace of one session, which lasts until the page is reloaded. Each session has its own log, because only the
+ * disks survive a reload. Logs of earlier sessions can be prepended; their events get negative indexes, so existing
+ * indexes stay valid.
  */
 export class TraceLog {
   private earlier: TraceLog | undefined;
@@ -39,7 +41,10 @@ export class TraceLog {
   /** Separate cursors for the present and for history, so that seeking does not disturb the live view. */
   private live: Cursor;
   private readonly past: Cursor;
-  /** A spare cursor that applies new events without mutating the live view. The next `latest` call swaps it in. */
+  /**
+   * A spare cursor that applies new events ahead of time, so that the view that callers hold does not change. The next
+   * `latest` call makes it the live cursor.
+   */
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
 
@@ -78,7 +83,7 @@ export class TraceLog {
     if (events.length === 0) return;
     let lastAt = this.lastAt;
     for (const event of events) {
-      // The guard avoids formatting the message for every event.
+      // Test the condition outside `assert`, so that the error message is not built for every event.
       if (event.at < lastAt)
         assert(false, `the trace must be in time order: ${event.kind} at ${event.at} after ${lastAt}`);
       lastAt = event.at;
@@ -145,8 +150,8 @@ export class TraceLog {
   }
 
   /**
-   * Returns the current view: the same object until an event is appended. It stays valid until the first `latest` call
-   * after that append.
+   * Returns the current view. Repeated calls return the same object until an event is appended; the next call after
+   * that may modify the old view, so do not keep it.
    */
   latest(): ClusterView {
     if (this.lookahead.position > this.live.position) [this.live, this.lookahead] = [this.lookahead, this.live];
@@ -169,7 +174,7 @@ export class TraceLog {
     return this.earlier === undefined ? 0 : this.earlier.length - this.earlier.firstIndex;
   }
 
-  /** Evicts the oldest sessions before any event of the current one. */
+  /** Drops earlier sessions, oldest first, until the total number of events is within the limit. */
   private makeRoom(): void {
     while (this.earlier !== undefined && this.countEarlier() + this.kept.length > this.limits.events) {
       if (!this.earlier.dropOldestSession()) this.earlier = undefined;
@@ -203,9 +208,12 @@ export class TraceLog {
 class Cursor {
   private index: number;
   private state: FoldState;
-  /** Replaced on every move, so that consumers can detect changes by identity. */
+  /** A new object after every move, so that consumers can detect changes with `===`. */
   private view: ClusterView;
-  /** Finer checkpoints since the last shared one, in ascending order. They make repeated backward steps cheap. */
+  /**
+   * Closely spaced checkpoints after the nearest entry of `checkpoints`, in ascending order. They make repeated
+   * backward steps cheap.
+   */
   private trail: Checkpoint[] = [];
 
   constructor(
@@ -251,7 +259,8 @@ class Cursor {
     }
   }
 
-  // Only trail entries between the checkpoint and the target remain useful.
+  // Returns the closest checkpoint from which to replay to `target`. Drops the trail entries that are after the target
+  // or before the nearest shared checkpoint.
   private startFor(target: number): Checkpoint {
     const checkpoint = this.checkpoints.nearest(target);
     this.trail = this.trail.filter(({ index }) => checkpoint.index < index && index <= target);

@@ -1,10 +1,11 @@
-// Tracks each named client's last response per key. The client's next put or delete supersedes its versions (rule 9).
+// Tracks each named client's last response per key. The client's next put or delete of that key supersedes the versions
+// in that response (rule 9).
 import { dropOldest } from '../../base/collections';
 import type { ClientContextView, RequestsView, RequestView } from '../views/views';
 
 export type ClientContexts = Map<string, ClientContextView>;
 
-/** Matches the conductor's limit on remembered contexts, so that this view and the conductor evict the same entries. */
+/** Equals the number of client contexts that the conductor remembers, so that this view evicts the same entries. */
 const MAX_CONTEXTS = 100_000;
 
 /** Records a client's response. Failed requests are ignored. */

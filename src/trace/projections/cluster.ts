@@ -12,7 +12,10 @@ export interface ClusterState {
   numbers: ReadonlyMap<NodeId, number>;
 }
 
-/** The number of easily distinguished node colours. Numbers are reused only after this many nodes. */
+/**
+ * The number of easily distinguished node colours. Each node gets a number that selects its colour, and a departed
+ * node's number is reused only after this many have been assigned.
+ */
 export const DISTINCT_NUMBERS = 12;
 
 export const clusterProjection: Projection<ClusterState> = {

@@ -7,7 +7,7 @@ import { setBounded } from '../views/bounded';
 import type { ClusterView } from '../views/views';
 import type { Projection } from './projection';
 
-/** This limit covers all directed links of 316 nodes. Larger clusters keep only the newest link faults. */
+/** Enough for every directed link of a 316-node cluster. Beyond this limit the oldest link faults are evicted. */
 export const MAX_LINKS = 100_000;
 
 export interface LinksState {

@@ -64,7 +64,7 @@ function addSpan(load: LoadView, span: LoadSpan): LoadView {
   return { ...load, nodes, recent: [...load.recent.slice(1 - MAX_SPANS), span] };
 }
 
-/** Sums the counters and labels the sum with the first entry's node. REQUIRES: `counts` is not empty. */
+/** Adds up the counters. The result's `node` is simply that of the first entry. REQUIRES: `counts` is not empty. */
 export function sumOf(counts: readonly LoadCount[]): LoadCount {
   const total = (field: Exclude<keyof LoadCount, 'node' | 'latencies'>): number =>
     counts.reduce((sum, count) => sum + count[field], 0);

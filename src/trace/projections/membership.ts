@@ -18,7 +18,7 @@ export const membershipProjection: Projection<MembershipState> = {
   weight: (state) => [...state.values()].reduce((sum, row) => sum + row.size, state.size),
   apply(state: MembershipState, event: LabEvent): void {
     if (event.kind === 'NodeStarted') {
-      // A restarted node begins with an empty table. Until then, a dead node's row stays frozen.
+      // Clear the node's membership table only when it restarts. While it is dead, its last table stays visible.
       state.delete(event.subject);
       return;
     }
@@ -29,7 +29,7 @@ export const membershipProjection: Projection<MembershipState> = {
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
       for (const removed of nodesRemovedBy(event.changes)) forgetSubject(state, event.node, removed);
-      // The joining node of a suspended change is no member until the change resumes.
+      // A join that had started can be put back in the queue. Its new node is not a member until the join restarts.
       for (const change of event.queue)
         if (change.kind !== 'remove') forgetSubject(state, event.node, change.member.id);
       return;
@@ -76,7 +76,7 @@ function changesOf(row: ReadonlyMap<NodeId, MemberStatusView> | undefined, event
       return [[event.of, { status: 'down', statusSince: event.at, incarnation, confirmers }]];
     }
     case 'VerdictLearned': {
-      // The verdict came through gossip, so the confirmations collected locally played no part.
+      // The node learned of the failure through gossip, so discard any confirmations that it had collected itself.
       const learned = { status: 'down', statusSince: event.at, confirmers: [], needed: 0 } as const;
       return [[event.of, { ...learned, incarnation: event.incarnation }]];
     }

@@ -64,7 +64,7 @@ const messageViewOf = (
   end: undefined,
 });
 
-// Ignores messages that were already evicted.
+// Records a message's delivery or loss. Does nothing if the message was already evicted from `inFlight`.
 function endMessage(state: MessagesState, id: MessageId, at: LabTime, how: Ending): void {
   const message = state.inFlight.get(id);
   if (message === undefined) return;

@@ -24,7 +24,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
   const { at } = event;
   switch (event.kind) {
     case 'LabOpened':
-      // Nodes count as down until NodeStarted, because some stay down after a reload.
+      // After a page reload some nodes stay down, so each node is marked dead until its NodeStarted event.
       for (const { id, capacity, rack, dc } of event.settings.nodes) {
         state.set(id, { ...initialNode(id, at), ...state.get(id), state: 'dead', capacity, rack, ...dcField(dc) });
       }
@@ -78,7 +78,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
       return;
     }
     case 'DiskWiped': {
-      // Wiping the disk removes the cause of the crash.
+      // A wipe removes the data that caused a crash, so a 'crashed' node becomes just 'dead'.
       const isCrashed = state.get(event.subject)?.state === 'crashed';
       updateNode(state, event.subject, at, {
         ...NOTHING_HELD,
@@ -208,8 +208,8 @@ const initialNode = (node: NodeId, at: NodeView['since']): NodeView => ({
   rebuilding: undefined,
 });
 
-// Clears the full-disk and data-loss flags, which a node reports again on restart. `disk-replaced` is kept because the
-// node would not report it again.
+// Returns the fields to reset when a node stops. The full-disk and data-loss flags are cleared, because the node
+// reports them again on restart. 'disk-replaced' is kept, because it is reported only once.
 function stoppedFields(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
   const rebuilding = state.get(node)?.rebuilding;
   return {

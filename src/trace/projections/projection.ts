@@ -1,10 +1,10 @@
-// The Projection interface. A projection builds one view purely by folding over the trace.
+// The Projection interface. A projection builds one view by applying the trace's events in order, like a reducer.
 import type { LabEvent } from '../events/event';
 import type { ClusterView } from '../views/views';
 
 /**
- * `State` is the view's type with mutable containers. `apply` mutates containers but replaces their entries, so `copy`
- * clones only the containers and checkpoints share the entries.
+ * `State` is the view's type with mutable maps and arrays. `apply` may change those collections but never mutates an
+ * entry, so `copy` needs only a shallow clone of each and checkpoints can share the entries.
  */
 export interface Projection<State> {
   initial(): State;

@@ -79,8 +79,8 @@ function markOverruled({ recent }: RequestsState, { key, winner, losers }: Event
   }
 }
 
-// A request starts at RequestReceived, or at the lab's response if no node could accept it. A late response to an
-// evicted request is recognised by its old id and ignored.
+// Returns a new request view if the event starts a request: RequestReceived, or the lab's response when no node could
+// accept the request. A late response to an evicted request has an id older than all retained ones and is ignored.
 function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | undefined {
   if (event.kind === 'RequestReceived') {
     if (state.recent.has(event.request)) return undefined;
@@ -159,7 +159,10 @@ function requestOf(event: LabEvent): RequestId | undefined {
   }
 }
 
-/** True for replica events at an abandoned coordinator, which may keep working after another has taken over. */
+/**
+ * True if the event reports a replica's result to a former coordinator, which may keep working after another has taken
+ * over.
+ */
 const isFromAbandonedCoordinator = ({ coordinator, via }: RequestView, { kind, node }: LabEvent): boolean =>
   (kind === 'ReplicaAnswered' || kind === 'ReplicaTimedOut' || kind === 'ReplicaRefused') &&
   coordinator !== undefined &&
@@ -279,7 +282,8 @@ function applyRejection(view: RequestView, event: EventOf<'RequestRefused'>, by:
   };
 }
 
-// Resets the replicas for the store phase, because responses in the read phase do not acknowledge the write.
+// Resets the replicas' states when a write moves from its read phase to its store phase, because responses to the read
+// do not acknowledge the write.
 function applyStorePhase(view: RequestView, { held }: EventOf<'StorePhaseStarted'>): RequestView {
   const replicas = view.replicas.map((replica): ReplicaView => {
     if (replica.state === 'skipped') return replica;
@@ -297,8 +301,8 @@ const waitingReplica = (target: Target, preference: readonly NodeId[]): Partial<
 });
 
 /**
- * The authoritative response is the one at the entry node, or from the lab if that node died. A remote coordinator's
- * response is provisional until then.
+ * Records a request's outcome. A remote coordinator's response is provisional. It is replaced by the response that the
+ * client receives, from the entry node or, if that node died, from the lab.
  */
 function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): RequestView {
   if (!isToClient(view, event) && view.outcome !== 'running') return view;

@@ -1,4 +1,4 @@
-// Projects ring membership, the change in progress and its data movement. Follows the rings that nodes adopt.
+// Projects ring membership, the change in progress and its data movement, based on the ring versions that nodes adopt.
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
@@ -119,7 +119,10 @@ function markLeaving(state: RingState, node: NodeId | undefined): void {
     state.leaving = [...state.leaving, node];
 }
 
-/** Returns the removed and replaced nodes. Names are never reused, so any of them still running is leaving. */
+/**
+ * Returns the nodes that the changes remove or replace. Names are never reused, so a running node with one of these
+ * names is still leaving and has not rejoined.
+ */
 export const nodesRemovedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
   new Set(changes.flatMap((change) => leavingNodeOf(change) ?? []));
 

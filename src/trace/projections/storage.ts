@@ -142,7 +142,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
   }
 }
 
-/** Marks keys that the node held but did not recover at start-up as unreadable. */
+/** Marks a key as unreadable if the node held it before the restart but did not recover it from disk. */
 function applyStartup(view: StorageView, event: Extract<LabEvent, { kind: 'HintsRecovered' }>, versions: VersionsView) {
   const keys = summarizeRecovery(versions, event).missing.map(({ key }) => key);
   return withUnreadable(view, keys, event.at);
@@ -181,12 +181,14 @@ const replaceTables = (
   added: readonly TableView[],
 ): readonly TableView[] => [...tables.filter(({ table }) => !gone.includes(table)), ...added].slice(-MAX_TABLES);
 
-// The MANIFEST has no entry counts, so they are carried over for tables written during this trace.
+// Resets the view to the state that the engine recovered. The MANIFEST does not record how many entries a table has, so
+// counts known from earlier events are kept.
 function applyRecovery(view: StorageView, event: Extract<LabEvent, { kind: 'EngineRecovered' }>): StorageView {
   const { records: logRecords, logBytes, memtableBytes, memtableLimitBytes } = event;
   const known = new Map(view.tables.map((table) => [table.table, table.entries]));
   const tables = event.tables.slice(0, MAX_TABLES).map((table) => ({ ...table, entries: known.get(table.table) }));
-  // Count data logged before the trace began as log bytes, because flushing it (even in this recovery) is counted.
+  // Add the log data from before the trace to `written.logBytes`. Flushing that data counts towards `flushBytes`, so
+  // the two totals must include the same data.
   const { flushBytes } = view.written;
   const written = view.written.logBytes > 0 ? view.written : { ...view.written, logBytes: logBytes + flushBytes };
   return {

@@ -12,7 +12,10 @@ const TOTAL_VERSION_BUDGET = 10_000;
 export const maxVersionsPerKey = (keys: number): number =>
   Math.max(MIN_VERSIONS, Math.min(MAX_VERSIONS, Math.floor(TOTAL_VERSION_BUDGET / keys)));
 
-/** Returns the newest versions that the context covers: those that are not ancestors of another covered version. */
+/**
+ * Returns the direct parents of version `id`: the versions that `context` covers, except those that are ancestors of
+ * another covered version.
+ */
 export function parentsOf(id: string, context: Clock, versions: Iterable<VersionNode>): readonly string[] {
   let maximal: VersionNode[] = [];
   for (const version of versions) {
@@ -31,7 +34,7 @@ export function falseSiblings(held: readonly string[], versions: ReadonlyMap<str
   return held.filter((id) => ancestors.has(id));
 }
 
-/** Returns the lowest common ancestors of all sides, if any are known. A side is one version or several merged ones. */
+/** Returns the known lowest common ancestors of all `sides`. Each side lists one version, or the inputs of a merge. */
 export function commonAncestors(
   sides: readonly (readonly string[])[],
   versions: ReadonlyMap<string, VersionNode>,
@@ -109,7 +112,7 @@ export function untracedVersion(
   };
 }
 
-// Caps each actor's counter just below that actor's earliest sibling.
+// Returns a clock that covers none of `dots`, by lowering each actor's counter to just below that actor's lowest dot.
 function contextExcluding(clock: Clock, dots: readonly Dot[]): Clock {
   return clock
     .map((pair) => {

@@ -96,13 +96,15 @@ export function keyEvictedBy(state: ReadonlyMap<string, KeyView>, event: LabEven
 export interface RecoverySummary {
   /** Keys that the node held but did not recover from disk. */
   readonly missing: readonly KeyView[];
-  /** True if the node may hold more keys, because its start-up report or this view reached its limit. */
+  /**
+   * True if the node may hold keys that are not listed, because its start-up events or this view hit their key limit.
+   */
   readonly isPart: boolean;
 }
 
 /**
- * Compares the keys recovered at start-up with those the node held. REQUIRES: `event` follows the node's recovered
- * VersionStored events.
+ * Finds the keys that a node held before its restart but did not recover. REQUIRES: the node's start-up VersionStored
+ * events have already been applied to `state`.
  */
 export function summarizeRecovery(
   state: ReadonlyMap<string, KeyView>,
@@ -121,7 +123,10 @@ export function summarizeRecovery(
 const keyViewOf = (state: VersionsState, key: string): KeyView =>
   state.get(key) ?? { key, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
 
-/** Reuses equal entries of `known` to save memory, since successive clocks are mostly identical. */
+/**
+ * Returns an equal clock that shares entry objects with `known`. This saves memory, since successive clocks of a key
+ * are mostly identical.
+ */
 function internClock(clock: Clock, known: Clock = []): Clock {
   let next = 0;
   return clock.map((pair) => {
@@ -179,8 +184,8 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
   return { ...known, holders: new Map(known.holders).set(event.node as NodeId, holder) };
 }
 
-// Adds versions whose creation was not traced (from before the trace or from metrics-only load), evicting versions that
-// no node holds.
+// Adds stored versions that have no creation event, because they predate the trace or come from a metrics-only load.
+// Evicts versions that no node holds to stay within the limit.
 function withUntracedVersions(
   view: KeyView,
   event: EventOf<'VersionStored'>,

@@ -23,7 +23,9 @@ export function recordAcknowledgedWrite(known: Acknowledged, key: string, write:
   setBounded(known, key, [...others, write], MAX_KEYS);
 }
 
-/** Drops writes that later reads need not cover because of a purge, clock truncation or last-write-wins. */
+/**
+ * Stops expecting reads to return a write once a tombstone purge, clock truncation or last-write-wins has removed it.
+ */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
   switch (event.kind) {
     case 'TombstoneReaped':

@@ -38,7 +38,7 @@ export interface SuspicionView {
     | undefined;
   /**
    * How the suspicion ended. `incarnation` is set if the suspected node was seen up again, and `gone` if either node
-   * left the ring. If neither is set, the observer stopped.
+   * left the ring. If neither is set, the suspecting node stopped.
    */
   readonly ended:
     | {
@@ -60,7 +60,10 @@ export interface SelfDoubtView {
   readonly node: NodeId;
   readonly at: LabTime;
   readonly lastHeardAt: LabTime;
-  /** How the isolation ended. `heardFrom` is the peer that ended it, or undefined if the node stopped. */
+  /**
+   * Set once the node no longer suspects that it is isolated. `heardFrom` is the peer that it heard from, or undefined
+   * if the node stopped instead.
+   */
   readonly ended: { readonly at: LabTime; readonly heardFrom: NodeId | undefined } | undefined;
 }
 

@@ -42,12 +42,14 @@ export interface MerkleView {
   /** This and the following fields are totals over all finished rounds. */
   readonly rounds: number;
   readonly agreed: number;
-  /** Rounds whose roots differed. Rounds that neither agreed nor differed timed out or had mismatched rings. */
+  /**
+   * Rounds whose root hashes differed. Rounds counted neither here nor in `agreed` timed out or had mismatched rings.
+   */
   readonly walked: number;
   readonly repaired: number;
   readonly hashes: number;
   readonly sentBytes: number;
-  /** What the rounds with differing roots would have cost as full range transfers. */
+  /** The bytes that the rounds with differing root hashes would have sent if they had copied the whole range. */
   readonly fullCopyBytes: number;
   readonly tombstonesReaped: number;
 }

@@ -7,7 +7,7 @@ import type { NodeSettings } from '../../protocol/settings';
 export interface RingView {
   readonly term: number;
   readonly epoch: number;
-  /** The claimant, which writes the ring's next epoch; undefined before the lab is open. */
+  /** The claimant, the one node that may publish the next ring version. Undefined before the lab opens. */
   readonly claimant: NodeId | undefined;
   /** Completed changes, oldest first. `ringOf(settings, changes)` is the ring that serves requests. */
   readonly changes: readonly RingChange[];
@@ -30,7 +30,7 @@ export interface RingView {
   readonly waits: string | undefined;
   /** Data movement caused by the most recently started change (rule 5). */
   readonly moves: RingMovesView | undefined;
-  /** Each node's ring version as `term.epoch`; absent for the initial ring. */
+  /** The ring version that each node has adopted, as `term.epoch`. Nodes still on the initial ring have no entry. */
   readonly followed: ReadonlyMap<NodeId, string>;
 }
 

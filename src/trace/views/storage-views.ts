@@ -46,7 +46,7 @@ export interface FinishedCompactionView {
 export interface StorageView {
   /** An injected bit flip, shown until the node starts. */
   readonly flipped: { readonly file: string; readonly at: LabTime } | undefined;
-  /** The quarantined corrupt disk that the current disk replaced. */
+  /** Set if the node's previous disk was corrupt and was quarantined and replaced. */
   readonly putAside:
     | { readonly damage: string; readonly files: number; readonly bytes: number; readonly at: LabTime }
     | undefined;

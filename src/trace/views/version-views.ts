@@ -86,7 +86,10 @@ export interface HintView {
   /** When the hint's oldest version was stored, which determines its age. */
   readonly storedAt: LabTime;
   readonly sentAttempts: number;
-  /** Set if the hint is kept past the hint window: the home replicas that can confirm its data, and how many must. */
+  /**
+   * Set if the hint is kept past the hint window because too few home replicas have confirmed that they hold its data.
+   * `primaries` lists those that have, and `needed` is how many must.
+   */
   readonly kept?: { readonly primaries: readonly NodeId[]; readonly needed: number } | undefined;
 }
 

@@ -1,5 +1,5 @@
-// View types. A view is the state of one projection at one time: plain data that only its projection changes. Map and
-// list entries are immutable, so consumers can compare them by identity.
+// View types. A view is plain data that describes one aspect of the cluster at one time, computed from the trace by a
+// projection. Map and list entries are immutable, so consumers can compare them with `===`.
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { MessageKind } from '../../cluster/wire/lab-event';
 import type { LinkSettings } from '../../cluster/wire/link';
@@ -86,8 +86,8 @@ export interface NodeView {
   /** Set while a full disk makes the node read-only. */
   readonly full: { readonly reason: string; readonly since: LabTime } | undefined;
   /**
-   * Set while the node rebuilds lost data; in `cp` it serves no reads meanwhile. `disk-replaced` means that its corrupt
-   * disk was replaced with an empty one, and it keeps serving the data it has.
+   * Set while the node rebuilds lost data. In `cp` mode it serves no reads until it is done. The exception is
+   * 'disk-replaced' (a corrupt disk was swapped for an empty one), where the node keeps serving what it has.
    */
   readonly rebuilding: { readonly because: DataLossCause | 'disk-replaced'; readonly since: LabTime } | undefined;
 }
@@ -145,7 +145,7 @@ export interface RequestView {
   readonly via: NodeId | 'lab';
   /** The last node that the request was forwarded to; undefined if the entry node coordinates. */
   readonly handedTo: NodeId | undefined;
-  /** Earlier forwarding targets that did not accept in time. */
+  /** Nodes to which the request was forwarded earlier and that did not accept it in time. */
   readonly silent: readonly NodeId[];
   readonly coordinator: NodeId | undefined;
   readonly startedAt: LabTime;
@@ -172,7 +172,7 @@ export interface RequestView {
   /** The merged value returned instead of siblings (`conflicts: merge`). An undefined `value` is a deletion. */
   readonly merged: { readonly value: ValueSummary | undefined } | undefined;
   readonly context: Clock;
-  /** The version that a write created; the latest one if a second coordinator created another. */
+  /** The dot of the version that this write created. If two coordinators each created one, this is the later dot. */
   readonly minted: Dot | undefined;
   /** Under last-write-wins, the concurrent version that caused this write to be discarded. */
   readonly overruledBy: TimedDot | undefined;
@@ -198,7 +198,7 @@ export interface CountsView {
   readonly messagesSent: number;
   readonly messagesDelivered: number;
   readonly messagesLost: number;
-  /** Messages on this cluster's channels that came from outside the cluster. */
+  /** The number of messages that were ignored because they came from outside this cluster. */
   readonly foreignIgnored: number;
   /** Read repairs that reached a replica and were stored. */
   readonly readRepairs: number;

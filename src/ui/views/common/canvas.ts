@@ -5,7 +5,10 @@ type Draw = (context: CanvasRenderingContext2D) => void;
 
 const drawings = new WeakMap<Element, Draw>();
 
-/** Draws on the canvas and remembers `draw` for export. `drawFast` may produce the same image more cheaply. */
+/**
+ * Draws on the canvas and remembers `draw` for SVG export. If given, `drawFast` draws the same image on screen more
+ * cheaply.
+ */
 export function drawOn(
   canvas: HTMLCanvasElement,
   context: CanvasRenderingContext2D,
@@ -28,7 +31,9 @@ export class CachedLayer {
   #deps: readonly unknown[] = [];
   #isCached = false;
 
-  /** Draws the layer, and caches it if `deps` have not changed since the previous call. `size` is in CSS px. */
+  /**
+   * Draws the layer. If `deps` are the same as in the previous call, it is drawn from the cache. `size` is in CSS px.
+   */
   drawOn(
     context: CanvasRenderingContext2D,
     size: { readonly width: number; readonly height: number },
@@ -57,7 +62,7 @@ export class CachedLayer {
 
 export const drawingOf = (canvas: HTMLCanvasElement): Draw | undefined => drawings.get(canvas);
 
-/** Sizes the canvas in CSS px, clears it and returns its context in CSS px; undefined without 2D support. */
+/** Resizes and clears the canvas. Returns a context scaled to CSS px, or undefined if the browser has no 2D canvas. */
 export function beginDrawing(
   canvas: HTMLCanvasElement,
   width: number,

@@ -1,10 +1,10 @@
-// Where to draw a message's loss. The network model drops messages on cut or lossy links at send time, which would be
-// invisible, so they are drawn travelling about halfway first.
+// Where to draw a message's loss. The network model drops a message on a cut or lossy link as soon as it is sent. To
+// make the loss visible, the message is drawn travelling about halfway first.
 import type { MessageView } from '../../../trace/views/views';
 
 export type Loss = 'loss' | 'cut' | 'dead' | 'hand';
 
-/** Messages stop just before the cut marker in the middle of the link. */
+/** The fraction of a cut link that a message travels: it stops just before the cut marker in the middle. */
 export const CUT_MARK = 0.45;
 const RANDOM_LOSS_POSITION = 0.6;
 

@@ -90,7 +90,9 @@ function snapshot(): ResolvedTheme {
   return current;
 }
 
-/** Sets a minimum `scale` for descendant diagrams. They use it only if they have spare room. */
+/**
+ * The minimum text scale (`theme.scale`) for the diagrams inside the provider. They apply it only if they have room.
+ */
 export const LabelScale = createContext(0);
 
 export function useTheme(): ResolvedTheme {

@@ -5,7 +5,10 @@ import { useCanAct } from '../../context/page-context';
 import { useIsExercise } from '../../state/exercise-state';
 import type { Stage } from '../../state/ui-store';
 
-/** The parts that the lesson step hides, so that a view can enlarge the rest. Undefined outside a lesson's stage. */
+/**
+ * The names of the view parts that the current lesson step hides, so that a view can enlarge its other parts. Undefined
+ * if the view is not a lesson's main diagram.
+ */
 export const HiddenParts = createContext<readonly string[] | undefined>(undefined);
 
 interface ViewFrameProps {
@@ -26,7 +29,7 @@ interface ViewFrameProps {
 /** The frame is a query container, and scrolls if the picture needs more height than there is. */
 export function ViewFrame({ name, headline, detail, controls, action, children }: ViewFrameProps) {
   const canAct = useCanAct();
-  const isExercise = useIsExercise(); // in an exercise, the button could complete the student's goal
+  const isExercise = useIsExercise(); // exercises hide the action button, which could solve the goal
   return (
     <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
       <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">

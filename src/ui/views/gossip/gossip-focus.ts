@@ -24,9 +24,11 @@ export interface Belief extends MemberStatusView {
   readonly observer: NodeId;
 }
 
-/** In larger clusters only a few peers monitor each node (rule 22). */
+/**
+ * Up to this cluster size, every node monitors every other. In larger ones each node has only a few monitors (rule 22).
+ */
 export const MAX_FULLY_MONITORED = 64;
-/** A suspicion that has ended stays in focus for this many suspicion timeouts. */
+/** After a suspicion ends, the view keeps showing it for this many suspicion timeouts. */
 const RECENT_TIMEOUTS = 2;
 
 /** Returns the running peers' membership entries for `subject`, omitting peers that do not monitor it. */
@@ -67,8 +69,8 @@ function doubtedSince({ view, nodes }: GossipState): Map<NodeId, number> {
 }
 
 /**
- * Prefers a failed or suspected node to one that only has a cut link or has recovered, then the latest fault. The rank
- * ignores how long a node has been silent, so the choice does not flicker during playback.
+ * Picks the node to explain. Failed or suspected nodes come before those that only have a cut link or have recovered,
+ * and ties go to the latest fault. Silence duration is ignored, so the choice does not flicker during playback.
  */
 function pickSubject(state: GossipState): NodeId | undefined {
   const { view, nodes } = state;
@@ -96,7 +98,9 @@ function pickSubject(state: GossipState): NodeId | undefined {
 export const lastSuspicion = ({ view }: GossipState, { subject, observer }: Focus): SuspicionView | undefined =>
   view.suspicions.suspicions.findLast((each) => each.subject === subject && each.believer === observer);
 
-/** Prefers the peer whose own suspicion marked the subject down, then the peer closest to doing so. */
+/**
+ * Picks the peer whose view of `subject` is explained: one that itself marked it down, or else the closest to doing so.
+ */
 function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   const { view, nodes } = state;
   const hasFailed = !isResponsive(view, subject);
@@ -159,7 +163,9 @@ export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary
 
 type Sentences = Pick<GossipSummary, 'headline' | 'detail'>;
 
-/** Describes an observer that receives no messages, or a subject that receives none but still reaches its peers. */
+/**
+ * Describes one-way isolation: the observer receives no messages, or the subject can send messages but receives none.
+ */
 function isolationText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, settings } = state;
   if (!isResponsive(view, subject)) return undefined;

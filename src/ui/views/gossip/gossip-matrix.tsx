@@ -7,11 +7,14 @@ import { beliefsAbout, type Focus, type GossipState, MAX_FULLY_MONITORED } from 
 import type { Exchange } from './heartbeat-history';
 import { ageText, CELL_SHAPES, type CellState, cellState, describeMembership } from './membership-text';
 
-/** The first three are matrix cells of decreasing size. `column` replaces the matrix with one node's observers. */
+/**
+ * How much detail the membership matrix shows. 'words', 'numbers' and 'symbols' need progressively smaller cells.
+ * 'column' drops the matrix and lists only the peers' entries for one node.
+ */
 export type MatrixDetail = 'words' | 'numbers' | 'symbols' | 'column';
 
 const MAX_MATRIX_NODES = 12;
-/** In px at the default font size. */
+/** Minimum cell width for each level of detail, in px at the default font size. */
 const MIN_CELL_WIDTH = { words: 63, numbers: 44, symbols: 24 };
 const nameWidth = (nodes: readonly NodeId[]): number =>
   4 + 7.5 * Math.min(7, Math.max(3, ...nodes.map(({ length }) => length)));
@@ -29,7 +32,7 @@ interface GossipMatrixProps {
   readonly exchange: Exchange | undefined;
   readonly detail: MatrixDetail;
   readonly width: number;
-  /** Outlines the cell whose suspicion is explained. */
+  /** Whether to outline the cell of the observer and subject in focus. */
   readonly marksFocus: boolean;
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
@@ -184,7 +187,7 @@ interface CellProps {
   readonly isFrozen: boolean;
   readonly heartbeat: number | undefined;
   readonly silence: string;
-  /** The silence as a percentage of the suspicion timeout. */
+  /** The time since the heartbeat last increased, as a percentage of the suspicion timeout. */
   readonly percent: number;
   readonly description: string;
   readonly isUpdated: boolean;

@@ -155,7 +155,7 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
   const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
   const hidden = useContext(HiddenParts) ?? [];
   const [hasMatrix, hasPlot, hasDetector] = ['matrix', 'plot', 'detector'].map((part) => !hidden.includes(part));
-  // A part that a lesson shows alone takes the whole width.
+  // Use two columns only if the matrix and another part are both visible; a lesson can hide either.
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
   const width = (matrixSize?.width ?? 0) / scale;
@@ -225,7 +225,7 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
 }
 
 interface PartProps {
-  /** Lets a lesson highlight or hide the part. */
+  /** The name by which a lesson highlights or hides this part of the view. */
   readonly name: string;
   readonly title: ReactNode;
   readonly grows?: boolean;
@@ -320,7 +320,7 @@ const STATE_WORDS = { done: 'done', active: 'in progress', skipped: 'skipped', a
 
 interface SuspicionStepsProps {
   readonly steps: readonly PathStep[];
-  /** `large` is a list that fills the stage. */
+  /** How the steps are arranged. 'large' is a list that is enlarged to fill a lesson's diagram area. */
   readonly look: 'row' | 'list' | 'large';
 }
 
@@ -330,7 +330,7 @@ const LOOKS = {
   large: 'mx-auto grid grow py-3 text-base @2xl:text-2xl',
 };
 
-/** Draws the path of a suspicion as connected steps. A step that has happened links to its time. */
+/** Draws the stages of a suspicion as connected steps. Clicking a completed step moves the playhead to its time. */
 function SuspicionSteps({ steps, look }: SuspicionStepsProps) {
   const isRow = look === 'row';
   return (

@@ -32,7 +32,7 @@ const CHARACTER_WIDTH = 7.3;
 const FLOOR = 28;
 /** In a chart with more lines than this, only the subject's and the observer's are coloured. */
 const MAX_COLOURED = 8;
-/** The time range in suspicion timeouts. It grows to keep the start of a fault in view. */
+/** The chart's time range, as a multiple of the suspicion timeout. It grows to keep the start of a fault in view. */
 const SPAN = { min: 2, max: 12 };
 
 export function HeartbeatChart({ state, focus, history, size, scale }: HeartbeatChartProps) {
@@ -126,7 +126,9 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   );
 }
 
-/** Adds the subject's current faults that began before the history. */
+/**
+ * Returns the subject's fault periods, including ongoing faults that began before the start of the recorded history.
+ */
 function periodsOf(
   { view }: GossipState,
   subject: NodeId,
@@ -156,7 +158,7 @@ function timeRange(
   return [from, Math.max(at, from + timeoutUs)];
 }
 
-/** The subject comes first, then the observer. */
+/** Returns the chart's lines, one per node: the subject's first, then the observer's, then the rest. */
 function seriesOf(
   state: GossipState,
   { subject, observer }: Focus,

@@ -5,7 +5,7 @@ import type { GrowingTrace } from '../../../trace/log/timeline-tracks';
 
 export interface HeartbeatSample {
   readonly at: LabTime;
-  /** Undefined from the moment that the observer stops. */
+  /** Undefined in the sample that marks the time at which the observer stopped. */
   readonly heartbeat: number | undefined;
 }
 
@@ -37,7 +37,7 @@ export class HeartbeatHistory {
     private readonly subject: NodeId,
   ) {}
 
-  /** Makes the history reflect the events before `index`. */
+  /** Updates the history so that it covers the trace events before `index`. */
   seek(index: number): this {
     const { trace } = this;
     if (index < this.index || index - this.index > MAX_EVENTS_READ || trace.firstIndex < this.firstIndex) {
@@ -109,7 +109,10 @@ export class HeartbeatHistory {
 
 export interface ExchangeChange {
   readonly node: NodeId;
-  /** Undefined if the receiver had no earlier heartbeat of this node, or received it too long ago. */
+  /**
+   * The receiver's previous heartbeat for this node. Undefined if it had none, or if the search did not reach back to
+   * it.
+   */
   readonly before: number | undefined;
   /** The new heartbeat, or `down` if the receiver adopted the sender's down status. */
   readonly after: number | 'down';

@@ -25,7 +25,7 @@ export interface SuspicionEpisode {
 
 const MAX_EPISODES = 12;
 
-/** Newest first. */
+/** Returns the episodes, newest first. */
 export function suspicionEpisodes(view: SuspicionsView): readonly SuspicionEpisode[] {
   const groups = groupSuspicions(view.suspicions).map((silence) => episodeOf(silence, view.refutations));
   const isolations = view.selfDoubts.map(isolationEpisode);

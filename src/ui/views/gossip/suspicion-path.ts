@@ -15,7 +15,10 @@ export interface PathStep {
   readonly at?: LabTime | undefined;
 }
 
-/** Follows the observer's open or latest suspicion. An ended one is ignored if the subject is unreachable again. */
+/**
+ * Returns the steps of the observer's open or latest suspicion. If that suspicion has ended and the subject is
+ * unreachable again, the steps start over.
+ */
 export function suspicionPath(state: GossipState, focus: Focus, isUnreachable: boolean): readonly PathStep[] {
   const { view, at, nodes, settings } = state;
   const last = lastSuspicion(state, focus);
@@ -27,7 +30,7 @@ export function suspicionPath(state: GossipState, focus: Focus, isUnreachable: b
     const withoutEntry = isRunning ? 'no heartbeat yet' : `${focus.observer} is not running`;
     const silence = entry === undefined ? withoutEntry : `for ${ageText(at - entry.roseAt)}`;
     const needed = Math.max(1, Math.min(settings.confirmations, nodes.length - 2));
-    const isDown = entry?.status === 'down'; // the view keeps only the latest suspicions
+    const isDown = entry?.status === 'down'; // its suspicion may have been evicted from the view
     const passed = isDown ? 'skipped' : 'ahead';
     return [
       { title: 'Silent', caption: silence, state: 'active', tone: isUnreachable ? 'warn' : 'ok' },

@@ -10,7 +10,7 @@ import { useUiStore } from '../../state/ui-store';
 import { relationText } from './merkle-text';
 
 interface BucketKeysProps {
-  /** Undefined if a round's replicas could not be inspected. */
+  /** Undefined if a round is shown and the state of its replicas could not be read. */
   readonly comparison: MerkleComparison | undefined;
   /** Limits the list to what this round has found so far. */
   readonly round: MerkleRoundView | undefined;

@@ -12,7 +12,10 @@ const SAMPLE_KEYS = 12;
 const MAX_TRIED_KEYS = 2000;
 const sampleValue = (key: string, stock: number) => ({ stock, about: `Description of ${key}. `.repeat(20).trim() });
 
-/** Writes keys to one range, isolates its last replica from the others, and updates one key through the others. */
+/**
+ * Makes two replicas differ: writes sample keys to one range, cuts off the range's last replica, and then updates one
+ * key on the remaining replicas.
+ */
 export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): Promise<void> {
   const { changes } = lab.view('ring');
   const replicasOf = (key: string): NodeId[] => [...preferenceListOf(lab.config, key, changes)].sort();
@@ -29,7 +32,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
   if (lab.status().transport === 'paused') await lab.play();
   await Promise.all(keys.map(write));
   const options = await contextOf(key);
-  // The writers' side has no fallback node, so no hint can repair the key before anti-entropy does.
+  // Put no fallback node on the writers' side, so that no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   useUiStore.getState().select({ selectedKey: key });

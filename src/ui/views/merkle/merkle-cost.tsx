@@ -38,7 +38,7 @@ export function RoundCost({
   );
 }
 
-/** The cost of a round if it started now. Lessons hide it, because they ask the student for this number. */
+/** Shows what a round would cost if it started now. Lessons hide this, because they ask the student to work it out. */
 export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
   const [differing, all] = [

@@ -15,12 +15,12 @@ export interface PlacedNode {
   readonly parent: PlacedNode | undefined;
   /** In a compact layout, the text beside the hashes of a collapsed node. */
   readonly caption: string;
-  /** In a roomy layout, the centre of the base of the triangle that stands for a collapsed subtree. */
+  /** The x position of the triangle drawn in place of a collapsed subtree (centre of its base). Roomy layouts only. */
   triangleX?: number;
 }
 
 export interface TreeLayout {
-  /** In pre-order. */
+  /** The visible tree nodes, in pre-order. */
   readonly nodes: readonly PlacedNode[];
   /** Roomy: two-line boxes with captions below. Compact: one line, with the caption inside. */
   readonly isRoomy: boolean;
@@ -36,7 +36,7 @@ export const CAPTION_HEIGHT = 36;
 const MAX_ROW = 165;
 const ROOMY_BOX = { width: 84, height: 40 } as const;
 const COMPACT_BOX = { width: 94, empty: 52, height: 22 } as const;
-/** A generous average for 12 px text. */
+/** Average character width of 12 px text, in px, estimated on the high side. */
 const CHARACTER_WIDTH = 6.3;
 const GAP = 5;
 /** The horizontal offset of a child from its parent. It is constant, so that a deep path stays near the centre. */
@@ -44,14 +44,17 @@ const COMPACT_OFFSET = 92;
 /** When the roots match, this many levels below the root are still drawn. */
 const PREVIEW_LEVELS = 2;
 
-/** The number of rows in the picture. `opened` is a bucket whose path is expanded even where it matches. */
+/** Returns the number of tree levels to draw. The path to bucket `opened` is expanded even where the hashes match. */
 export function rowCount(scene: TreeScene, opened: number | undefined): number {
   if (differsAt(scene, 1) || scene.pending.size > 0) return scene.depth + 1;
   if (!scene.hashes.has(2)) return 2;
   return opened === undefined ? Math.min(scene.depth, PREVIEW_LEVELS + 1) + 1 : scene.depth + 1;
 }
 
-/** Expands the path to the `focus` bucket first. With `isOpened`, that path also expands matching nodes. */
+/**
+ * Positions the tree's nodes. The path to the `focus` bucket has first claim on space. If the user opened that bucket
+ * (`isOpened`), the path is expanded even through nodes whose hashes match.
+ */
 export function layoutTree(scene: TreeScene, space: Size, focus: number | undefined, isOpened: boolean): TreeLayout {
   const count = rowCount(scene, isOpened ? focus : undefined);
   const roomyRow = (space.height - ROOMY_BOX.height - CAPTION_HEIGHT) / (count - 1);
@@ -104,7 +107,7 @@ interface Plan {
   readonly isOpened: boolean;
 }
 
-/** A place in a row: a tree node, or the base of its parent's triangle. */
+/** A position in a row, taken by a tree node or, if `id` is undefined, by the triangle under a collapsed parent. */
 interface Slot {
   readonly id: number | undefined;
   readonly x: number;
@@ -123,7 +126,7 @@ function boxOf({ scene, isRoomy }: Plan, id: number | undefined, length: 'long' 
   return { width: COMPACT_BOX.width + 6 + caption.length * CHARACTER_WIDTH, caption };
 }
 
-/** Decides which nodes of a row get children or a triangle, so that the next row fits. */
+/** Decides which nodes of a row are expanded and which get a collapsed-subtree triangle, so that the next row fits. */
 function planRow(plan: Plan, ids: readonly number[]) {
   const { scene, lastLevel, isRoomy, focus, isOpened } = plan;
   const isOnPath = (id: number): boolean => {
@@ -148,7 +151,7 @@ function planRow(plan: Plan, ids: readonly number[]) {
     expanded.add(id);
     triangles.delete(id);
   }
-  // The first path is always expanded, if necessary at the expense of triangles.
+  // One node per row is expanded even if its children do not fit. Drop triangles to make room for them.
   const fitting = triangles.size - Math.ceil(Math.max(0, -free) / triangleWidth);
   return { expanded, triangles: new Set([...triangles].slice(0, Math.max(0, fitting))) };
 }

@@ -14,7 +14,7 @@ export const STATE_COLOURS: Readonly<Record<NodeState, string>> = {
   pending: 'var(--accent)',
 };
 
-/** Draws the sign as a path, because the bundled fonts lack ≠. */
+/** SVG path of an equals sign. The signs are drawn as paths because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
 const SIGNS: Readonly<Record<NodeState, string>> = {
   differs: `${EQUALS}M2.5 -5.5l-5 11`,

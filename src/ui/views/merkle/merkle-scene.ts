@@ -51,7 +51,7 @@ export function sceneOfComparison({ pair, hashes: [mine, theirs], counts }: Merk
   return { pair, depth: levelOf(mine.length - 1), hashes, pending: new Set(), counts };
 }
 
-/** `counts` come from inspecting the replicas at the start of the round. */
+/** Builds the tree from the hashes exchanged in a round. `counts` are the replicas' key counts at the round's start. */
 export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']): TreeScene {
   const depth = Math.log2(round.buckets);
   const hashes = new Map<number, readonly [string, string]>();
@@ -71,7 +71,10 @@ export function hashesCompared(scene: TreeScene, id = 1): number {
   return 1 + hashesCompared(scene, 2 * id) + hashesCompared(scene, 2 * id + 1);
 }
 
-/** Returns the bucket to open when a node is selected: its first differing bucket, or else its first with keys. */
+/**
+ * Returns the bucket to open when tree node `id` is selected: the first one below it that differs, or else the first
+ * that has keys.
+ */
 export function bucketToSelect(scene: TreeScene, id: number): number {
   if (levelOf(id) === scene.depth) return id - 2 ** scene.depth;
   const children = [2 * id, 2 * id + 1];

@@ -19,7 +19,7 @@ interface MerkleTreeProps {
   readonly scene: TreeScene;
   /** The bucket whose keys are listed first. */
   readonly focus: number | undefined;
-  /** Whether the user chose that bucket. */
+  /** Whether the user picked the `focus` bucket, rather than the view choosing it. */
   readonly isOpened: boolean;
   readonly onOpen: (bucket: number) => void;
 }

@@ -31,7 +31,7 @@ export function MerkleView() {
   const [chosen, setChosen] = useState({ lab, selectedKey, choice: {} as MerkleChoice });
   const choice = chosen.lab === lab && chosen.selectedKey === selectedKey ? chosen.choice : {};
   const choose = (next: MerkleChoice): void => setChosen({ lab, selectedKey, choice: next });
-  // A replayed round is dismissed on returning to the present.
+  // When the user returns to the live view, stop showing the chosen round.
   const live = useViewSelector((view) => view.live);
   useEffect(() => {
     if (live) setChosen((old) => ((old.choice.round ?? NOW) === NOW ? old : { ...old, choice: {} }));
@@ -127,7 +127,7 @@ function useTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) 
 function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): string {
   const { config } = useLab();
   const live = useViewSelector((shown) => shown.live);
-  const isLesson = useContext(HiddenParts) !== undefined; // a lesson has no controls to choose another pair
+  const isLesson = useContext(HiddenParts) !== undefined; // lessons have no picker for the replica pair
   const obstacle = useViewSelector(({ view }) => scene && obstacleBetween(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';

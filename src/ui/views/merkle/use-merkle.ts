@@ -14,7 +14,7 @@ import { roundInFocus, sceneOfComparison, sceneOfRound, type TreeScene } from '.
 export interface ShownMerkle {
   /** Undefined when the view shows the replicas' current state instead of a round. */
   readonly round: MerkleRoundView | undefined;
-  /** If a round is shown, these describe the replicas at its start. */
+  /** If a round is shown, `survey` and `comparison` describe the replicas as they were when it started. */
   readonly survey: MerkleSurvey | undefined;
   readonly comparison: MerkleComparison | undefined;
   readonly scene: TreeScene | undefined;
@@ -48,7 +48,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
     { kind: 'Merkle', changes, key, bucket: choice.bucket, ...subject },
     round?.startedAt,
   );
-  // While a changed query is pending, the view keeps the previous result for the same time.
+  // While a new inspection is pending, keep showing the previous result, unless it belongs to another round.
   const [last, setLast] = useState<{ readonly round: string | undefined; readonly survey: MerkleSurvey }>();
   if (result !== undefined && result !== last?.survey) setLast({ round: round?.round, survey: result });
   const survey = result ?? (pending && last?.round === round?.round ? last?.survey : undefined);

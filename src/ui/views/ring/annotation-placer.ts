@@ -21,7 +21,10 @@ export interface Callout {
   readonly onBox: Point;
 }
 
-/** Each cost is in px: how much farther from its node a callout will move to avoid that kind of position. */
+/**
+ * Preferences for placing a callout. Each cost is the extra distance from the node, in px, that is accepted to avoid
+ * such a position.
+ */
 export interface CalloutStyle {
   readonly gaps: readonly number[];
   readonly overBandCost: number;
@@ -54,7 +57,7 @@ export class AnnotationPlacer {
   ) {
     const nodes = [...points.values()];
     const { centre, nodeRadius, orbit, size } = layout;
-    // The smallest nodes have their names outside their circles.
+    // At the 'dot' size, node names are drawn outside the circles, so labels must avoid them too.
     const names = size === 'dot' ? nodes.map((at) => interpolatePoint(centre, at, 1 + (nodeRadius + 14) / orbit)) : [];
     this.obstacles = {
       boxes: [...occupied, ...names.map((at) => boxAround(at, 26, 14))],
@@ -101,11 +104,12 @@ export class AnnotationPlacer {
     return box;
   }
 
-  /** Returns a free box near the band at `angle`, preferably outside it, or undefined if there is none. */
+  /** Returns a free box near the token band at `angle`, preferably outside the ring, or undefined if there is none. */
   placeNearBand(angle: number, { width, height }: Size): Box | undefined {
     const { centre, inner, outer } = this.layout;
     const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * height) / 2;
-    const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])]; // a long label can shift and still touch its mark
+    // Angular offsets to try, in radians. A long label can shift further and still touch its mark.
+    const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])];
     const box = [outer + 9 + half, outer + 17 + half, outer + 26 + half, inner - 5 - half]
       .flatMap((radius) => turns.map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)))
       .find((each) => this.isFree(each));
@@ -113,7 +117,7 @@ export class AnnotationPlacer {
     return box;
   }
 
-  /** Returns the cheapest free position around the node, or undefined if there is none. */
+  /** Returns the free position around the node with the lowest cost under `style`, or undefined if there is none. */
   placeBesideNode(node: NodeId, size: Size, style: CalloutStyle): Callout | undefined {
     const at = this.points.get(node);
     if (at === undefined) return undefined;
@@ -162,8 +166,8 @@ export class AnnotationPlacer {
     const line = boxesAlongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
     const crossedLabels = this.obstacles.boxes.filter((other) => line.some((piece) => boxesOverlap(piece, other)));
-    // Omit the label rather than draw its line through text. The smallest nodes are exempt, because every line then
-    // passes close to a name.
+    // Reject a position whose callout line crosses a node or several labels. The 'dot' size is exempt, because there
+    // every line passes close to a node's name.
     if (this.layout.size !== 'dot' && (crossesNode || crossedLabels.length > 1)) return Number.POSITIVE_INFINITY;
     const isOnOtherSide = this.regions.some(
       ({ group, outline }) => !group.nodes.includes(node) && samples.some((at) => isInsidePolygon(at, outline)),

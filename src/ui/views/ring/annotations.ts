@@ -1,4 +1,4 @@
-// The content of the labels on the ring: side summaries, each client's last request and stored hints.
+// The content of the labels on the ring: a summary of each partition side, each client's last request and stored hints.
 import type { NodeId } from '../../../base/ids';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import type { Settings } from '../../../trace/events/event';
@@ -15,7 +15,7 @@ export interface ClientAnnotation {
   /** The node that received the request. */
   readonly node: NodeId;
   readonly request: string;
-  /** Follows `request` for a put: ` = 12`. */
+  /** For a put, the written value to show after `request`, such as ` = 12`. Empty for other requests. */
   readonly written: string;
   readonly response: string;
   readonly tone: Tone | 'outdated';
@@ -30,7 +30,7 @@ export interface HintAnnotation {
 }
 
 export interface Annotations {
-  /** One per side, in order. Empty if there is no key to summarise. */
+  /** One summary per side of the partition, in the order of the sides. Empty if there is no key to summarise. */
   readonly summaries: readonly SideSummary[];
   readonly clients: readonly ClientAnnotation[];
   readonly hints: readonly HintAnnotation[];
@@ -39,7 +39,10 @@ export interface Annotations {
 const MAX_CLIENTS = 4;
 const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 
-/** Without a selected key, the sides summarise the key of the latest request. Requests before `since` get no label. */
+/**
+ * Builds the content of the ring's labels. Each partition side summarises the selected key, or else the key of the
+ * latest request. Requests that started before `since` get no label.
+ */
 export function annotationsOf(
   view: ClusterView,
   settings: Settings,
@@ -80,7 +83,10 @@ export const withoutUserText = ({ summaries, hints }: Annotations): Annotations 
 
 const clientName = ({ client }: RequestView): string => client ?? 'client';
 
-/** Oldest first. An anonymous client, which usually only sets up data, is dropped once a named one is active. */
+/**
+ * Returns each client's last request, oldest first. The anonymous client usually only sets up data, so it is omitted if
+ * a named client made a later request.
+ */
 function lastRequests({ requests }: ClusterView): readonly RequestView[] {
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
@@ -96,7 +102,7 @@ function clientOf(request: RequestView, partitionedAt: number): ClientAnnotation
   if (via === 'lab') return undefined;
   const written = op === 'put' ? ` = ${summaryText(request.value)}` : '';
   const client = { name: clientName(request), node: via, request: `${op} ${key}`, written };
-  // A success from before the partition must not suggest that this side is still available.
+  // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
   const { text, tone } = verdictOf(request);

@@ -11,8 +11,9 @@ const CARD = { width: 194, minWidth: 156, height: 72 };
 const MARGIN = 6;
 
 /**
- * Puts the cards in the corners, in rows above the ring or in a column beside it, whichever leaves the largest ring.
- * `slots` may outnumber the cards, and is empty if the container has no room for both cards and ring.
+ * Lays out the ring and the sides' summary cards. The cards go in the corners, in rows above the ring or in a column
+ * beside it, whichever leaves the largest ring. `slots` lists the card positions, possibly with spares. It is empty if
+ * the cards and the ring do not both fit.
  */
 export function layoutWithCards(
   { width, height }: Size,
@@ -41,13 +42,16 @@ export function layoutWithCards(
     arrangeCards(width / 2, height / 2, corners),
     arrangeCards(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
     ...(rowTop(count) <= height ? [arrangeCards((width + card.width) / 2, height / 2, column)] : []),
-  ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // a small gain is not worth moving the ring
+  ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // move the ring only for a 15 % size gain
   if (count === 0 || side < MIN_SIDE || card.width < CARD.minWidth * scale)
     return { layout: layoutRing(width, height, nodeCount, style), slots: [] };
   return { layout: { ...layoutRing(side, side, nodeCount, style), width, height, centre }, slots };
 }
 
-/** Gives each group the free slot nearest to its nodes. If slots run out, the smallest groups get none. */
+/**
+ * Assigns each node group the free card position nearest to its nodes. If positions run out, the smallest groups get no
+ * card.
+ */
 export function assignSlots(
   groups: readonly NodeGroup[],
   points: ReadonlyMap<NodeId, Point>,

@@ -26,7 +26,10 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   outdated: 'var(--ink-2)',
 };
 
-/** Drops the quorum's name before truncating, so that `unknown · 1 ack (W=2)` keeps its numbers. */
+/**
+ * Fits a response into `room`. Filler words are dropped before truncating, so that the numbers stay visible: `unknown ·
+ * 1 ack (W=2)` becomes `unknown · 1 of 2`.
+ */
 const fitResponse = (response: string, room: number): string =>
   fitText(
     textWidth(response) > room

@@ -71,5 +71,5 @@ export function sliceAt({ centre, inner, outer }: RingLayout, { x, y }: Point): 
   return Math.min(SLICES - 1, Math.floor((angle / TURN) * SLICES));
 }
 
-/** The inner of the two bands, in px. */
+/** The gap and thickness, in px, of the heat map's inner band, which shows requests. */
 export const REQUEST_BAND = { gap: 3, thick: 9 } as const;

@@ -6,7 +6,7 @@ export interface KeyLabel {
   readonly box: Box;
   readonly anchor: 'start' | 'end';
   readonly characters: number;
-  /** False on a small ring, which has room only for the key's name. */
+  /** Whether the label also shows the key's token. A small ring has room only for the key's name. */
   readonly hasToken: boolean;
   /** A line from the dot to the label, if they are far apart. */
   readonly leader: { readonly from: Point; readonly to: Point } | undefined;

@@ -18,13 +18,16 @@ export interface KeyBadge {
 export interface KeyMarks {
   readonly dot: Point;
   readonly foot: Point;
-  /** Path data around the ring's centre. */
+  /** SVG path of the clockwise arc from the key to its replicas, relative to the ring's centre. */
   readonly walk: string;
   readonly badges: readonly KeyBadge[];
   readonly label: KeyLabel | undefined;
 }
 
-/** Gives each node on the walk a badge and draws the arc up to the last one. The label avoids the `occupied` boxes. */
+/**
+ * Positions a numbered badge for each node in `walk`, the arc from the key to the last of them, and the key's label.
+ * The label avoids the `occupied` boxes.
+ */
 export function keyMarks(
   layout: RingLayout,
   walk: KeyWalk,

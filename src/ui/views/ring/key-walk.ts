@@ -6,7 +6,7 @@ export interface WalkStop {
   readonly node: NodeId;
   /** 1-based position in the preference list. */
   readonly rank: number;
-  /** Between the key's angle and one full turn after it, so it can exceed 2π. */
+  /** The angle of the node's token, measured on from the key's angle without wrapping, so it can exceed 2π. */
   readonly angle: number;
 }
 
@@ -16,7 +16,7 @@ export interface KeyWalk {
   readonly stops: readonly WalkStop[];
 }
 
-/** `order` is the preference order; each stop is the first token of its node clockwise from the key. */
+/** Finds, for each node of the preference list `order`, its first token clockwise from the key. */
 export function walkOf(tokens: readonly Token[], keyToken: bigint, order: readonly NodeId[]): KeyWalk {
   const start = angleOf(keyToken);
   const nearest = new Map<NodeId, number>();
@@ -68,7 +68,10 @@ const overlaps = (
   gap: number,
 ): boolean => group.centre - before.centre < ((before.count + group.count) / 2) * gap;
 
-/** Abbreviates a token to its sign and its first and last hex digits. Values then rise clockwise from the top. */
+/**
+ * Abbreviates a token to its first and last hex digits. It keeps the sign, so that the displayed values increase
+ * clockwise from the top of the ring.
+ */
 export function shortToken(token: bigint): string {
   const hex = (token < 0n ? -token : token).toString(16).padStart(16, '0');
   return `${token < 0n ? '−' : ''}0x${hex.slice(0, 4)}…${hex.slice(-2)}`;

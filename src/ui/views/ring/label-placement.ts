@@ -85,7 +85,10 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
   return best;
 }
 
-/** Boxes of one size around a point: below, above, right, left, then the diagonals, then the same farther out. */
+/**
+ * Returns candidate boxes around a point, in order of preference: below, above, right, left, then diagonal. The
+ * sequence repeats at increasing distances.
+ */
 export function boxesBeside(
   point: Point,
   clear: number,

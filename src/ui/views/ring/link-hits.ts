@@ -92,7 +92,7 @@ export function isInsidePolygon(point: Point, polygon: readonly Point[]): boolea
 export const nodesInside = (path: readonly Point[], points: ReadonlyMap<NodeId, Point>): readonly NodeId[] =>
   [...points].filter(([, point]) => isInsidePolygon(point, path)).map(([node]) => node);
 
-/** Whether a stroke ends near its start, which makes it a lasso even without Shift. */
+/** Whether a dragged path ends near its start. Such a path acts as a lasso even if Shift is not held. */
 export function isLoop(path: readonly Point[]): boolean {
   const first = path[0];
   const last = path.at(-1);

@@ -158,7 +158,7 @@ function changeLabel(links: LinksView, from: NodeId, to: NodeId): string | undef
 const percent = (probability: number): string => `${Math.round(probability * 100)}%`;
 
 const SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
-/** Includes positions near the ends, for links whose middle passes under a node. */
+/** Candidate positions of a cut marker along a link. Those near the ends serve links whose middle is under a node. */
 const MARK_SPOTS = [...SPOTS, 0.2, 0.8, 0.15, 0.85];
 const MARK_GAP = 22;
 const MARK_RADIUS = 8.5;

@@ -21,7 +21,9 @@ interface MessageCanvasProps {
   readonly lingerUs: number;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
-  /** When the lesson step began. Undefined while the step is playing. */
+  /**
+   * When the current lesson step began; its messages are drawn as a still image. Undefined while the step is playing.
+   */
   readonly stepStart: number | undefined;
 }
 
@@ -80,7 +82,10 @@ export function MessageCanvas(props: MessageCanvasProps) {
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
 }
 
-/** The canvas covers only the space between the nodes, because every frame costs in proportion to its area. */
+/**
+ * Returns the area that the canvas covers. It is only the space between the nodes, because the cost of each frame is
+ * proportional to the canvas area.
+ */
 function messageArea({ points }: MessagePaths, { width, height }: RingLayout, scale: number) {
   const margin = 24 * scale;
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
@@ -128,7 +133,7 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
   }
 }
 
-/** If more links than this carry deliveries, none is highlighted, because the labels would hide the ring. */
+/** If hints are being delivered on more links than this, none is labelled, because the labels would hide the ring. */
 const MAX_HINT_LABELS = 8;
 
 /** Highlights one hint delivery per link, as a labelled diamond that travels from the holder to the recipient. */

@@ -22,7 +22,7 @@ export interface SpriteOptions {
   readonly cutSince: (from: string, to: string) => number | undefined;
   /** Id of a message that is always drawn, even if it overlaps others. */
   readonly selected?: string | undefined;
-  /** When set, freezes the messages of the lesson step that began at this time. */
+  /** The start time of a lesson step. If set, the messages sent during that step are drawn as a still image. */
   readonly stepStart?: number | undefined;
 }
 
@@ -32,7 +32,7 @@ const MAX_DROPPED_TRAVEL_US = 500_000;
 const HINT_LINGER = 3;
 /** Above this many sprites, overlapping ones are removed. */
 const THINNING_THRESHOLD = 200;
-/** Roughly the number of sprites that fit on a link. */
+/** Links are divided into this many slots to detect overlaps; roughly one sprite fits in each. */
 const SLOTS_PER_LINK = 12;
 const PHASES: readonly MessageSprite['phase'][] = ['flying', 'arrived', 'lost'];
 
@@ -85,7 +85,7 @@ export function nextMotion({ inFlight, ended }: MessagesView, at: number, minFli
   return next;
 }
 
-/** Keeps one message per link, slot and phase, plus the selected message. */
+/** Removes messages that would be drawn on top of another in the same phase. The selected message is always kept. */
 function removeOverlaps(sprites: readonly MessageSprite[], selected: string | undefined): MessageSprite[] {
   const taken = new Set<number>();
   const numbers = new Map<string, number>();
@@ -131,8 +131,8 @@ function fractionAt(flight: MessageView, at: number): number {
 }
 
 /**
- * How far a message can travel. On a cut link it stops at the marker, or at its position when the link was cut if that
- * is further.
+ * Returns the fraction of its link that a message can travel. On a cut link it stops at the cut marker or, if it had
+ * already passed the marker, where it was when the link was cut.
  */
 function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
   const since = cutSince(flight.from, flight.to);

@@ -33,7 +33,10 @@ export interface NodeStatus {
   readonly description: string;
 }
 
-/** If only other `sides` have marked the node down, only its description says so: the partition is already drawn. */
+/**
+ * Returns the node's status. If only nodes on other `sides` of a partition have marked it down, that appears in the
+ * description but not in the label, because the ring already shows the partition.
+ */
 export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly NodeGroup[] = []): NodeStatus {
   const shown = view.nodes.get(node);
   const state = shown?.state ?? 'dead';
@@ -76,7 +79,7 @@ function statusLabel(peerView: PeerView, shown: NodeView | undefined, role: Ring
   if (role !== 'member') return role;
   if (shown.selfDoubt) return 'isolated';
   if (peerView.suspicion === 'suspected') return 'suspected';
-  if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'down?'; // must fit a small circle
+  if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'down?'; // short enough for a small node
   if (shown.full !== undefined) return 'disk full';
   return shown.rebuilding === undefined ? keysText(shown) : 'rebuilding';
 }
@@ -153,7 +156,7 @@ export function participantsOf(request: RequestView | undefined): ReadonlyMap<No
   for (const target of request.targets) parts.set(target.node, { state: 'waiting', standsInFor: target.standsInFor });
   for (const replica of request.replicas)
     parts.set(replica.node, { state: replica.state, standsInFor: replica.standsInFor });
-  // A closed request is not waiting for any replica, even if its coordinator crashed before they responded.
+  // Once a request is closed, stop showing replicas as awaited, even if the coordinator crashed before they responded.
   if (request.closedAt !== undefined)
     for (const [node, { state }] of parts) if (state === 'waiting') parts.delete(node);
   return parts;

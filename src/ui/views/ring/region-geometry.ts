@@ -15,7 +15,10 @@ export interface Region {
 
 const COLOURS = [0, 1, 3, 4, 8, 10].map((index) => `var(--node-${index})`);
 const ARC_STEPS = 48;
-/** Moves the regions' meeting point towards small groups, so that links within a large group stay inside its region. */
+/**
+ * How far the point where the regions meet (the hub) shifts from the centre towards small groups. The shift keeps the
+ * links within a large group inside its region.
+ */
 const HUB_SHIFT = 0.5;
 
 /** Neighbouring nodes of one group. All angles ascend clockwise and may exceed a turn. */
@@ -57,10 +60,13 @@ export function regionsOf(
   isAtTokens = false,
 ): readonly Region[] {
   const spans = runsOf(angles, groups);
-  const shift = isAtTokens ? 0 : HUB_SHIFT; // neighbours may be too close for a slanted border
+  const shift = isAtTokens ? 0 : HUB_SHIFT; // nodes at their tokens may be too close for a slanted border
   const hub = spans.reduce((at, { start }) => polar(at, (shift * orbit) / spans.length, start), centre);
   const rim = inner - 3;
-  /** The angle at which a line from the hub meets the rim, if it passes between two nodes at `angle`. */
+  /**
+   * Returns the angle at which a border reaches the rim, if it starts at the hub and crosses the nodes' circle at
+   * `angle`.
+   */
   const rimAngle = (angle: number) => {
     const gap = polar(centre, orbit, angle);
     const slant = Math.atan2(gap.x - hub.x, hub.y - gap.y) - angle;

@@ -46,7 +46,10 @@ const SYMBOLS = { current: '✓', stale: '✕' };
 const MAX_VALUE_CHARACTERS = 20;
 const MAX_PAIR_CHARACTERS = 16;
 
-/** How to name a single short version. Lessons use its value, as their text does; `value only` omits the status. */
+/**
+ * How to label a replica that holds one short value: by version (`D2`), or by the value itself, as lesson texts do.
+ * 'value only' also omits the status, such as "stale".
+ */
 type Naming = 'version' | 'value' | 'value only';
 
 export function keyReplicas(
@@ -95,7 +98,10 @@ const MAX_KEY_CHARACTERS = 18;
 
 const namesAre = (nodes: readonly NodeId[]): string => `${namesText(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
 
-/** States the most important fault, if any, and the state of the selected key. On a quiet ring, explains the colours. */
+/**
+ * Returns the headline above the ring: the most important fault and the state of the selected key. If there is neither,
+ * it explains the ring's colours.
+ */
 export function ringHeadline(view: ClusterView, frame: DrawnCluster, replicas: KeyReplicas | undefined): string {
   const clauses = [faultClause(view, frame), replicas && keyClause(replicas)].filter((clause) => clause !== undefined);
   if (clauses.length > 0) return clauses.join('; ');

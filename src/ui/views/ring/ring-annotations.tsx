@@ -1,5 +1,5 @@
-// The label layer above the ring: replicas, tokens, side names and cards, stored hints and clients. Renders only when
-// its content changes.
+// The label layer above the ring: replicas, tokens, partition sides' names and summary cards, stored hints and clients.
+// Renders only when its content changes.
 import { mean } from 'd3';
 import { memo } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
@@ -72,7 +72,8 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
     hidesAvailability,
     lesson?.story.steps[lesson.step]?.from,
   );
-  // Drop hidden labels before placement, so that the others can use their space, even on a ring beside the stage.
+  // Drop the labels that the lesson step hides before placing the rest, so that the rest can use their space. This also
+  // applies when the ring is shown beside another view.
   const hidden = useStepScene()?.hide ?? [];
   const shown = {
     ...all,
@@ -83,7 +84,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const occupied = useStableValue(occupiedBoxes(scene));
   const replicas = useStableValue(hidden.includes('replica') ? [] : (scene.selectedKey?.replicas.labels ?? []));
   const quorums = useStableValue(scene.quorums);
-  // Without the band, nothing else names the selected key.
+  // The selected key's label is normally on the token band. If a lesson hides the band, name the key in a caption.
   const isAlone = lesson !== undefined && visibleComparisonRuns(lesson).length === 0;
   const caption = isAlone && !frame.hasBand && !frame.isCompact ? scene.selectedKey?.name : undefined;
   return (
@@ -94,7 +95,10 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   );
 }
 
-/** Whether this lesson step or the next has an unanswered question. A predicted outcome could reveal the answer. */
+/**
+ * Whether this lesson step or the next has an unanswered question. The ring then hides whether each side of a partition
+ * is available, which could reveal the answer.
+ */
 function useIsQuestionPending(): boolean {
   const lesson = useShownLesson();
   if (lesson === undefined) return false;
@@ -218,7 +222,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
 interface TextLabel {
   readonly part: string;
   readonly id?: string;
-  /** In order of preference. */
+  /** Alternative texts in order of preference; the first that fits is drawn. */
   readonly texts: readonly string[];
   readonly fill: string;
   readonly place: (placer: AnnotationPlacer, size: Size) => Box | undefined;
@@ -266,7 +270,10 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
   return isAtTokens && tokens.length > 0 ? [...labels, wrap] : labels;
 }
 
-/** Names each `modulo` slot at its arc or, without the band, below its node. */
+/**
+ * Under `modulo` placement, labels each node's hash remainder: at its arc on the token band, or below the node if the
+ * band is hidden.
+ */
 const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: readonly Token[], scale: number) =>
   slots.map(
     ({ node }, i): TextLabel => ({
@@ -281,7 +288,7 @@ const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: read
     }),
   );
 
-/** Names a quorum between its nodes, or to the left of its only node. */
+/** Places a quorum's label between its nodes, or to the left of its only node. */
 function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum): TextLabel {
   const spots = nodes.flatMap((node) => points.get(node) ?? []);
   const [x = 0, y = 0] = [mean(spots, (at) => at.x), mean(spots, (at) => at.y)];
@@ -370,7 +377,7 @@ function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: R
 interface HintLabelProps {
   readonly frame: RingFrame;
   readonly hint: HintAnnotation;
-  /** Undefined if there is room only for the diamond. */
+  /** The position of the text label. Undefined if there is room only for the hint's diamond symbol. */
   readonly callout: Callout | undefined;
   readonly scale: number;
 }

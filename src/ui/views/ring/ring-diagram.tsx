@@ -198,7 +198,10 @@ function selectTarget(target: Target | undefined): void {
   }
 }
 
-/** In lab seconds per wall second. At faster playback, a click on a message goes to the link beneath it. */
+/**
+ * The fastest playback, in lab seconds per real second, at which messages can be clicked. Above it, a click goes to the
+ * link beneath the message.
+ */
 const MAX_CLICKABLE_PACE = 0.15;
 
 /** Returns the visible messages if they move slowly enough to be clicked. */

@@ -42,7 +42,7 @@ export const TURN = 2 * Math.PI;
 export const MAX_NODES_WITH_LINKS = 12;
 export const MAX_SINGLE_NODES = 64;
 
-/** In px. Smaller containers clip the ring. */
+/** The ring's minimum width and height, in px. A smaller container clips it. */
 export const MIN_SIDE = 200;
 const HALF_TOKENS = 1n << 63n;
 const ALL_TOKENS = 2 ** 64;
@@ -52,9 +52,9 @@ export const clamp = (value: number, low: number, high: number): number => Math.
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 export interface RingStyle {
-  /** Without the token band, the nodes take its space. */
+  /** Whether to draw the token band. If false, the nodes move outwards into its space. */
   readonly hasBand?: boolean;
-  /** Lets the nodes grow with their labels. */
+  /** A factor for the nodes' maximum radius, so that they can grow with their labels. */
   readonly nodeScale?: number;
 }
 
@@ -114,7 +114,7 @@ export const polar = (centre: Point, radius: number, angle: number): Point => ({
 export const evenAngles = (order: readonly NodeId[]): ReadonlyMap<NodeId, number> =>
   new Map(order.map((node, i) => [node, (i / order.length) * TURN]));
 
-/** The map keeps the order of `nodes`. */
+/** Returns the centre of each node, in the order of `nodes`. */
 export const nodePoints = (
   { centre, orbit }: RingLayout,
   nodes: readonly NodeId[],

@@ -4,12 +4,12 @@ import type { ShownLink } from './link-lines';
 
 interface RingLinksProps {
   readonly links: readonly ShownLink[];
-  /** The link under the pointer, and what a click on it will do. */
+  /** The link under the pointer. `intent` is what a click on it will do. */
   readonly hovered: string | undefined;
   readonly intent: LinkIntent | undefined;
   /** Links that the current drag gesture would cut. */
   readonly threatened: ReadonlySet<string>;
-  /** The links lie on tinted regions and need more contrast. */
+  /** Whether the links are drawn over a partition's tinted regions, where they need more contrast. */
   readonly tinted: boolean;
   readonly scale: number;
 }

@@ -84,7 +84,7 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
   );
 });
 
-/** A stroke wide enough for the pattern to be visible. */
+/** Width of a patterned node outline, in px: wide enough for the pattern to be visible. */
 const PATTERNED_RIM = 5;
 
 /** Joining and leaving nodes have a dashed outline. */
@@ -110,7 +110,10 @@ function PauseMark({ radius }: { readonly radius: number }) {
 
 const MAX_PIPS = 6;
 
-/** One dot per confirmation required by the most advanced suspicion, filled once received. */
+/**
+ * Draws one dot per confirmation needed to mark the node down, filled once received. If several peers suspect the node,
+ * the one with the most confirmations is shown.
+ */
 function Confirmations({ radius, confirmed, needed }: Pick<RingNodeProps, 'radius' | 'confirmed' | 'needed'>) {
   if (needed > MAX_PIPS) return null;
   const reach = radius + 5.5;
@@ -130,7 +133,7 @@ function Confirmations({ radius, confirmed, needed }: Pick<RingNodeProps, 'radiu
   });
 }
 
-/** Smaller nodes draw the progress ring outside, to leave space for the name. */
+/** On nodes smaller than this, the request progress ring is drawn outside the circle to leave space for the name. */
 const MIN_RADIUS_FOR_INNER_RING = 24;
 
 /** A ring that is dashed while the request waits for this node and solid once it has responded. */
@@ -190,7 +193,7 @@ function NodeText({
     );
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  // The owner is not repeated for a stored hint, whose own label already names it.
+  // Add "for <owner>" under a fallback node, unless it already shows a stored hint, whose label names the owner.
   const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipText(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
@@ -236,10 +239,13 @@ const MIN_FONT_SIZE = LABEL_FONT_PX;
 /** Keeps text readable where it crosses a node's outline. */
 const OUTLINED = { stroke: 'var(--panel)', strokeWidth: 3, paintOrder: 'stroke' } as const;
 
-/** The centres of neighbouring nodes are at least 2.9 radii apart. */
+/** Maximum width of a name, in node radii. It stays below 2.9, the minimum distance between neighbouring centres. */
 const MAX_NAME_RADII = 2.8;
 
-/** Shrinks a long name, then lets it overflow the node. It is truncated only if it could touch a neighbour's name. */
+/**
+ * Fits a name to its node by shrinking the font. Below the minimum font size the name overflows the node, and it is
+ * truncated only if it could touch a neighbour's name.
+ */
 function fitName(name: string, radius: number, preferredSize: number) {
   const fittingSize = (LABEL_FONT_PX * radius * 1.7) / textWidth(name, 650);
   const overflows = fittingSize < MIN_FONT_SIZE;

@@ -65,7 +65,7 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
 }
 
 function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
-  if (heat !== undefined || inner === outer) return undefined; // the heat map has slices, and a lesson may hide the band
+  if (heat !== undefined || inner === outer) return undefined; // no token ranges are drawn
   const [dx, dy] = [point.x - centre.x, point.y - centre.y];
   const distance = Math.hypot(dx, dy);
   if (distance < inner || distance > outer + 2) return undefined;

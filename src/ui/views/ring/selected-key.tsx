@@ -11,7 +11,7 @@ interface SelectedKeyProps {
   readonly marks: KeyMarks;
   readonly name: string;
   readonly token: string;
-  /** N. Badges with a higher rank are fallbacks. */
+  /** The replication factor N. Badges with a rank above N mark fallback nodes. */
   readonly replicaCount: number;
   readonly indexOf: (node: NodeId) => number;
   readonly isLive: (node: NodeId) => boolean;

@@ -8,16 +8,24 @@ import { summarizeKey } from '../../selectors/key-summary';
 import { isResponsive } from '../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-scene';
 
-/** `yes` and `no` apply whichever responsive node gets the request. `maybe` depends on the node, timing or chance. */
+/**
+ * Whether a request on this side succeeds. 'yes' and 'no' hold whichever responsive node receives it. 'maybe' means
+ * that the outcome depends on the node, timing or chance.
+ */
 export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';
 
 export interface SideSummary {
   readonly key: string;
   readonly read: Availability;
   readonly write: Availability;
-  /** The cluster's R and W, which `read` and `write` assume. Set if clients may be using other consistency levels. */
+  /**
+   * The cluster's default R and W, on which the `read` and `write` predictions are based. Set only if clients may be
+   * using other consistency levels.
+   */
   readonly quorum?: Pick<Settings, 'r' | 'w'>;
-  /** The newest versions in the side's replicas and hints. Undefined if the view no longer has them. */
+  /**
+   * The newest values in the side's replicas and hints. Undefined if they are unknown because the key is not tracked.
+   */
   readonly values: readonly string[] | undefined;
 }
 
@@ -44,7 +52,8 @@ export function summarizeSide(
     ),
   ];
   const availability = (op: 'get' | 'put'): Availability => {
-    if (responsive.length > 0 && view.ring.change !== undefined) return 'maybe'; // nodes may use different rings
+    // During a ring change, nodes may use different rings, so the outcome is uncertain.
+    if (responsive.length > 0 && view.ring.change !== undefined) return 'maybe';
     const outcomes = models.flatMap((model) => responsive.map((via) => model[op](via, walk).ok));
     if (!outcomes.includes(true)) return 'no';
     return outcomes.includes(false) || hasUnmodelledFault(view, settings, responsive) ? 'maybe' : 'yes';
@@ -55,7 +64,10 @@ export function summarizeSide(
   return { key, read: availability('get'), write: availability('put'), values };
 }
 
-/** Whether a disk or a link among `nodes` can fail a request that has enough reachable replicas. */
+/**
+ * Whether a disk or link among `nodes` could fail a request even though enough replicas are reachable. RequestModel
+ * does not account for such faults.
+ */
 function hasUnmodelledFault(view: ClusterView, settings: Settings, nodes: readonly NodeId[]): boolean {
   const states = nodes.flatMap((node) => view.nodes.get(node) ?? []);
   const diskMs = Math.max(...states.map(({ disk }) => (disk ?? settings.disk).maxMs));

@@ -11,7 +11,7 @@ export interface SuspicionLine {
   readonly b: Point;
 }
 
-/** With more lines than this, the markers on the nodes are easier to read. */
+/** Maximum number of suspicion lines. Beyond it, the markers on the nodes alone are easier to read. */
 const MAX_LINES = 24;
 
 export function suspicionLines(

@@ -13,8 +13,8 @@ const MIN_SPACING = 2.5;
 
 /**
  * Returns each node's angle, in clockwise order. Nodes that would overlap move apart. A joining node takes its token
- * from the `next` ring, and a node without a token goes to the top. A `modulo` slot has no token, so its node is
- * centred on it.
+ * from the `next` ring, and a node without a token goes to the top. Under `modulo` placement, each node is centred on
+ * its slice of the ring.
  */
 export function tokenAngles(
   { nodeRadius, orbit }: RingLayout,
@@ -34,8 +34,8 @@ export function tokenAngles(
     2 * Math.asin(Math.min(1, (MIN_SPACING * nodeRadius) / 2 / orbit)),
     (0.95 * TURN) / nodes.length,
   );
-  // Repeating the nodes over three turns and keeping the middle turn also separates those on either side of twelve
-  // o'clock.
+  // Spread three consecutive copies of the ring and keep the middle one, so that neighbours on either side of twelve
+  // o'clock are separated too.
   const turns = [-TURN, 0, TURN].flatMap((turn) => exact.map(({ angle }) => angle + turn));
   const spread = spreadAngles(turns, gap).slice(exact.length);
   return new Map(exact.map(({ node, angle }, i) => [node, spread[i] ?? angle]));

@@ -11,13 +11,13 @@ interface TransferLinesProps {
   readonly view: Pick<ClusterView, 'transfers' | 'nodes'>;
   readonly frame: RingFrame;
   readonly scale: number;
-  /** Keeps the transfers of the latest ring change on screen. */
+  /** Whether to keep showing the latest ring change's transfers after they have finished. */
   readonly showsFinished: boolean;
 }
 
 const TEXT_SIZE = 12;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
-/** With more finished transfers than this, labels would hide the arrows. */
+/** If more transfers than this have finished, their labels are omitted, because they would hide the arrows. */
 const MAX_LABELS = 8;
 
 export function TransferLines({ view: { transfers, nodes }, frame, scale, showsFinished }: TransferLinesProps) {
@@ -94,7 +94,10 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   );
 }
 
-/** An arrow along the x axis. It moves aside if another runs the opposite way. */
+/**
+ * Returns the SVG path of an arrow along the x axis. If `isPaired`, it is offset to clear an arrow in the opposite
+ * direction.
+ */
 function arrowOutline(length: number, width: number, isPaired: boolean): string {
   const [half, wing] = [width / 2, width / 2 + 5];
   const y = isPaired ? wing : 0;

@@ -105,8 +105,9 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
       onPointerUp: (event) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
+        // Ignore the second click of a double click on a link, because it would undo the cut.
         if (stroke !== undefined) drawn(stroke);
-        else if (!start.again || start.target?.kind !== 'link') click(start.target); // the second click would undo the cut
+        else if (!start.again || start.target?.kind !== 'link') click(start.target);
         stop();
         updateHover(undefined);
       },

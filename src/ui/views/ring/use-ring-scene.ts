@@ -52,7 +52,7 @@ export interface RingFrame {
   readonly angles: ReadonlyMap<NodeId, number>;
   /** Each node has one token and is drawn at it. Otherwise the nodes are evenly spaced. */
   readonly isAtTokens: boolean;
-  /** False if the lesson step is not about placement. The band and the keys on it are then omitted. */
+  /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
   readonly hasBand: boolean;
   /** Whether the ring is small, e.g. beside another view, and so shows only essential labels. */
   readonly isCompact: boolean;
@@ -62,7 +62,7 @@ export interface RingFrame {
   readonly datacenters: readonly NodeGroup[];
   /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
   readonly groups: readonly NodeGroup[];
-  /** The space reserved for each side's summary. */
+  /** The box reserved for each partition side's summary card. */
   readonly cards: ReadonlyMap<NodeGroup, Box>;
   readonly indexOf: (node: NodeId) => number;
   readonly arcs: readonly RangeArc[];
@@ -78,7 +78,7 @@ export interface RingFrame {
 export interface SelectedKeyScene {
   readonly name: string;
   readonly token: string;
-  /** Undefined without the band. */
+  /** The positions of the key's dot, label and replica badges. Undefined if the token band is hidden. */
   readonly marks: KeyMarks | undefined;
   readonly replicas: KeyReplicas;
 }
@@ -96,7 +96,10 @@ export interface RingScene {
 }
 
 const MAX_KEY_DOTS = 400;
-/** Nodes drawn at their tokens are sized as if there were this many times more, so that fewer of them collide. */
+/**
+ * Nodes drawn at their tokens are unevenly spaced. To reduce collisions, they are sized as if the node count were
+ * multiplied by this factor.
+ */
 const PLACES_PER_TOKEN = 1.5;
 const COMPACT = { width: 400, height: 300 };
 
@@ -240,7 +243,7 @@ function keyScene(
     ...[...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder),
   ]);
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
-  // A lesson may be asking which nodes will store a new key, so show only the key's position.
+  // While a lesson asks a question about a key that is not stored yet, hide its replicas, which may be the answer.
   const stops =
     lesson?.phase === 'asking' && frame.hasBand && !view.versions.has(name)
       ? 0
@@ -260,7 +263,7 @@ function keyScene(
 const tokenText = ({ slotOf, tokens }: Ring, token: bigint): string =>
   slotOf === undefined ? shortToken(token) : `mod ${tokens.length} = ${slotOf(token)}`;
 
-/** A longer name does not fit on a side's card. */
+/** The longest name that fits on the summary card of a partition side. */
 const MAX_NAME_LENGTH = 12;
 
 /** Returns no groups unless there are several datacenters. */

@@ -1,4 +1,4 @@
-// The card of a log, memtable or SSTable, with the outcome of the followed read's lookup there.
+// Draws a log, memtable or SSTable as a card, including what the displayed read found there.
 import { type ReactNode, useState } from 'react';
 import type { TableSearch } from '../../../trace/views/views';
 import { Button } from '../../components/button';
@@ -13,15 +13,15 @@ interface EngineCardProps {
   readonly card: Card;
   readonly place: ReadStep['place'] | 'log';
   readonly read: FollowedRead | undefined;
-  /** The reason why the read skipped this card, if it did. */
+  /** Why the displayed read skipped this log, memtable or table, if it did. */
   readonly passedOver?: string | undefined;
   /** A recent change, such as `just flushed`. */
   readonly tag?: string | undefined;
   /** A table's smallest and largest key. */
   readonly range?: readonly [string, string];
-  /** If the card has no room for entries, it has a button that shows them. */
+  /** The entries to list. If they do not fit, the card shows a button that reveals them. */
   readonly list: EntryListProps;
-  /** Whether the card features its Bloom filter, which is then large and captioned. */
+  /** Whether the card's Bloom filter is drawn enlarged and with a caption. */
   readonly isFeatured?: boolean;
   readonly children?: ReactNode;
 }
@@ -124,7 +124,7 @@ function StepOutcome({ number, step }: { readonly number: number; readonly step:
 
 type Bloom = NonNullable<TableSearch['bloom']>;
 
-/** The grid has about this many columns for each row. */
+/** The approximate ratio of columns to rows in the Bloom filter's grid of bits, for each display size. */
 const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
 const WIDTHS = { featured: 'mx-auto max-w-[28em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
 
@@ -135,7 +135,7 @@ function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; r
   const bitPosition = (bit: number) => [bit % columns, Math.floor(bit / columns)] as const;
   const cellsPath = (value: string) =>
     [...bits].map((bit, i) => (bit === value ? `M${bitPosition(i).join(' ')}m.12 .12h.76v.76h-.76z` : '')).join('');
-  // Tested bits stay visible in a filter with thousands of bits.
+  // Enlarge the marks of the tested bits, so that they stay visible in a filter with thousands of bits.
   const mark = Math.max(1.15, columns / 36);
   const tested = [...new Set(probes)];
   return (

@@ -16,7 +16,7 @@ interface EngineDiagramProps {
   readonly at: LabTime;
   readonly storage: StorageView;
   readonly picture: StoragePicture;
-  /** The space of the whole view, in rem. */
+  /** The width and height available to the whole view, in rem. */
   readonly room: { readonly width: number; readonly height: number };
   readonly onFollow: (key: string) => void;
 }
@@ -28,7 +28,7 @@ interface Layout {
   readonly columns: number;
   /** Lines of entries in a card; 0 for compact cards. */
   readonly lines: number;
-  /** Set in a lesson, whose few cards fill the stage. */
+  /** Layout settings that apply only in a lesson, where a few enlarged cards fill the diagram area. */
   readonly lesson?: { readonly rem: number; readonly listsTables: boolean; readonly topColumns: number };
 }
 
@@ -36,7 +36,10 @@ type PartProps = Pick<EngineDiagramProps, 'storage' | 'picture' | 'onFollow'> & 
 
 // Approximate sizes in em, used only to decide how many cards and lines fit.
 const MIN_CARD_WIDTH = 18;
-/** A compact card has its key range beside the title, unless it is narrowed to fit a read's steps in one row. */
+/**
+ * Widths of a compact card. The preferred width has room for the key range beside the title. Cards shrink towards
+ * `least` so that all tables searched by a read fit in one row.
+ */
 const COMPACT_WIDTH = { preferred: 23, least: 13 };
 const LINE = 1.4;
 /** The height of the headline, captions, legend and buttons. */
@@ -68,12 +71,12 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
     const roomy = linesLeftAfter(used + LARGE_BLOOM * searches.filter((count) => count > 0).length);
     return { isWide, isLarge, columns, lines: Math.max(ROOMY_LINES - 1, Math.min(12, roomy)) };
   }
-  // When space is short, a read's steps take priority over the entry lists.
+  // When space is short, show the tables that the read searched side by side, at the expense of the entry lists.
   const forSteps = Math.min(Math.max(2, ...searches), cardsPerRow(COMPACT_WIDTH.least));
   return { isWide, isLarge, columns: Math.max(forSteps, cardsPerRow(COMPACT_WIDTH.preferred)), lines: 0 };
 }
 
-/** Chooses the largest text size at which the lesson step's visible parts fit the stage. */
+/** Chooses the largest text size at which the lesson step's visible parts fit the available space. */
 function lessonLayoutOf(
   picture: StoragePicture,
   room: EngineDiagramProps['room'],
@@ -310,7 +313,7 @@ function tagOf(storage: StorageView, { table, level }: TableCard): string | unde
   return storage.lastFlush?.table === table ? 'latest flush' : undefined;
 }
 
-/** Draws the followed key's position in a table's key range, or how full a memtable is. */
+/** Draws a bar that shows either where the read's key lies in a table's key range, or how full a memtable is. */
 function RangeBar({
   span: [from, to],
   marker,

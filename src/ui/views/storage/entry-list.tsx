@@ -9,12 +9,15 @@ import type { Card } from './storage-picture';
 
 export interface EntryListProps {
   readonly listing: Card['listing'];
-  /** Lines available, including the one that counts omitted entries. With 0, only a found entry is listed. */
+  /**
+   * The number of lines available, including the line that counts omitted entries. If 0, only the entry that the read
+   * found is listed.
+   */
   readonly lines: number;
   readonly focus: string | undefined;
-  /** A log shows its newest entries with their sequence numbers. */
+  /** Whether the entries are a log's. A log lists its newest entries, with their sequence numbers. */
   readonly isLog?: boolean;
-  /** Whether the followed read ended at the key in focus. */
+  /** Whether the displayed read found the `focus` key in this list. */
   readonly isFound?: boolean;
   readonly onFollow: (key: string) => void;
 }
@@ -89,7 +92,7 @@ interface EntryRowProps {
   readonly onFollow: (key: string) => void;
 }
 
-// Clicking is a shortcut for the key field, which serves keyboard and touch users.
+// Clicking a row shows a read of its key. Keyboard and touch users can do the same through the key input field.
 function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const [name, key] = [recordText(entry.key), dataKeyOf(entry.key)];
   const isTombstone = entry.value === undefined || isClientTombstone(entry);

@@ -51,8 +51,8 @@ export function tracedSteps({ key, memtable, immutable, tables, found }: TracedR
 }
 
 /**
- * Simulates a read of the inspected key. The result counts as the traced read only if both took the same steps, because
- * a metrics-only load changes the engine without emitting trace events.
+ * Simulates a read of the inspected key. It is reported as the real, traced read only if both took the same steps. The
+ * steps can differ because a metrics-only load changes the engine without emitting trace events.
  */
 export function inspectedSteps(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
   const steps: ReadStep[] = [];
@@ -74,7 +74,8 @@ export function inspectedSteps(contents: StorageContents, traced: TracedRead | u
 
 const PASSED: readonly ReadStep['outcome'][] = ['miss', 'filtered', 'false-positive'];
 
-// The trace does not distinguish a table without a filter from a false positive.
+// Serialises the steps for comparison. A miss and a false positive are treated alike, because the trace does not
+// distinguish a table without a Bloom filter from one whose filter gave a false positive.
 const pathOf = (steps: readonly ReadStep[]): string =>
   steps.map(({ place, outcome }) => `${place} ${outcome === 'false-positive' ? 'miss' : outcome}`).join();
 

@@ -21,7 +21,7 @@ export function recordText(key: string): string {
   return prefix === 'h/' && slash > 0 ? `hint for ${rest.slice(0, slash)}: ${rest.slice(slash + 1)}` : key;
 }
 
-/** Labels both ends of a key range. The node's own records, which sort around the clients' keys, are not named. */
+/** Labels both ends of a key range. An end that is not a client's key is labelled just "hints" or "metadata". */
 export function rangeText(smallest: string, largest: string): readonly [string, string] {
   const label = (key: string) => (key.startsWith('d/') ? recordText(key) : key.startsWith('h/') ? 'hints' : 'metadata');
   return [label(smallest), label(largest)];

@@ -1,5 +1,5 @@
-// What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from an
-// inspection; without one, the cards summarise the trace.
+// What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from inspecting
+// the node's engine. Until that result is available, the cards show only totals from the trace.
 import type {
   Listing,
   RecordSummary,
@@ -14,14 +14,14 @@ import { type Entry, type FollowedRead, inspectedSteps, tracedSteps } from './re
 export interface Card {
   readonly title: string;
   readonly size: string;
-  /** Undefined if nothing was inspected. */
+  /** The card's entries, or the reason why they could not be listed. Undefined if the engine was not inspected. */
   readonly listing: Listing<RecordSummary> | Unlisted | undefined;
 }
 
 export interface TableCard extends Card, Omit<TableView, 'entries'> {
-  /** Whether the key range includes the followed key. */
+  /** Whether the table's key range includes the key of the displayed read. */
   readonly coversKey: boolean;
-  /** The key range on an axis from 0 to 1 that orders all tables' bounds. */
+  /** The start and end of the table's key range, from 0 to 1 on a key axis that all tables share. */
   readonly span: readonly [number, number];
 }
 
@@ -34,7 +34,7 @@ export interface Level {
 export interface StoragePicture {
   /** The record key that listings are centred on. */
   readonly focus: string | undefined;
-  /** The position of the followed key on the axis of `TableCard.span`. */
+  /** The position of the displayed read's key on the key axis that `TableCard.span` uses. */
   readonly keyAt: number | undefined;
   readonly log: Card;
   /** Undefined while the node is down. */
@@ -44,7 +44,10 @@ export interface StoragePicture {
   readonly read: FollowedRead | undefined;
 }
 
-/** `follows`: no read, the node's last traced read, or the path that a read of the inspected key would take. */
+/**
+ * Builds the Storage view's cards. `follows` selects the read to show: none, the node's last real read ('traced'), or
+ * the path that a read of the inspected key would take ('key').
+ */
 export function pictureOf(
   storage: StorageView,
   contents: StorageContents | undefined,
@@ -95,7 +98,10 @@ export function pictureOf(
 
 type Bounds = Pick<TableView, 'smallest' | 'largest'>;
 
-/** Spaces the tables' bounds and the read's key evenly from 0 to 1, in key order. */
+/**
+ * Builds a key axis from 0 to 1, on which the tables' smallest and largest keys and the read's key are evenly spaced in
+ * key order.
+ */
 function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
   const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
@@ -104,7 +110,10 @@ function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   return { spanOf, keyAt: read && ranks.get(read.key) };
 }
 
-/** Removes `hidden` parts: the `read`, the tables it skipped (`unsearched`) or the node's own records (`metadata`). */
+/**
+ * Returns the picture without the parts named in `hidden`: 'read' (the read's path), 'unsearched' (tables that the read
+ * skipped) and 'metadata' (the node's internal records).
+ */
 export function withoutParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
   const read = hidden.includes('read') ? undefined : picture.read;

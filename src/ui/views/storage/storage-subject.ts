@@ -4,7 +4,10 @@ import type { ClusterView } from '../../../trace/views/views';
 import type { TracedRead } from './read-steps';
 import { dataKeyOf } from './record-text';
 
-/** Returns the node's last read if a get caused it (a put also reads) and nothing was written since. */
+/**
+ * Returns the node's last storage read if it served a client's get and nothing was written since. The reads that puts
+ * perform are ignored.
+ */
 export function currentRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {
   const { lastRead: read, isOpen } = storage.get(node) ?? {};
   if (read === undefined || read.isOutdated || !isOpen) return undefined;
@@ -17,8 +20,8 @@ export function currentRead({ storage, requests }: ClusterView, node: NodeId): T
 }
 
 /**
- * Prefers the replica that searched the most tables for the latest get, then a node that holds `key`, then one with
- * data. Reads are ignored under load, because the choice would change constantly.
+ * Picks the node to show: the replica that searched the most tables for the latest get, else a node that holds `key`,
+ * else one with any data. Under load, requests are ignored, because the choice would change constantly.
  */
 export function interestingNode(
   view: ClusterView,

@@ -57,7 +57,7 @@ export function summaryOf(node: NodeId, storage: StorageView, { read, levels, me
   };
 }
 
-/** Whether no flush has happened since the last compaction. */
+/** Whether a compaction, rather than a flush, was the latest change to the tables. */
 export const isLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
   lastMerge !== undefined && lastMerge.at >= (lastFlush?.at ?? 0);
 

@@ -50,7 +50,7 @@ interface NodeStorageProps {
 
 function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  // A key chosen here is followed until another key is selected elsewhere.
+  // Remember `selectedKey` along with the key chosen here, so that selecting a key elsewhere overrides this choice.
   const [choice, setChoice] = useState({ key: '', selectedKey });
   const chosen = choice.selectedKey === selectedKey ? choice.key : '';
   const follow = (key: string) => setChoice({ key, selectedKey });

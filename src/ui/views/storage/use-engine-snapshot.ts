@@ -1,5 +1,5 @@
 // Inspects one engine and pairs the result with its traced state at that moment. The previous snapshot stays on screen
-// until the next is complete, so the picture never mixes two times, nodes or keys.
+// until the next is complete, so that everything shown is for the same time, node and key.
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
@@ -16,9 +16,9 @@ const FOLLOW_INTERVAL_MS = 1000;
 
 export interface Subject {
   readonly node: NodeId;
-  /** A client's key, or empty for the first keys. */
+  /** The client key to inspect. If empty, the listings start at their first keys. */
   readonly key: string;
-  /** True if the user asked for a read of the key to be followed. */
+  /** True if the user chose this key to see the path of its read. */
   readonly isChosen: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface EngineSnapshot {
   readonly at: LabTime;
   /** Undefined until the trace has an event about the node's disk. */
   readonly engine: { readonly storage: StorageView; readonly picture: StoragePicture } | undefined;
-  /** Why entries and Bloom bits are missing. */
+  /** Why the engine could not be inspected, which leaves the cards without entries and Bloom bits. */
   readonly problem: string | undefined;
 }
 

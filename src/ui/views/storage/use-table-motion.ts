@@ -44,7 +44,7 @@ export function useTableMotion(node: NodeId, at: LabTime, picture: StoragePictur
   return ref;
 }
 
-// Offsets ignore a running animation's transform.
+// Use the `offset*` properties, because they are not affected by a running animation's transform.
 const boxOf = (card: HTMLElement): Box => ({
   left: card.offsetLeft,
   top: card.offsetTop,

@@ -23,7 +23,7 @@ export function cutIntervals(cuts: readonly CutBar[], from: number, to: number):
   });
 }
 
-/** `n1–n5 cut`, `n1→n5 cut`, `6 links cut`. */
+/** Labels a set of cut links: `n1–n5 cut` (both directions), `n1→n5 cut` (one direction) or `6 links cut`. */
 export function cutText(links: readonly CutBar[]): string {
   const pairs = groupBy(links, ({ from, to }) => [from, to].sort().join(' '));
   if (pairs.size > 2) return `${pairs.size} links cut`;

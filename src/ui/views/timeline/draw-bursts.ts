@@ -12,10 +12,12 @@ export interface BurstDrawOptions {
   readonly indexOf: (node: string) => number;
 }
 
-/** Fractions of the lane height, leaving space above for request bars. */
+/**
+ * The histogram's baseline and maximum height, as fractions of the lane height. They leave room above for request bars.
+ */
 const BASELINE = 0.48;
 const MAX_HEIGHT = 0.62;
-/** Translucent, so that losses stand out even when the node's colour is red. */
+/** Sent messages are translucent, so that lost ones stand out even if the node's colour is red. */
 const SENT_ALPHA = 0.45;
 
 export function drawBursts(

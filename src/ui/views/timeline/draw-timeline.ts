@@ -175,7 +175,7 @@ function drawCuts(context: Context, { cuts }: TimelineScene, { theme, layout, sc
 const RELOADED = 'page reloaded';
 
 function drawReloads(context: Context, { reloads }: TimelineScene, { theme, layout }: TimelineDrawOptions): void {
-  if (reloads.length === 0) return; // setting a font forces a style recalculation
+  if (reloads.length === 0) return; // avoid setting the font, which forces a style recalculation
   const size = 12 * theme.scale;
   context.font = `500 ${size}px ${theme.sans}`;
   context.textBaseline = 'top';
@@ -294,7 +294,10 @@ function dimAfterPlayhead(context: Context, { dimAfter, window, layout, theme }:
   context.globalAlpha = 1;
 }
 
-/** Removes arrows within `tolerancePx` of another of their style. A zoomed-out timeline has thousands. Keeps order. */
+/**
+ * Removes arrows that lie within `tolerancePx` of another arrow of the same style, keeping the order of the rest. A
+ * zoomed-out timeline has thousands of such duplicates.
+ */
 export function dedupeArrows(arrows: readonly DrawnArrow[], tolerancePx: number): readonly DrawnArrow[] {
   const last = new Map<string, Map<number, DrawnArrow>>();
   return arrows.filter((drawn) => {
@@ -324,7 +327,7 @@ function drawTicks(context: Context, { layout, window, scroll, theme }: Timeline
   context.textBaseline = 'middle';
   context.textAlign = 'center';
   const { above, below } = countHiddenLanes(layout, scroll);
-  const corner = above + below > 0 ? 10 : -14; // leave space for the MoreLanes button
+  const corner = above + below > 0 ? 10 : -14; // leave space for the button that scrolls the lanes
   for (const { at, text } of ticksOf(window, layout.plot, 96 * theme.scale)) {
     const x = Math.round(xOf(at, window, layout.plot)) + 0.5;
     const half = context.measureText(text).width / 2;

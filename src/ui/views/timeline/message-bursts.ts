@@ -30,7 +30,7 @@ const GAP_PX = 12;
 const MIN_COLUMN_PX = 3;
 const DETAIL_WINDOW_US = 20_000;
 
-/** At this zoom level nothing is aggregated, regardless of count. */
+/** Whether the window is so short that every message is drawn individually, however many there are. */
 export const isZoomedIn = ({ from, to }: TimeWindow): boolean => to - from <= DETAIL_WINDOW_US;
 
 /** Partitions the arrows into bursts and individual arrows. They must be sorted by send time. */
@@ -44,7 +44,7 @@ export function findBursts(
   // A power-of-two bucket width keeps the buckets stable while panning and zooming.
   const columnUs = 2 ** Math.ceil(Math.log2(MIN_COLUMN_PX * usPerPx));
   const runs = splitAtGaps(arrows, GAP_PX * usPerPx);
-  // A group sent entirely before the window would have no visible column, so keep its arrows.
+  // A group sent entirely before the window is not a burst: its histogram would be off screen, so its arrows are kept.
   const isBurst = (run: readonly Arrow[]): boolean =>
     run.length >= MIN_BURST_SIZE && (run.at(-1)?.sentAt ?? 0) >= window.from;
   return {

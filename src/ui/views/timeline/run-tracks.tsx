@@ -14,7 +14,7 @@ interface Track {
   readonly id: string;
   readonly name: string;
   readonly row: number;
-  /** The parent's row and the time of the branch. */
+  /** For a run branched from another: the parent run's row and the lab time of the branch. */
   readonly fork: { readonly row: number; readonly at: number } | undefined;
 }
 
@@ -22,7 +22,7 @@ interface Track {
 export type DrawRunTracks = (window: TimeWindow, plot: Plot) => void;
 
 interface RunTracksProps {
-  /** Receives the draw callback for the timeline to call. */
+  /** This component stores its draw function in this ref, and the timeline calls it on every redraw. */
   readonly drawer: RefObject<DrawRunTracks | undefined>;
 }
 

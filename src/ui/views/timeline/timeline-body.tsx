@@ -88,7 +88,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     hovered: hover?.target,
   });
 
-  const show = () => (currentLanes() === lanes ? redraw() : forceRender()); // rendering also redraws
+  const show = () => (currentLanes() === lanes ? redraw() : forceRender()); // forceRender redraws too
 
   const targetAt = (x: number, y: number, touch: boolean) =>
     timelineTargetAt(drawn.current.scene, x, y, touch ? HIT_RADIUS.touch : HIT_RADIUS.mouse);

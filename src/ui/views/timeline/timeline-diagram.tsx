@@ -33,7 +33,7 @@ export function TimelineDiagram() {
   const { transport } = useStatus();
   const [, forceRender] = useReducer((times: number) => times + 1, 0);
   const isLong = lab.now() > DEFAULT_WINDOW_US;
-  // Viewing history may have moved the window, so resume following on return to the live view.
+  // Viewing history may have moved the window, so make it follow playback again on return to the live view.
   const wasLive = useRef(live);
   useEffect(() => {
     if (live && !wasLive.current) control.follow();
@@ -63,7 +63,7 @@ export function TimelineDiagram() {
             className="shrink-0 text-xs"
             onClick={() => {
               control.zoom(Number.POSITIVE_INFINITY, 0, { now: lab.now(), playing: false });
-              forceRender(); // if the window had already stopped following, zooming alone triggers no render
+              forceRender(); // zoom() causes no re-render if the window was not following playback
             }}
           >
             whole run

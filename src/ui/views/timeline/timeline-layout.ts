@@ -23,7 +23,7 @@ const TOP = 12;
 export const AXIS = 16;
 
 const MIN_LANE_HEIGHT = 14;
-/** Tall timelines raise this limit to `TALL_LANE_SHARE` of their height. */
+/** The maximum lane height in px. On a tall timeline, lanes may grow to `TALL_LANE_SHARE` of its height instead. */
 const MAX_LANE_HEIGHT = 30;
 const TALL_LANE_SHARE = 0.11;
 

@@ -13,7 +13,7 @@ export interface Plot {
 
 const MIN_WINDOW_US = 2_000;
 const MAX_WINDOW_US = 3_600_000_000;
-/** Position of the current time in a following window, as a fraction of its width. */
+/** Where the current time sits in a window that follows playback, as a fraction of the window's width. */
 export const NOW_AT = 0.9;
 const PAGE_STARTS_AT = 0.6;
 const PAGE_TURNS_AT = 0.98;
@@ -35,8 +35,8 @@ export function followWindow(now: number, lengthUs: number): TimeWindow {
 }
 
 /**
- * Follows playback a page at a time, which is steadier and cheaper than scrolling: the window stays until `now` nears
- * its right edge. While the window is resized, `now` keeps its position.
+ * Returns the window that follows playback a page at a time, which is steadier and cheaper than scrolling. The window
+ * stays still until `now` nears its right edge. If its length changes, `now` keeps its position on screen.
  */
 export function pageWindow(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
   const place = (now - window.from) / (window.to - window.from);
@@ -53,8 +53,8 @@ export function easedLength(length: number, wanted: number): number {
 }
 
 /**
- * Zooms around the time `fixed`; a `factor` below 1 zooms in. The result never extends past the default margin after
- * `now`, and zooming out stops at the whole run.
+ * Zooms around the time `fixed`; a `factor` below 1 zooms in. The window never extends further past `now` than it does
+ * during playback, and zooming out stops once the whole run is visible.
  */
 export function zoomWindow(
   window: TimeWindow,

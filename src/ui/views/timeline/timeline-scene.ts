@@ -157,10 +157,13 @@ const JOIN_THRESHOLD = 300;
 /** In drawing order, so that failures appear on top. */
 const OUTCOMES: readonly Span['outcome'][] = ['ok', 'running', 'unknown', 'failed'];
 
-/** On a busy timeline, joins overlapping requests with the same lane and outcome into one bar. */
+/** Returns a group that contains only this request. */
 const singleSpan = (first: Span): JoinedSpans => ({ first, to: first.to ?? Number.POSITIVE_INFINITY, count: 1 });
 
-/** Joins spans within `gapUs` of each other, except the selected one. They must be sorted by start time. */
+/**
+ * On a busy timeline, joins requests with the same lane and outcome that are within `gapUs` of each other into one bar.
+ * The selected request keeps its own bar. REQUIRES: `spans` is sorted by start time.
+ */
 function joinSpans(spans: readonly Span[], gapUs: number, selected: string | undefined): JoinedSpans[] {
   if (spans.length <= JOIN_THRESHOLD) return spans.map(singleSpan);
   const bars: JoinedSpans[] = [];

@@ -13,11 +13,11 @@ import {
 
 export interface TimeWindowControl {
   readonly follows: boolean;
-  /** Returns the current window, with a stable identity until it changes. */
+  /** Returns the current window. The same object is returned until the window changes. */
   current(): TimeWindow;
-  /** Advances a following window by one frame. */
+  /** Moves the window on by one animation frame, if it is following playback. */
   advance(now: number, lab: { readonly pace: number; readonly busy: boolean }, skipEasing: boolean): void;
-  /** Zooms around the current time while following a playing lab, otherwise around `at`. */
+  /** Zooms around the time `at`, or around the current time if the lab is playing and the window is following it. */
   zoom(factor: number, at: number, lab: { readonly now: number; readonly playing: boolean }): void;
   move(byUs: number): void;
   reveal(time: number): void;
@@ -30,7 +30,10 @@ export const DEFAULT_WINDOW_US = 8_000_000;
 const STEPPING_LENGTH_US = 150_000;
 const MIN_FITTED_US = 50_000;
 
-/** Returns the window length to ease towards. While paused it is unchanged, or milliseconds during a request. */
+/**
+ * Returns the length that the window should ease towards. During playback it depends on the pace. While paused it stays
+ * the same, except that it shrinks to show a pending request in detail.
+ */
 function targetLength({ pace, busy }: { readonly pace: number; readonly busy: boolean }, before: number): number {
   if (pace > 0) return spanAtPace(pace);
   return busy ? Math.min(before, STEPPING_LENGTH_US) : before;
@@ -58,7 +61,7 @@ export function useTimeWindow(): TimeWindowControl {
       advance: (now: number, lab: { readonly pace: number; readonly busy: boolean }, skipEasing: boolean) => {
         const s = state.current;
         if (!s.follows) return;
-        // After a large jump in time, return to at least the default length.
+        // After a large jump in time, zoom back out to at least the default window length.
         if (now - s.window.to > s.length) s.wanted = Math.max(s.wanted, DEFAULT_WINDOW_US);
         if (!s.chosen) s.wanted = targetLength(lab, s.wanted);
         s.length = skipEasing ? s.wanted : easedLength(s.length, s.wanted);

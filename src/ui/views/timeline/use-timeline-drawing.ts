@@ -39,7 +39,10 @@ const EMPTY_DRAWING: Drawn = {
 };
 /** Shifts smaller than this skip the redraw. */
 const VISIBLE_PX = 0.4;
-/** Between requests the playhead moves in steps of this size, so that most frames repaint only the ring. */
+/**
+ * While no request is pending, the playhead moves in steps of this many px, so that most frames need not repaint the
+ * timeline.
+ */
 const IDLE_STEP_PX = 10;
 /** After this much idle time, one more redraw caches the layers so that the next seek is fast. */
 const CACHE_DELAY_MS = 200;
@@ -122,8 +125,8 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
     moveTo(frameClock.now());
     draw(frameClock.now());
   };
-  // The window does not move while the playhead crosses it, so gossip and bursts are redrawn only when the view
-  // refreshes. A request's growing arrows are redrawn on every second frame.
+  // Redraw as rarely as possible. The window stands still while the playhead crosses it, so gossip and bursts are
+  // redrawn only when the view refreshes. The growing arrows of a pending request are redrawn on every second frame.
   const skip = useRef(false);
   useFrame((time) => {
     const { tracks, control, layout } = inputs;
@@ -139,12 +142,15 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
   return { drawn, redraw };
 }
 
-/** Only scenes with aggregated items depend on the selection. */
+/**
+ * Whether the scene has bursts or joined request bars. Only such scenes depend on the selection, because selected items
+ * are drawn separately.
+ */
 const isAggregated = ({ bursts, joined }: TimelineScene): boolean => bursts.length + joined.length > 0;
 
 /**
- * Whether the change since the last drawing is too small to see. New events can occupy no more width than the elapsed
- * time.
+ * Whether the change since the last drawing is too small to see. New events lie within the elapsed time, so they are
+ * too small to see if that time is.
  */
 function looksTheSame(drawn: Drawn, next: Omit<Drawn, 'scene' | 'deps'>, { plot }: TimelineLayout): boolean {
   const usPerPx = (next.window.to - next.window.from) / (plot.right - plot.left);

@@ -12,7 +12,7 @@ export interface TimelineGestureActions {
   point(x: number, y: number, touch: boolean): void;
   leave(): void;
   click(x: number, y: number, touch: boolean): void;
-  /** The lanes overflow, so the wheel scrolls them when it is over the labels. */
+  /** Whether the lanes overflow. If so, the wheel scrolls them while the pointer is over their labels. */
   readonly lanesScroll: boolean;
 }
 

@@ -6,7 +6,10 @@ import { stepTime } from './lane-layout';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
-/** Returns the explanation whose link moved the playhead here, so that the user can also visit its other causes. */
+/**
+ * If the user moved the playhead here by clicking a cause, returns that cause's explanation, so that the list stays
+ * available for visiting the other causes.
+ */
 export function useVisitedExplanation(name: string): Explanation | undefined {
   const visit = useVisit();
   const isThere = useUiStore((ui) => ui.viewPosition === visit.position);

@@ -22,10 +22,13 @@ export interface Explanation {
   readonly causes: readonly Cause[];
 }
 
-/** The most frames or clues that one search examines. */
+/** The maximum number of history entries (`Frame` or `Clue`) that one search examines. */
 const MAX_SEARCH = 500;
 
-/** Returns undefined if one version simply replaced the other. */
+/**
+ * Explains how two versions became siblings or why one was discarded. Returns undefined if one simply replaced the
+ * other.
+ */
 export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyModel): Explanation | undefined {
   if (kind === 'descends') return undefined;
   const writes = [a, b].map((version) =>

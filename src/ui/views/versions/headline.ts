@@ -47,7 +47,8 @@ export function headlineOf(model: KeyModel): Headline {
   }
   const lost = overwrittenBy(current, model);
   if (lost !== undefined) {
-    // A hint may still carry a write that the replicas have already discarded.
+    // The discard counts as pending only if a replica is behind. A hint alone may carry a write that all replicas have
+    // already discarded.
     const isPending = summary.losing.includes(lost) && behind.length > 0;
     const by = model.settings.consistency === 'cp' ? 'The higher counter' : 'Last-write-wins';
     return {

@@ -25,13 +25,15 @@ export interface Read {
 
 interface MissedVersion {
   readonly id: string;
-  /** The acknowledged write or earlier read that had already made the missed version visible. */
+  /**
+   * The earlier request that proves the read stale: the acknowledged write of this version, or a read that returned it.
+   */
   readonly request: RequestView | undefined;
   readonly at: LabTime;
   readonly explanation: string;
 }
 
-/** One column of the lanes: the state after a write, a repair, a fault or a read. */
+/** One column of the replica lanes diagram: the key's state after a write, a repair, a fault or a read. */
 export interface Step extends Pick<Frame, 'index' | 'at' | 'lanes' | 'cut' | 'stopped'> {
   readonly read: Read | undefined;
 }
@@ -48,7 +50,7 @@ export interface KeyModel {
   readonly past: KeyPast;
   /** The latest steps, oldest first. The last one is the state at the playhead. */
   readonly steps: readonly Step[];
-  /** The stale read to explain: the selected request, or else a read with no write after it. */
+  /** The stale read to explain: the selected request if it is one, or else a stale read that no write has followed. */
   readonly staleRead: Read | undefined;
 }
 
@@ -60,10 +62,13 @@ interface StoredRecords {
 
 /** The most steps to keep, which is more than the widest screen can show. */
 const MAX_STEPS = 24;
-/** The most frames to search for steps. It is higher, because repeated reads and unrelated faults are skipped. */
+/**
+ * The maximum number of frames to scan for steps. It exceeds `MAX_STEPS` because repeated reads and unrelated faults
+ * yield no step.
+ */
 const MAX_FRAMES = 400;
 
-/** Returns a selector whose result keeps its identity until the key's picture changes. */
+/** Creates a selector for the key's model. It returns the same object until something shown for the key changes. */
 export function createModelSelector(lab: ObservableLab, name: string) {
   const keyTrace = new KeyTrace(lab.trace, name);
   let last: { readonly inputs: readonly unknown[]; readonly model: KeyModel } | undefined;
@@ -175,9 +180,13 @@ function missedWrite(request: RequestView, view: ClusterView): MissedVersion | u
   return { id: versionId(missed.dot), request: view.requests.recent.get(missed.request), at: missed.at, explanation };
 }
 
-/** Detects a read that is older than the previous one, as happens with a write that was never acknowledged. */
+/**
+ * Detects a read that misses a version that an earlier read returned. This can happen with a write that was never
+ * acknowledged.
+ */
 function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView): MissedVersion | undefined {
-  // After a purge, truncation or discarded write, a context may no longer cover every version read earlier.
+  // Skip the check after a tombstone purge, clock truncation or discarded write, because even a fresh read's context
+  // may then not cover every version read earlier.
   if (key.notes.some(({ kind }) => kind === 'reaped' || kind === 'truncated' || kind === 'overruled')) return undefined;
   const before = earlier.findLast(({ at, missed }) => at <= request.startedAt && missed === undefined);
   const dot = before?.request.siblings?.find((sibling) => !covers(request.context, sibling.dot))?.dot;
@@ -187,7 +196,9 @@ function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView
   return { id, request: before.request, at: before.at, explanation };
 }
 
-/** Appends a step if the replicas' current versions or hints differ from those in the last scanned step. */
+/**
+ * Appends a step for the current state if the replicas' versions or hints differ from the last step found in the trace.
+ */
 function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
   const last = steps.at(-1);
   const present = new Map<string, Holding>();

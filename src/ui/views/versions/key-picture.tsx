@@ -23,12 +23,14 @@ import type { FollowedKey } from './use-key-model';
 import { VersionGraph } from './version-graph';
 import { textSizes } from './version-text';
 
-/** In px at the default text size. */
+/** The minimum width for a two-column layout, in px at the default text size. */
 const TWO_COLUMNS = 760;
-/** In a container larger than this, text grows with it. */
+/** In a container larger than this, the text is enlarged in proportion. */
 const ROOMY = { width: 880, height: 480 } as const;
 const MAX_ZOOM = 1.25;
-/** When the graph is hidden, the lanes are zoomed so that their width is this many units. */
+/**
+ * If the version graph is hidden, the replica lanes are laid out at this width and then scaled to fill the container.
+ */
 const LANES_WIDTH = 640;
 
 export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
@@ -58,7 +60,7 @@ export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
 interface PartsProps {
   readonly followed: FollowedKey;
 
-  /** The size in px of one unit, which grows with the text. */
+  /** The scale factor for all lengths: 1 at the default text size. */
   readonly unit: number;
   readonly isWide: boolean;
   readonly isSideways: boolean;

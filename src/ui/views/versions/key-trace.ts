@@ -9,10 +9,13 @@ import { initialState } from '../../../trace/projections/cluster-fold';
 import { hintsProjection } from '../../../trace/projections/hints';
 import type { ClusterView } from '../../../trace/views/views';
 
-/** How a lane got its contents, or lost them. */
+/** How a replica or hint (one lane of the diagram) came to hold its versions, or how it lost them. */
 export type Arrival = StoreCause | 'hint' | 'purged' | 'moved' | 'lost' | 'wiped' | 'untraced';
 
-/** The contents of one lane: a node's replica or, with `owner`, its hint for that node. */
+/**
+ * The versions in one lane of the diagram: a node's own replica or, if `owner` is set, the hint that it holds for
+ * `owner`.
+ */
 export interface Holding {
   readonly node: NodeId;
   readonly owner: NodeId | undefined;
@@ -26,7 +29,7 @@ export interface Frame {
   /** The event's position in the trace. */
   readonly index: number;
   readonly at: LabTime;
-  /** Consecutive frames share a step if they belong together, such as one write reaching its replicas. */
+  /** The number of the diagram column. Related consecutive frames share one, such as a write reaching each replica. */
   readonly step: number;
   readonly lanes: ReadonlyMap<string, Holding>;
   /** When each cut link (`n1>n2`) was cut. */
@@ -37,14 +40,14 @@ export interface Frame {
   readonly read: RequestId | undefined;
 }
 
-/** An event that can explain a conflict or a stale read, but changes no lane. */
+/** An event that can explain a conflict or a stale read, but does not change what any replica or hint holds. */
 export type Clue = { readonly index: number; readonly at: LabTime } & (
   | { readonly kind: 'response'; readonly client: string; readonly isRead: boolean; readonly ids: readonly string[] }
   | { readonly kind: 'loss'; readonly request: RequestId; readonly to: NodeId }
   | { readonly kind: 'skew'; readonly node: NodeId; readonly offsetMs: number }
 );
 
-/** The key's history up to the playhead. The arrays may continue past it. */
+/** The key's history up to the playhead. The arrays may also contain entries from after the playhead. */
 export interface KeyPast {
   readonly frames: readonly Frame[];
   /** The frames of the playhead's session are those from `first` up to, but excluding, `end`. */
@@ -64,7 +67,7 @@ export const sameIds = (a: readonly string[], b: readonly string[]): boolean =>
 /** Changes further apart than this are separate steps. */
 const STEP_US = 500_000;
 const NOTHING: Pick<Frame, 'lanes' | 'cut' | 'stopped'> = { lanes: new Map(), cut: new Map(), stopped: new Map() };
-/** The hints projection reads no other part of the view. */
+/** A placeholder for the cluster view that `hintsProjection.apply` takes but never reads. */
 const NO_VIEW = initialState();
 const idsOf = (siblings: readonly SiblingSummary[]) => siblings.map(({ dot }) => versionId(dot));
 
@@ -245,7 +248,8 @@ export class KeyTrace {
     this.step.lanes.add(id);
   }
 
-  // A partition cuts many links at one instant. They share a frame, so that the map is copied only once.
+  // Records a link cut or heal. A partition changes many links at one instant; they share one frame, so that the map of
+  // cut links is copied only once.
   private changeLink(link: string, isCut: boolean, at: LabTime): void {
     if (this.state.cut.has(link) === isCut) return;
     const last = this.frames.at(-1);

@@ -27,7 +27,7 @@ export interface Lane {
   readonly node: NodeId;
   readonly role: 'home' | 'fallback' | 'former';
   readonly segments: readonly Segment[];
-  /** For a home replica, how it compares with the current versions. */
+  /** Whether a home replica is up to date with the key's current versions. Undefined for other lanes. */
   readonly status: ReplicaStatus | undefined;
 }
 
@@ -62,7 +62,7 @@ const ARRIVALS: Readonly<Record<Arrival, string>> = {
 const widthOf = (text: string): number => text.length * 6.6 + 16;
 const READ_MARK = 14;
 
-/** Formats a column's time: `1.285 s`, or as a clock after the first minute. */
+/** Formats a column's time: `1.285 s` during the first minute, and in minutes and seconds after that. */
 export const stepTime = (at: number): string =>
   at < 60_000_000 ? `${(Math.floor(at / 1000) / 1000).toFixed(3)} s` : clockText(at);
 
@@ -104,7 +104,7 @@ function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
     Math.max(widthOf(stepTime(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
-    // A label may extend over later columns, up to the first read mark.
+    // A label may spill into later columns of its segment, but only up to the first marker of a read.
     const mark = steps.findIndex(({ read }, i) => i >= from && i < to && read !== undefined);
     const room = widths
       .slice(from, mark < 0 ? to : mark + 1)
@@ -151,7 +151,7 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
 const arrivalText = (holding: Holding | undefined): string =>
   holding === undefined ? '' : holding.owner === undefined ? ARRIVALS[holding.how] : `hint for ${holding.owner}`;
 
-/** Splits the steps into maximal runs of equal steps. */
+/** Groups consecutive steps for which `isSame` holds. */
 function groupConsecutive(steps: readonly Step[], isSame: (a: Step, b: Step) => boolean) {
   const found: { from: number; to: number; first: Step }[] = [];
   for (const [i, step] of steps.entries()) {

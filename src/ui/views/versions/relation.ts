@@ -1,5 +1,5 @@
-// Compares two versions entry by entry, and says what decides their order: the clocks, their dots, truncation, the
-// timestamps or the counters of `cp`.
+// Compares two versions' clocks entry by entry, and explains what decides their order: the clocks, their dots, clock
+// truncation, timestamps (last-write-wins) or, in `cp` mode, version counters.
 import { joinWithAnd } from '../../../base/text/format-list';
 import { counterOf, covers } from '../../../trace/events/causality';
 import { falseSiblings } from '../../../trace/projections/version-graph';
@@ -54,7 +54,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
   return { rows, title: `${a.label} and ${b.label} are concurrent`, ...explainConcurrency(a, b, rows) };
 }
 
-/** True if `late` descends from `early`, but truncation removed the evidence from its context or stored clock. */
+/** True if `late` descends from `early`, but clock truncation has made the two look concurrent. */
 function isTruncated(early: VersionNode, late: VersionNode, isCovered: boolean, key: KeyView): boolean {
   const ids = [early.id, late.id];
   if (isCovered) return [...key.holders.values()].some(({ holds }) => ids.every((id) => holds.includes(id)));
@@ -117,7 +117,7 @@ export function partnerOf(version: VersionNode, model: KeyModel): VersionNode | 
   return rival ?? overwrittenBy(version, model) ?? key.versions.get(version.parents.at(-1) ?? '');
 }
 
-/** Returns the latest write that `winner` has discarded, or will discard, without descending from it. */
+/** Returns the latest concurrent write that was discarded, or will be, in favour of `winner`. */
 export function overwrittenBy(winner: VersionNode, { key, summary }: KeyModel): VersionNode | undefined {
   const discarded = key.notes.flatMap((note) =>
     note.kind === 'overruled' && note.winner.id === winner.id ? note.losers : [],

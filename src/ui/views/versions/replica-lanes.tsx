@@ -11,14 +11,16 @@ import type { KeyModel } from './key-model';
 import { type Lane, type LaneLayout, layoutLanes, readText, type Segment, type Span, stepTime } from './lane-layout';
 import { CURRENT_LOOKS } from './version-status';
 
-/** Narrower lanes omit the word “home”. */
+/** Below this width, in px, the lane labels omit the word “home”. */
 const ROOMY = 480;
 const STATUS_WIDTH = 66;
 
 interface ReplicaLanesProps {
   readonly model: KeyModel;
   readonly width: number;
-  /** Whether the graph is hidden. Narrow lanes then show only the steps that stored something. */
+  /**
+   * Whether the version graph is hidden. If so, a narrow diagram shows only the steps in which something was stored.
+   */
   readonly isAlone: boolean;
 }
 
@@ -134,7 +136,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
   const hint = model.summary.hints.find(({ holder, owner }) => lane.id === `${holder}>${owner}`);
   const isUnknown = segments.at(-1)?.label === 'unknown';
   const state = isUnknown ? undefined : status?.status;
-  // A read marks the node's replica lane if it has one, and otherwise its hints.
+  // A read's marker goes on the node's replica lane. It goes on a hint lane only if the node is not a home replica.
   const isReadable = role !== 'fallback' || !model.home.includes(node);
   const servedStaleRead = ({ from, to }: Span) =>
     steps.slice(from, to).some(({ read }) => read?.missed !== undefined && read.responders.includes(node));

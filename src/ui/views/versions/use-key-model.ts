@@ -1,4 +1,5 @@
-// Chooses the key that the Versions view shows and follows it, reading the nodes where the trace is incomplete.
+// Chooses the key that the Versions view shows and keeps its model up to date. Where the trace is incomplete, it reads
+// the key's records directly from the nodes.
 import { useMemo, useRef } from 'react';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { NodeRecords } from '../../../lab/inspection/queries';
@@ -17,10 +18,13 @@ const MAX_INSPECTED_NODES = 64;
 /** Longer values are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
 
-/** Changing the key rescans the trace, so in a trace with more events than this the shown key changes less readily. */
+/** Above this many events, the view avoids switching keys automatically, because each switch rescans the trace. */
 const LONG_TRACE = 20_000;
 
-/** Returns the selected key, or else an interesting one. That choice stays fixed while the cluster is busy. */
+/**
+ * Returns the selected key, or else picks one automatically. The automatic choice stays fixed while the cluster is
+ * busy.
+ */
 export function useShownKey(): string | undefined {
   const selected = useUiStore((ui) => ui.selectedKey);
   const picked = useRef<string>(undefined);
@@ -76,7 +80,10 @@ export function useKeyModel(name: string): FollowedKey {
   return { model, textOf, caveat: isUntraced ? `The trace may lack changes to this key. ${source}` : undefined };
 }
 
-/** True under a load that is not fully traced, and if a node did not report all of its keys. */
+/**
+ * Whether the trace may lack changes to the key: it belongs to a load that is not fully traced, or a node did not
+ * report all of its keys at start-up.
+ */
 function mayBeUntraced({ nodes, loads, storage, versions }: ClusterView, name: string): boolean {
   const holders = versions.get(name)?.holders;
   const isUnreported = [...nodes.values()].some(
@@ -91,7 +98,10 @@ function mayBeUntraced({ nodes, loads, storage, versions }: ClusterView, name: s
 const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean =>
   type === 'bytes' ? preview.length < 2 * sizeBytes : preview.length === PREVIEW_CHARACTERS && preview.endsWith('…');
 
-/** True if there are long siblings whose writes are not in the command log. */
+/**
+ * Whether the key has several versions and the oldest predates the trace and has a truncated preview. Its full value is
+ * then not in the command log and must be read from a node.
+ */
 function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean {
   const key = versions.get(name);
   const [first] = key?.versions.values() ?? [];

@@ -2,7 +2,9 @@
 import { findIdentityField, itemIdentity } from '../../../base/identity-field';
 
 export interface Change {
-  /** `value` is the new value itself, or the part that distinguishes it from the other versions. */
+  /**
+   * For the kind 'value', `text` is the new value itself, or the part that distinguishes it from the other versions.
+   */
   readonly kind: 'added' | 'removed' | 'changed' | 'value' | 'note';
   readonly text: string;
   /** Identifies the item or field. */
@@ -18,8 +20,9 @@ export interface ValueText {
 }
 
 /**
- * Lists the items and fields that differ from the parents. Any other kind of value is cut to `characters` around its
- * first difference from a parent or, if there is no parent, from the most similar of `rivals`.
+ * Describes how a value differs from its parents. For JSON arrays and objects, lists the items and fields that differ.
+ * For other values, returns an excerpt of about `characters` around the first difference from a parent or, if there is
+ * no parent, from the most similar of `rivals`.
  */
 export function changesOf(
   value: ValueText,
@@ -70,7 +73,10 @@ function structuralChanges(value: ValueText, parents: readonly ValueText[]): rea
 
 const knownParts = new WeakMap<ValueText, ReadonlyMap<string, string>>();
 
-/** Maps each item or field of a JSON array or object to its text, under a name that is stable across versions. */
+/**
+ * Splits a JSON array or object into its items and fields. Maps a name for each, which stays the same across versions,
+ * to its text.
+ */
 function partsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
   if (!value.isWhole || !/^[[{]/.test(value.text)) return undefined;
   const known = knownParts.get(value);

@@ -16,7 +16,7 @@ interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
   readonly clock: ShownClock | undefined;
-  /** The whole value, if it has a line of its own above the changes. */
+  /** The full value, shown on its own line above the changes. Undefined if the box has no such line. */
   readonly value: string | undefined;
   readonly hasTimestamp: boolean;
   /** Whether the value has two lines. */

@@ -16,7 +16,7 @@ import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph, t
 import { breakAtCommas, looksOrdered, mergedClock, shownClock, textSizes } from './version-text';
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
-  /** In units of `unit` px. */
+  /** The available width before scaling; multiply by `unit` to get px. */
   readonly width: number;
   readonly unit: number;
   /** Whether the graph takes the remaining height. Otherwise its height follows from its versions. */
@@ -37,13 +37,13 @@ const GAP = { rank: 24, track: 8 } as const;
 const PAD = 4;
 /** The rows available to a graph that does not fill its container. */
 const DEFAULT_ROWS = 4;
-/** About the width of a box over its height. */
+/** A version box's approximate ratio of width to height. */
 const TILE_ASPECT = 2.5;
 const COMFORTABLE_WIDTH = 165;
 const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
-/** Decides which lines the boxes have, and returns their preferred size. */
+/** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
 function boxOf(
   { model: { key, settings, summary }, textOf, width: room, fills }: VersionGraphProps,
   hidden: readonly string[],
@@ -111,7 +111,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const unit = props.unit * zoom;
   const grid = gridOf(shown, box, width / zoom, isSideways);
   const characters = Math.floor((grid.boxWidth - 16) / CHARACTER);
-  // The current versions are at the end.
+  // Scroll to the end of the graph, where the current versions are.
   useLayoutEffect(() => {
     const along = isSideways ? { left: grid.width * unit } : { top: grid.height * unit };
     scroller.current?.scrollTo(along);
@@ -136,7 +136,7 @@ export function VersionGraph(props: VersionGraphProps) {
   };
   const merge = findMergeNote(key, summary.siblings);
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
-  // Siblings from one coordinator have clocks that look ordered, so their dots need an explanation.
+  // Concurrent versions from one coordinator have clocks that look ordered, so show each dot apart from its context.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
   const hasDots = box.has.clock && model.settings.versioning !== 'plain';
   const splitsDot = hasDots && looksOrdered(shown.versions);
@@ -215,7 +215,7 @@ function roomIn({ height: boxHeight }: Box, width: number, height: number, isSid
       };
 }
 
-/** Enlarges a small graph. */
+/** Returns the factor, at least 1, by which a small graph is enlarged to fill the available space. */
 function zoomOf(shown: ShownGraph, box: Box, width: number, height: number, isSideways: boolean): number {
   const least = gridOf(shown, box, 0, isSideways);
   const needed = (least.width * box.width) / least.boxWidth;

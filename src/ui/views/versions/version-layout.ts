@@ -9,7 +9,7 @@ export interface GraphNode {
 
 export interface Cell {
   readonly rank: number;
-  /** Fractional for a version that is centred in its rank. */
+  /** The position across the direction of time. Fractional if the version is centred between tracks. */
   readonly track: number;
 }
 
@@ -20,8 +20,9 @@ export interface VersionLayout {
 }
 
 /**
- * Lays out the nodes, with those in `aligned` side by side. Parents that are not among the nodes are ignored. An edge
- * enters its child's track right after the parent's rank, and that track is kept free up to the child.
+ * Assigns each graph node a rank (generation) and a track, giving those in `aligned` the same rank. Parents that are
+ * not in `nodes` are ignored. An edge moves to its child's track right after the parent's rank, and that track is kept
+ * free up to the child.
  */
 export function layoutGraph(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): VersionLayout {
   const rankOf = ranksOf(nodes, aligned);
@@ -56,7 +57,7 @@ function ranksOf(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): Rea
       const known = ranks.get(id);
       const node = byId.get(id);
       if (known !== undefined || node === undefined) return known ?? -1;
-      ranks.set(id, 0); // inferred contexts can form a cycle
+      ranks.set(id, 0); // stops the recursion if guessed ancestry has a cycle
       const rank = node.parents.reduce((most, parent) => Math.max(most, visit(parent) + 1), least(id));
       ranks.set(id, rank);
       return rank;
@@ -75,7 +76,7 @@ export interface Room {
   readonly tracks: number;
 }
 
-/** The id of the box that follows the siblings. */
+/** The id of the extra box, drawn after the siblings, that shows their merge. */
 export const MERGE = 'merge';
 
 export interface ShownGraph extends VersionLayout {

@@ -28,11 +28,17 @@ export interface ShownClock {
   readonly note?: string;
 }
 
-/** Whether one version's clock covers a version that its writer had not seen, as with siblings from one coordinator. */
+/**
+ * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
+ * This happens to siblings from the same coordinator.
+ */
 export const looksOrdered = (versions: readonly VersionNode[]): boolean =>
   versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 
-/** Returns the clock that replicas compare. `splitsDot` writes it as dot and context if that fits in `characters`. */
+/**
+ * Returns the clock to display for a version, which is the one that replicas compare. With `splitsDot`, the dot is
+ * shown apart from the context, provided that this fits in `characters`.
+ */
 export function shownClock(
   { id, clock, dot, context, mintedAt }: VersionNode,
   { key, settings }: Pick<KeyModel, 'key' | 'settings'>,

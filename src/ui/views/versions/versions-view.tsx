@@ -68,7 +68,7 @@ function KeyVersions({ name }: { readonly name: string }) {
 
 const MAX_CLOCKS = 6;
 
-/** The replicas' wall clocks, if one of them is skewed and timestamps decide conflicts. */
+/** Shows the replicas' wall clocks, but only under last-write-wins and if one of the clocks is skewed. */
 function WallClocks({ model: { home, settings }, isLarge }: { readonly model: KeyModel; readonly isLarge: boolean }) {
   const nodes = home.slice(0, MAX_CLOCKS);
   const isSkewed = useViewSelector(({ view }) => nodes.some((node) => view.nodes.get(node)?.clock !== undefined));
@@ -101,7 +101,10 @@ function WallClock({ node }: { readonly node: NodeId }) {
   );
 }
 
-/** Two clients change the same version of a cart through different replicas. */
+/**
+ * Returns the action that creates a sample conflict: two clients change the same version of a cart through different
+ * replicas.
+ */
 function useConflictAction(key: string) {
   const { config } = useLab();
   const actions = useActions();

@@ -10,7 +10,7 @@ interface WaterfallDrawingProps {
   readonly waterfall: Waterfall;
   /** In px. */
   readonly width: number;
-  /** If given, the drawing grows towards this height, in px. */
+  /** The available height in px. If given, the drawing grows towards it. */
   readonly room: number | undefined;
   /** The minimum text scale factor; above 1 in projector mode. */
   readonly scale: number;

@@ -5,8 +5,8 @@ import type { LabEvent, MessageKind } from '../../../trace/events/event';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 
 /**
- * An activity that takes time. `works` is processing on a node. The others are messages: `answers` goes from the node
- * to its `peer`, and the rest come from the peer.
+ * One interval in a node's row: either processing on the node ('works') or a message. An 'answers' message goes from
+ * the node to its `peer`; all other messages come from the peer.
  */
 export interface Leg {
   readonly what: 'forwarded' | 'asked' | 'works' | 'answers' | 'repaired';
@@ -189,7 +189,7 @@ class WaterfallBuilder {
   private mark(node: NodeId, mark: Mark): void {
     const row = this.rowFor(node);
     row.marks.push(mark);
-    if (mark.what !== 'timed-out') end(row, mark.at); // the coordinator's local replica sends no response
+    if (mark.what !== 'timed-out') end(row, mark.at); // end processing here, as a local replica sends no message
   }
 
   private rowFor(node: NodeId): Row {
