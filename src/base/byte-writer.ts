@@ -5,7 +5,7 @@ import { isAscii, utf8, utf8Into, utf8Length } from './bytes';
 
 /** Up to this length, a loop copies faster than `set` or a TextEncoder. */
 const SHORT_BYTES = 32;
-/** `restart` releases buffers larger than this. */
+/** When the writer is emptied for reuse, a buffer larger than this is released to free memory. */
 const MAX_KEPT_BYTES = 512 * 1024;
 
 export class ByteWriter {
@@ -46,12 +46,12 @@ export class ByteWriter {
     return this;
   }
 
-  /** REQUIRES: a whole number up to 2⁵³−1. */
+  /** Writes 8 little-endian bytes. REQUIRES: a whole number up to 2⁵³−1. */
   fixed64(value: number): this {
     return this.fixed32(value >>> 0).fixed32(Math.floor(value / 2 ** 32));
   }
 
-  /** REQUIRES: a whole number up to 2⁵³−1. */
+  /** Writes a varint: 7 bits per byte, lowest first. REQUIRES: a whole number up to 2⁵³−1. */
   varint(value: number): this {
     if (value < 0x80) return this.byte(value);
     const length = encodingLength(value);
@@ -124,7 +124,8 @@ export class ByteWriter {
   }
 }
 
-// The low four bits of the character code are the value for 0–9, and the value minus 9 for a–f and A–F.
+// Returns the value of one hex digit. The low four bits of a character code give 0–9 for the digits, and 1–6 for a–f
+// and A–F, so letters need 9 added.
 const hexDigitAt = (hex: string, index: number): number => {
   const code = hex.charCodeAt(index);
   return (code & 0xf) + (code > 0x39 ? 9 : 0);

@@ -27,7 +27,7 @@ const NON_ASCII = /[\u0080-\uffff]/;
 
 export const isAscii = (text: string): boolean => !NON_ASCII.test(text);
 
-/** Encodes into existing bytes, which avoids an allocation. REQUIRES: the text fits. */
+/** Encodes `text` into `bytes` without allocating, and returns the number of bytes written. REQUIRES: the text fits. */
 export const utf8Into = (text: string, bytes: Uint8Array): number => encoder.encodeInto(text, bytes).written;
 
 /** Throws a TypeError on bytes that are not UTF-8. */

@@ -79,7 +79,7 @@ export function dropOldest<K>(
   collection: { readonly size: number; keys(): Iterable<K>; delete(key: K): boolean },
   limit: number,
 ): void {
-  if (collection.size <= limit) return; // avoids an iterator, which must scan past deleted entries
+  if (collection.size <= limit) return; // skips creating an iterator, which is slow after many deletions
   for (const oldest of collection.keys()) {
     if (collection.size <= limit) return;
     collection.delete(oldest);

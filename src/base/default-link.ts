@@ -1,4 +1,5 @@
-// Selects the link settings that apply between two nodes until a command changes them (rule 43).
+// Returns the default settings of the link between two nodes: `link` within a datacenter, `interDcLink` between
+// datacenters (rule 43).
 
 export const defaultLink = <Link>(
   { link, interDcLink = link }: { readonly link: Link; readonly interDcLink?: Link | undefined },

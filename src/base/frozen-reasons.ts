@@ -170,5 +170,5 @@ const FROZEN: ReasonTexts = {
   'must-be-cart': () => 'must be an object of quantities, such as { "pen": 2 }',
 };
 
-/** Returns a form of the reason that is independent of its wording. */
+/** Returns the text that the trace hash uses for a reason. It stays the same when the user-facing wording changes. */
 export const hashedText = (reason: Reason): string => renderReason(FROZEN, reason);

@@ -1,4 +1,5 @@
-// The few web-standard globals that exist in Node, browsers and workers alike and that the DOM-free folders use.
+// Declares the few web-standard globals that code compiled without DOM types needs. All exist in Node, browsers and
+// workers.
 declare class TextEncoder {
   encode(text: string): Uint8Array;
   encodeInto(text: string, bytes: Uint8Array): { written: number };

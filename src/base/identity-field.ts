@@ -21,7 +21,7 @@ export function findIdentityField(arrays: readonly Items[]): string | undefined 
     );
 }
 
-/** REQUIRES: `field` was returned by `findIdentityField`. */
+/** Returns the item's ID as a string. REQUIRES: `field` was returned by `findIdentityField`. */
 export const itemIdentity = (item: unknown, field: string): string => String((item as Fields)[field]);
 
 const identityFieldRank = (field: string): number => IDENTITY_FIELDS.indexOf(field.toLowerCase());

@@ -5,7 +5,7 @@ import { describeReason, type Reason, reasonFor } from './reasons';
 
 export class LabError extends Error {
   readonly code: ErrorCode;
-  /** The failure reason for the trace; set if the error can appear in a reproducible run. */
+  /** The reason in structured form, for the trace. Set on errors that can become part of a run's trace. */
   declare readonly reasonData?: Reason;
 
   constructor(code: ErrorCode, message: string | Reason, options?: { cause?: unknown }) {

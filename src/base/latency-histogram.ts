@@ -24,7 +24,10 @@ export const histogramOf = (counts: ReadonlyMap<number, number>): Histogram => [
 
 export const addHistograms = (histograms: readonly Histogram[]): Histogram => histograms.reduce(addTwoHistograms, []);
 
-/** Adds two histograms. The result reuses unchanged buckets to save memory, since each state snapshot keeps a sum. */
+/**
+ * Adds two histograms. Unchanged buckets are shared with the inputs to save memory, because many snapshots each keep a
+ * running total.
+ */
 function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   const pairs = new Map(one.map((pair) => [pair[0], pair]));
   for (const pair of other) {

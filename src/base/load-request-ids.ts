@@ -11,7 +11,7 @@ export const loadRequestId = (load: RequestId, node: string, number: number, tra
 /** True for a load generator request that appears in the trace. */
 export const isTracedLoadRequest = (request: RequestId): boolean => request.startsWith(LOAD_PREFIX);
 
-/** Returns the ID of the load that issued the request. */
+/** Returns the ID of the load generator run that issued the request: `load1` for `load1/n3/17`. */
 export const loadOf = (request: RequestId): RequestId => requestId(request.slice(0, request.indexOf('/')));
 
 /** True for any load generator request, traced or metrics-only. */

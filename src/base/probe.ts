@@ -1,5 +1,5 @@
-// Coverage probes mark rare branches, so that the swarm can report those it never reached. When counting is off, a
-// probe costs one comparison. Probes never affect behaviour.
+// Coverage probes mark rare branches, so that the swarm (the randomised fault tests) can report branches it never
+// reached. When counting is off, a probe costs one comparison. Probes never affect behaviour.
 
 /** Each probe's name and the situation that triggers it. */
 export const PROBES = {

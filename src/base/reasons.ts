@@ -1,5 +1,5 @@
-// The failure reasons that appear in results and trace events. A reason is a stable code with arguments. Its text can be
-// reworded freely, because the trace hash never covers it (frozen-reasons.ts). Codes and arguments cannot change.
+// The failure reasons that appear in results and trace events. A reason is a stable code with arguments, which must
+// never change. The texts here can be reworded freely, because the trace hash uses those in frozen-reasons.ts instead.
 
 /** Plain data, so that it can be sent in messages and events. */
 export interface Reason {
@@ -9,7 +9,9 @@ export interface Reason {
   readonly notes?: readonly Reason[];
 }
 
-/** An unmet per-request quorum condition, such as PW=quorum. Only `count` replicas count towards it. */
+/**
+ * A per-request quorum condition that was not met, such as PW=quorum: only `count` of the `needed` replicas qualified.
+ */
 export interface UnmetCondition {
   readonly option: string;
   readonly level: string | number;
@@ -32,7 +34,8 @@ const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
 const WITHOUT_MAJORITY = '; if too many nodes have failed permanently, remove or replace each and then remove it again';
 
 const TEXTS = {
-  // Why a request failed. A code starts with `unavailable` or `conflict` if and only if its text does.
+  // Why a request failed. If a code starts with `unavailable` or `conflict`, its text must start with the same word,
+  // and vice versa.
   unavailable: (needed: number, among: Names | null, reached: Names) =>
     `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-majority': (needed: number, among: Names, reached: Names) =>
@@ -72,7 +75,7 @@ const TEXTS = {
   'node-down-during-read': (node: string) => `${node} went down before it answered: use another node`,
   'node-down-during-write': (node: string) => `${node} went down before it answered; the write may have taken effect`,
 
-  // Notes on a failed request.
+  // Details appended to the reason for a failed request.
   'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
   'replicas-disk-full': (nodes: Names) => `the disk of ${nodes.join(', ')} is full`,
   'replicas-rebuilding': (nodes: Names) => `${nodes.join(', ')} has lost data and serves no reads until it is rebuilt`,
@@ -241,13 +244,13 @@ export function renderReason(texts: ReasonTexts, { code, args, notes = [] }: Rea
 
 export const describeReason = (reason: Reason): string => renderReason(TEXTS, reason);
 
-/** Returns the `message` and `reasonData` fields of an error in user code. */
+/** Converts a reason to the `message` (text) and `reasonData` (structured) fields of an error in user code. */
 export const messageFields = (reason: Reason): { readonly message: string; readonly reasonData: Reason } => ({
   message: describeReason(reason),
   reasonData: reason,
 });
 
-/** Returns the `reason` and `reasonData` fields of an event. */
+/** Converts a reason to the `reason` (text) and `reasonData` (structured) fields of a trace event. */
 export const reasonFields = (reason: Reason): { readonly reason: string; readonly reasonData: Reason } => ({
   reason: describeReason(reason),
   reasonData: reason,

@@ -4,7 +4,7 @@ import type { TableSummary } from './storage-event';
 export interface ListedEntry<Value> {
   readonly key: string;
   readonly sequence: number;
-  /** A summary of the value; undefined for the engine's own tombstone. */
+  /** A summary of the value; undefined for a storage-level tombstone (as opposed to a client's delete). */
   readonly value: Value | undefined;
   /**
    * Whether the engine holds a newer entry for this key. Undefined if a newer table that may hold the key is
@@ -30,7 +30,7 @@ export interface Unlisted {
 
 /** The result of looking up the inspected key in one table. */
 export interface TableSearch {
-  /** `absent`: the block was read and lacks the key. */
+  /** `filtered`: the Bloom filter ruled the key out. `absent`: the block was read and lacks the key. */
   readonly outcome: 'filtered' | 'absent' | 'found';
   /** The zero-based index of the only data block that can hold the key. */
   readonly block: number;

@@ -116,7 +116,8 @@ export type StorageEvent =
       records: number;
       droppedBytes: number;
       /**
-       * Durable bytes missing from the log tail; at least 1 if the LOG-END record is corrupt and the loss is unknown.
+       * Committed bytes missing from the end of the log. At least 1 if the LOG-END record is corrupt, because the loss
+       * is then unknown.
        */
       lostBytes: number;
       entries: number;

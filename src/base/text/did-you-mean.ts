@@ -1,7 +1,7 @@
 // "Did you mean" suggestions for misspelt fields, script steps, settings and options.
 import { closestMatch } from 'leven';
 
-/** Shorter words get no suggestion, because matches would be false: `set` is not a typo of `get`. */
+/** Shorter words are not checked for typos, because too many would match: `set` is not a typo of `get`. */
 const MIN_TYPO_LENGTH = 4;
 
 /** Returns the word in `known` that `given` probably means, or undefined if none is close. */

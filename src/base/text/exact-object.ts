@@ -1,5 +1,5 @@
-// Schema helpers for readable validation errors: a misspelt field gets a suggestion, and an invalid value gets its
-// constraint.
+// Schema helpers for readable validation errors. They suggest the right name for a misspelt field, and state the
+// constraint that an invalid value breaks.
 import { z } from 'zod';
 import { didYouMean } from './did-you-mean';
 

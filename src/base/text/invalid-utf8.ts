@@ -17,7 +17,10 @@ const DELIMITERS = String.raw`\s"',;:{}\[\]`;
 const LAST_WORD = new RegExp(`[^${DELIMITERS}]*$`);
 const FIRST_WORD = new RegExp(`^[^${DELIMITERS}]*`);
 
-/** `read` decodes bytes in the most likely encoding. REQUIRES: `bytes` is not valid UTF-8. */
+/**
+ * Finds the line and word of the first invalid sequence. `read` decodes bytes in the file's most likely encoding.
+ * REQUIRES: `bytes` is not valid UTF-8.
+ */
 export function locateInvalidUtf8(bytes: Uint8Array, read: (bytes: Uint8Array) => string): InvalidUtf8 {
   const lossy = new TextDecoder('utf-8').decode(bytes);
   const at = firstInvalidOffset(bytes, lossy);

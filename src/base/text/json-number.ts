@@ -3,7 +3,7 @@
 /** More digits than are needed to distinguish any two doubles. */
 const MAX_PRECISION = 100;
 
-/** True if the parsed double equals the literal to as many digits as the literal has. REQUIRES: a valid JSON number. */
+/** True if parsing the JSON number `written` as a double preserves all of its digits. REQUIRES: a valid JSON number. */
 export function parsesLosslessly(written: string): boolean {
   const value = Math.abs(Number(written));
   if (!Number.isFinite(value)) return false;

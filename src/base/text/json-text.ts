@@ -6,7 +6,7 @@ import { LabError, thrownMessage } from '../lab-error';
 import { parsesLosslessly } from './json-number';
 import type { PathLocator } from './locator';
 
-/** A number literal and its text after parsing and serialising. */
+/** A number literal that changes when parsed and serialised again, such as 1.10, which becomes 1.1. */
 interface ChangedNumber {
   readonly written: string;
   readonly becomes: string;
@@ -148,7 +148,7 @@ function positionOf(text: string, path: readonly PropertyKey[]): string {
   return place;
 }
 
-/** The parser only tracks the end of a skipped subtree if an end callback is registered. */
+/** An empty end callback. Without one, the parser would not notice where a skipped object or array ends. */
 const noop = (): void => undefined;
 
 const positionText = (line: number, column: number): string => `line ${line + 1}, column ${column + 1}`;
@@ -224,7 +224,7 @@ function describeInvalidSymbol(text: string, offset: number): string {
   const rest = /^[^\s,:{}[\]"]+/.exec(text.slice(offset, offset + CONTEXT_CHARACTERS))?.[0] ?? text.charAt(offset);
   if (before.endsWith('"') && /^[\p{L}\p{N}]/u.test(rest))
     return String.raw`unexpected text after a string: write \" for a quote inside it`;
-  const digits = /^\w/.test(rest) ? /[-\d.]*$/.exec(before)?.[0] : ''; // the parser reports the error in the middle of 0x10
+  const digits = /^\w/.test(rest) ? /[-\d.]*$/.exec(before)?.[0] : ''; // in 0x10 the parser stops at x: get the 0
   const symbol = `${digits}${rest}`;
   const instead = JSON_EQUIVALENTS[symbol];
   if (instead !== undefined) return `JSON has no ${symbol}: write ${instead}`;

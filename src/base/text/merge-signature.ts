@@ -25,7 +25,7 @@ export type Argument =
 
 export interface Signature {
   readonly framework: 'rxdb' | 'watermelondb' | 'pouchdb' | undefined;
-  /** For WatermelonDB, the table's name if it is given. */
+  /** The arguments to pass to the merge function. For WatermelonDB, this holds only the table name, if one is given. */
   readonly args: readonly Argument[];
   /** The property of the result that holds the merged value. */
   readonly wrapper: string | undefined;
@@ -62,7 +62,7 @@ export const rolesIn = (args: readonly Argument[]): readonly Role[] =>
       : rolesIn('items' in one ? one.items : 'fields' in one ? one.fields.map(([, part]) => part) : []),
   );
 
-/** The signature suffix for a module's function that receives times as Date objects. */
+/** Suffix for a signature whose function expects timestamps as Date objects. */
 export const WITH_DATES = ' with dates';
 
 const MAX_SIGNATURE_LENGTH = 500;

@@ -9,7 +9,10 @@ import type { PathLocator } from './locator';
 /** Throws a validation error for the value at `path`. */
 export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
 
-/** Error messages begin with `invalid`, such as "Invalid script", and give the location. */
+/**
+ * Creates a function that throws validation errors. Each message starts with the prefix `invalid`, such as "Invalid
+ * script", followed by the location.
+ */
 export const createRejecter =
   (code: ErrorCode, invalid: string, where: PathLocator): RejectAt =>
   (path, message) => {
@@ -18,9 +21,9 @@ export const createRejecter =
   };
 
 /**
- * Returns the valid value, or passes one issue to `reject`. It prefers a wrong format or version, then an unknown
- * field, because these often cause the other issues. `message` is a clause about `field`, such as "must be a list".
- * There is no `field` for the whole value, or for an unknown field, whose message names it.
+ * Validates `given` and returns the parsed value. On failure, calls `reject` with one issue. A wrong format or version
+ * is reported first, then an unknown field, because these often cause the other issues. `message` is a clause about
+ * `field`, such as "must be a list". `field` is undefined if the issue concerns the whole value or an unknown field.
  */
 export function validate<Schema extends z.ZodType>(
   schema: Schema,
@@ -39,7 +42,10 @@ export function validate<Schema extends z.ZodType>(
   return reject(issue.path, issueText(issue), field, issue);
 }
 
-/** Parses and validates a file that needs no further checks by location. `otherFormat` is the message for a file of another kind. */
+/**
+ * Parses a JSON file and validates it against `schema`. `invalid` is the prefix of error messages. `otherFormat`
+ * replaces the whole message if the file is of another kind.
+ */
 export function parseFile<Schema extends z.ZodType>(
   text: string,
   schema: Schema,

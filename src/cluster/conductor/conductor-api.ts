@@ -1,4 +1,5 @@
-// The interface between the lab and its conductor, in the same thread or across a worker: plain data in, promises out.
+// The interface between the lab and the conductor, which runs the simulation in the same thread or in a worker.
+// Arguments are plain data and results are promises.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { MaybePromise } from '../../base/maybe-promise';
 import type { Disk } from '../../storage/disk/disk';
@@ -16,20 +17,23 @@ export interface OpenOptions {
   /** The lab's name, used to name the workers' databases, channels and locks. */
   readonly name: string;
   readonly cluster: Cluster;
-  /** If set, a stored cluster is resumed and `cluster` is only the fallback. Otherwise `cluster` replaces it. */
+  /**
+   * If set, resumes the stored cluster and uses `cluster` only if none is stored. If not set, `cluster` replaces the
+   * stored cluster.
+   */
   readonly resume?: ResumeOptions;
   /** Opens no journal, so an in-process cluster leaves browser storage untouched. */
   readonly transient?: boolean;
   /** Commands of a replay: each takes effect when lab time reaches it. */
   readonly log?: readonly LoggedCommand[];
   /**
-   * For an in-process replay: all sessions, the last one without its commands. The lab opens at the start of that last
-   * session.
+   * For an in-process replay: every session of the run. The earlier sessions are replayed, and the lab opens at the
+   * start of the last one, whose commands are omitted here.
    */
   readonly sessions?: readonly ReplaySession[];
   /**
-   * How many events may stay unhashed and unprojected until a caller asks for the hash or a view. The default is small,
-   * so that catching up never blocks a page.
+   * How many events may be buffered before they are added to the trace hash and the views. The default is small, so
+   * that processing the buffer never blocks the page.
    */
   readonly traceBacklog?: number;
 }
@@ -44,7 +48,10 @@ export interface ResumeOptions {
   readonly earlier: LegacyCluster | undefined;
   /** The error message if a legacy cluster was stored but could not be read. */
   readonly unreadable: string | undefined;
-  /** The latest lab time shown to the user, and the creation time of the cluster that was shown. */
+  /**
+   * The latest lab time that the user saw before the reload. `created` identifies the cluster that this time belongs
+   * to.
+   */
   readonly seen: { readonly created: number; readonly at: LabTime } | undefined;
 }
 
@@ -66,7 +73,7 @@ export interface ConductorPorts {
   /** Returns the browser's remaining storage quota. If omitted, space is unlimited. */
   readonly freeBytes?: () => Promise<number>;
   readonly clock: WallClock;
-  /** Wall-clock time after which an unresponsive host counts as stalled. Default 10 s. */
+  /** Wall-clock time after which an unresponsive node counts as stalled. Default 10 s. */
   readonly stallAfterMs?: number;
 }
 /** The conductor awaits promises that listeners return, so the run never gets ahead of its listeners. */
@@ -81,7 +88,10 @@ export interface ConductorState {
   readonly phase: 'open' | 'stalled' | 'failed' | 'closed';
   /** Describes the problem and its remedy when the phase is not `open`. */
   readonly problem: string | undefined;
-  /** `on-demand`: the clock moves only for calls that wait for a request; `paused`: only by step, runUntil and runUntilIdle. */
+  /**
+   * How lab time advances. `on-demand`: only while a call waits for a request. `paused`: only through `step`,
+   * `runUntil` and `runUntilIdle`. `playing`: with the wall clock.
+   */
   readonly transport: 'on-demand' | 'paused' | 'playing';
   readonly speed: Speed;
   /** Lab seconds per wall second right now; 0 when not playing. */
@@ -92,7 +102,10 @@ export interface ConductorState {
   readonly unsaved: string | undefined;
 }
 
-/** Conditions that concurrent programs are waiting for. If one is met first, the call stops and returns `false`. */
+/**
+ * Conditions that other concurrent scripts are waiting for. If one is met before the call's own goal, the call stops
+ * early and returns `false`.
+ */
 export interface WakeConditions {
   /** Stop when any of these requests has a response. */
   readonly answered: readonly RequestId[];
@@ -100,5 +113,8 @@ export interface WakeConditions {
   readonly at: LabTime | undefined;
 }
 
-/** When a request counts as done: once the client has a response, or once every replica is accounted for. */
+/**
+ * When a request counts as done. `answered`: the client has a response. `closed`: the coordinator has also stopped
+ * waiting for the remaining replicas.
+ */
 export type RequestStage = 'answered' | 'closed';

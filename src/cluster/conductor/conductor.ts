@@ -30,7 +30,7 @@ const STUCK_AFTER_US = 3_600_000_000;
 export class Conductor {
   readonly #ports: ConductorPorts;
   #opened: Driver | undefined;
-  /** Set only in a replay. */
+  /** The sessions being replayed; undefined outside a replay. */
   #sessions: readonly ReplaySession[] | undefined;
 
   constructor(ports: ConductorPorts) {
@@ -71,7 +71,10 @@ export class Conductor {
     return this.#runTowards({ limit: time, drivesClock: () => true, isMet: () => false }, wakeConditions);
   }
 
-  /** Runs until the first wake condition holds. Rejects with LabError `paused` if that requires resuming a node. */
+  /**
+   * Runs until one of the `answered` requests has a response, or until lab time `at`. Rejects with LabError `paused` if
+   * only a paused node could respond.
+   */
   async runToMoment({ answered, at }: WakeConditions): Promise<void> {
     const { run } = this.#driver;
     const isAnswered = (request: RequestId): boolean => run.isAnswered(request);
@@ -101,7 +104,7 @@ export class Conductor {
     const isDone = (request: RequestId): boolean =>
       stage === 'closed' ? !run.isOpen(request) : run.isAnswered(request);
     const drivesClock = (): boolean => driver.transport === 'on-demand';
-    // A request at a paused node is not stuck while another program is sleeping, since it may resume the node.
+    // While another script is sleeping, a request at a paused node is not stuck: that script may resume the node.
     const isStuck = (request: RequestId): boolean =>
       drivesClock() && wakeConditions?.at === undefined && run.pausedFor(request) !== undefined;
     const limit = addTime(run.now, STUCK_AFTER_US);
@@ -116,8 +119,9 @@ export class Conductor {
   }
 
   /**
-   * Waits until only gossip remains and no stored hint can be delivered. Advances the clock unless the lab is playing.
-   * Returns descriptions of the work still pending at `limit`.
+   * Waits until the cluster is idle: only gossip remains, and no stored hint can be delivered. Advances the clock
+   * unless the lab is playing. Returns descriptions of the work still pending at `limit`, or false if a wake condition
+   * is met first.
    */
   async runUntilIdle(limit: LabTime, wakeConditions?: WakeConditions): Promise<readonly string[] | false> {
     const driver = this.#driver;
@@ -179,7 +183,7 @@ export class Conductor {
     return packDisk(outcome.value);
   }
 
-  /** Answers a read-only query between two windows. A failure rejects only this call. */
+  /** Answers a read-only query between two simulation windows. A failure rejects only this call. */
   async inspect(query: Query): Promise<Inspected<Query>> {
     const { run } = this.#driver;
     let at = run.now;
@@ -197,7 +201,9 @@ export class Conductor {
     return this.#driver.state();
   }
 
-  /** Returns the hex SHA-256 of the trace so far, as one JSON line per event, excluding foreign messages. */
+  /**
+   * Returns the hex SHA-256 of the trace so far, as one JSON line per event, excluding messages from outside the lab.
+   */
   hash(): string {
     return this.#driver.run.hash();
   }
@@ -207,8 +213,8 @@ export class Conductor {
   }
 
   /**
-   * Returns all sessions of this cluster, including the journalled part of the current one; undefined if they are
-   * incomplete or exceed `maxBytes`.
+   * Returns all sessions of this cluster, including the saved part of the current one. Returns undefined if the log is
+   * incomplete or exceeds `maxBytes`.
    */
   async sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined> {
     return this.#sessions ?? this.#driver.run.sessions(maxBytes);

@@ -1,5 +1,6 @@
-// The loop that advances lab time. Between windows it runs queued calls, notifies listeners and settles goals. It then
-// runs towards a goal, plays at wall-clock pace, or sleeps until there is work.
+// The loop that advances lab time. Between simulation windows it runs queued calls, notifies listeners and resolves
+// finished goals (calls that wait for a condition). It then runs at full speed towards a goal, plays at wall-clock
+// pace, or sleeps until there is work.
 
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -13,13 +14,13 @@ import { type Goal, Goals } from './scheduling/goals';
 import { Pacer, paceOf, RepetitionSpeedup, type Speed } from './scheduling/pacer';
 import { PendingCalls } from './scheduling/pending-calls';
 
-/** How long to run windows before yielding to the event loop. */
+/** How long to simulate, in wall-clock time, before yielding to the event loop. */
 const SLICE_MS = 10;
-/** The tick interval during playback while a request or repair is in progress: about one frame. */
+/** The shortest interval between playback updates, about one frame. Used while a request or repair is in progress. */
 const MIN_TICK_MS = 16;
-/** The tick interval at other times. The page interpolates between ticks. */
+/** The longest interval between playback updates. The page interpolates between updates. */
 const MAX_TICK_MS = 125;
-/** Maximum lab time per slice (the windows run between two yields). Slices end at multiples of this value. */
+/** Maximum lab time to simulate before yielding to the event loop. Each such slice ends at a multiple of this value. */
 const MAX_SLICE_US = 1_000_000;
 /** How long a closing lab waits for its journal. */
 const JOURNAL_CLOSE_TIMEOUT_MS = 3000;
@@ -42,7 +43,7 @@ export class Driver {
   readonly #goals = new Goals();
   #transport: ConductorState['transport'] = 'on-demand';
   #speed: Speed = 'auto';
-  /** Lab seconds per wall second of the last slice that was played. */
+  /** The current playback rate, in lab seconds per wall-clock second. */
   #pace = 0;
   #pacer: Pacer;
   readonly #speedup = new RepetitionSpeedup();
@@ -93,8 +94,8 @@ export class Driver {
   }
 
   /**
-   * Runs `work` between two windows. An error from `check` rejects only this call; an error from `work` fails the whole
-   * lab.
+   * Runs `check`, then `work`, between two simulation windows. An error from `check` rejects only this call; an error
+   * from `work` fails the whole lab.
    */
   call<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
@@ -188,11 +189,13 @@ export class Driver {
     return Math.min(MAX_TICK_MS, Math.max(MIN_TICK_MS, (nextAt - now) / 1000 / pace));
   }
 
-  // Runs windows up to `limit`, or until the main loop has other work. Returns false if nothing was left to run.
+  // Simulates up to lab time `limit`, stopping early if the main loop has other work. Returns false if no events were
+  // left to run.
   async #runTo(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
-    // Slices end at lab-time boundaries, so that the end of a goal's last window does not depend on machine speed.
+    // End each slice at a fixed lab-time boundary, so that the time at which a goal stops does not depend on machine
+    // speed.
     const sliceEnd = (Math.floor(this.run.now / MAX_SLICE_US) + 1) * MAX_SLICE_US;
     const end = labTime(Math.min(limit, sliceEnd));
     for (;;) {

@@ -1,4 +1,4 @@
-// Tracks whether the lab is open, stalled on an unresponsive host, failed or closed, so that it never hangs silently.
+// Tracks whether the lab is open, stalled on an unresponsive node, failed or closed, so that it never hangs silently.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { WallClock } from '../wall-clock';
 import type { ConductorState } from './conductor-api';

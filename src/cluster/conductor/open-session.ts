@@ -58,9 +58,9 @@ async function openReplay(
   ports: ConductorPorts,
   name: string,
 ): Promise<SessionSetup> {
-  const { replayEarlierSessions: playPast } = await import('./replay/replay-sessions');
+  const { replayEarlierSessions } = await import('./replay/replay-sessions');
   const executorFor: SessionReplayPorts['executorFor'] = (diskOf) => ports.executorFor(cluster, name, diskOf);
-  const disks = await runSteps(playPast(cluster, sessions, { executorFor, events: () => undefined }));
+  const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events: () => undefined }));
   const { session = 1, standing } = sessions.at(-1) ?? {};
   return {
     opened: { cluster, created: ports.clock.epochMs(), session, unreadable: undefined },
@@ -73,7 +73,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
   try {
     return await disk?.open();
   } catch {
-    return undefined; // the error is reported when a cluster in workers needs the journal
+    return undefined; // ignored here; reported later if a worker-based cluster needs the journal
   }
 }
 
@@ -175,7 +175,7 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
 interface LogStart {
   readonly now: JournalHead;
   readonly disks: readonly InitialDisk[];
-  /** Set if no log could be started. */
+  /** The reason why no log could be started, if none was. */
   readonly refusal: LabError | undefined;
 }
 
@@ -186,16 +186,12 @@ async function beginLog(
 ): Promise<LogStart> {
   const withoutLog = (refusal?: LabError): LogStart => ({ now: { ...now, isLogging: false }, disks, refusal });
   try {
-    const {
-      disksTooLargeError: tooLarge,
-      insufficientQuotaError: tooLittleRoom,
-      withCopies,
-    } = await import('./journal/initial-disks');
+    const { disksTooLargeError, insufficientQuotaError, withCopies } = await import('./journal/initial-disks');
     const copied = await runSteps(withCopies(executor, disks));
-    if (copied === undefined) return withoutLog(tooLarge());
+    if (copied === undefined) return withoutLog(disksTooLargeError());
     const bytes = copied.reduce((sum, { copy }) => sum + copy.length, 0);
     if (bytes * FREE_SPACE_FACTOR > ((await storage.freeBytes?.()) ?? Number.POSITIVE_INFINITY))
-      return withoutLog(tooLittleRoom());
+      return withoutLog(insufficientQuotaError());
     await runSteps(removeLog(storage.session));
     const from = standing.session + 1;
     return { now: { ...now, from, isLogging: true, logBytes: 0, imports: 0 }, disks: copied, refusal: undefined };
@@ -214,9 +210,9 @@ interface JournalContents {
 async function readJournal(storage: JournalStorage): Promise<JournalContents> {
   const stored = await runSteps(readPages(storage.session));
   if (stored === undefined) return { storage, pages: undefined, unreadable: undefined };
-  const { parseJournal: understood, UNREADABLE } = await import('./journal/parse-journal');
+  const { parseJournal, UNREADABLE } = await import('./journal/parse-journal');
   try {
-    return { storage, pages: understood(stored), unreadable: undefined };
+    return { storage, pages: parseJournal(stored), unreadable: undefined };
   } catch (thrown) {
     if (!(thrown instanceof LabError) || thrown.code !== UNREADABLE) throw thrown;
     await storage.disk.destroy();

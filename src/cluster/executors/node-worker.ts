@@ -34,8 +34,8 @@ export class NodeWorker {
   }
 
   /**
-   * Rejects with a LabError if the worker reports an error, fails or is terminated. REQUIRES: no other request is
-   * pending.
+   * Sends a request and awaits a response of the given kind. Rejects with a LabError if the worker reports an error,
+   * fails or is terminated. REQUIRES: no other request is pending.
    */
   async request<Kind extends NodeWorkerResponse['kind']>(
     request: NodeWorkerRequest,

@@ -12,7 +12,7 @@ export class SpareWorkers {
     this.#workers = new Map(nodes.map((node) => [node, new NodeWorker(node)]));
   }
 
-  /** The caller becomes responsible for terminating the worker. */
+  /** Returns the node's pre-started worker, if any. The caller becomes responsible for terminating it. */
   take(node: NodeId): NodeWorker | undefined {
     const worker = this.#workers.get(node);
     this.#workers.delete(node);

@@ -47,10 +47,11 @@ export class WorkersExecutor implements Executor {
   async disks(): Promise<readonly DiskSummary[]> {
     const nodes = await this.#nodesWithDisks();
     if (nodes.length === 0) return [];
-    const { readDiskSummary: readFoundDisk, emptyDiskSummary: silentDisk } = await import('../node/read-disk-summary');
-    const readSummary = async (node: NodeId): Promise<DiskSummary> => runSteps(readFoundDisk(node, this.#diskOf(node)));
-    // If a disk does not open, the error is reported when its node starts.
-    return Promise.all(nodes.map((node) => readSummary(node).catch(() => silentDisk(node))));
+    const { readDiskSummary, emptyDiskSummary } = await import('../node/read-disk-summary');
+    const readSummary = async (node: NodeId): Promise<DiskSummary> =>
+      runSteps(readDiskSummary(node, this.#diskOf(node)));
+    // Treat a disk that does not open as empty. The error is reported when its node starts.
+    return Promise.all(nodes.map((node) => readSummary(node).catch(() => emptyDiskSummary(node))));
   }
 
   async wipeAll(): Promise<void> {
@@ -76,14 +77,14 @@ export class WorkersExecutor implements Executor {
 
   async wipe(node: NodeId): Promise<void> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is wiped`);
-    await this.#diskAt(this.#quarantineName(node)).destroy(); // first, so that a failure leaves the node's data intact
+    await this.#diskAt(this.#quarantineName(node)).destroy(); // first, so a failure leaves the node's own disk intact
     await this.#diskOf(node).destroy();
   }
 
   async flipBit(node: NodeId, store: FileStore, number: number): Promise<string | undefined> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is corrupted`);
-    const { flipBitOnDisk: flipBitOf } = await import('../../storage/tools/flip-bit');
-    return runSteps(flipBitOf(this.#diskOf(node), store, number));
+    const { flipBitOnDisk } = await import('../../storage/tools/flip-bit');
+    return runSteps(flipBitOnDisk(this.#diskOf(node), store, number));
   }
 
   async quarantine(node: NodeId): Promise<readonly ExportedFile[]> {
@@ -98,7 +99,7 @@ export class WorkersExecutor implements Executor {
         ? await exportFiles(this.#diskOf(node))
         : (await worker.request({ kind: 'Export' }, 'Exported')).files;
     const name = this.#quarantineName(node);
-    // Opening a database that does not exist would create it.
+    // Check that the quarantine database exists, because opening it would otherwise create it.
     const exists = (await listDatabases(name)).length > 0;
     return runSteps(withQuarantinedFiles(files, exists ? this.#diskAt(name) : undefined));
   }
@@ -108,7 +109,7 @@ export class WorkersExecutor implements Executor {
     if (worker !== undefined)
       return (await worker.request({ kind: 'Inspect', query }, 'Inspected')).result as NodeResultOf<Q>;
     const { inspectStoppedNode } = await import('../node/inspect-node');
-    // Opening a database that does not exist would create it.
+    // Use an empty memory disk if the node has no database, because opening one would create it.
     const name = nodeResource(this.#options.lab, node);
     const disk = (await listDatabases(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
     return runSteps(inspectStoppedNode(node, settings, disk, query));
@@ -129,12 +130,13 @@ export class WorkersExecutor implements Executor {
     this.#workers.clear();
   }
 
-  // The disk of a stopped node. Errors surface as rejections of the call that uses it.
+  // Returns the disk of a stopped node. A disk error rejects the call that is using the disk.
   #diskOf(node: NodeId): Disk {
     return this.#diskAt(nodeResource(this.#options.lab, node));
   }
 
-  // Skip the lab's other databases. Their names start with a dot, which a node name cannot.
+  // Lists the nodes that have a database. The lab's other databases have names that start with a dot, which is not
+  // allowed in node names.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
     const prefix = nodeResource(this.#options.lab, '');
     const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
@@ -149,7 +151,8 @@ export class WorkersExecutor implements Executor {
     return indexedDbDisk({ name, startTimer: this.#options.clock.after, onError: () => {} });
   }
 
-  // Resolves to undefined once the node is listening on its channel, or to the error.
+  // Starts the node's worker and waits until it listens on its channel. Resolves to undefined on success, or to the
+  // error.
   async #listen({ node, settings }: StartSpec): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} must not be running already`);
     const initialNodes = settings.nodes.map(({ id }) => id);
@@ -179,7 +182,8 @@ export class WorkersExecutor implements Executor {
     }
   }
 
-  // An open channel may not be connected inside the browser yet. Only a received message proves that it is.
+  // Waits for the worker's Hello message. A new BroadcastChannel may not be connected yet, and only a received message
+  // proves that it is.
   #awaitHello(channelName: string): { heard: Promise<void>; end: () => void } {
     const channel = new BroadcastChannel(channelName);
     let cancel = (): void => {};

@@ -1,5 +1,6 @@
-// Counts a host's received messages by the window in which they were sent. Batches from different senders can arrive
-// out of order, so one from the current window must not count towards the previous window's total.
+// Counts the messages that a node has received, by the simulation window in which they were sent. A node may run only
+// after all messages from earlier windows have arrived. A fast sender's message from the current window must not count
+// towards that total.
 
 export class Arrivals {
   #settled = 0;

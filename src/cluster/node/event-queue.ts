@@ -1,4 +1,5 @@
-// A host's queue of scheduled events. Their order does not depend on when they were enqueued.
+// A node's queue of scheduled events. Events are ordered by time, source and sequence number, so the order does not
+// depend on when they were enqueued.
 import TinyQueue from 'tinyqueue';
 import type { LabTime, MessageId, NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -11,7 +12,10 @@ import type { ClientTurn } from './load-clients';
 
 interface Order {
   readonly at: LabTime;
-  /** At one instant: the conductor's commands, then the node's own timers and storage, then senders by node number. */
+  /**
+   * Breaks ties between events at the same instant: the conductor's commands come first, then the node's own timers and
+   * storage, then messages by sender number.
+   */
   readonly source: number;
   /** Sequence number within one source. */
   readonly order: number;
@@ -40,7 +44,7 @@ const MAX_QUEUED_EVENTS = 1_000_000;
 
 export class EventQueue {
   #queue = new TinyQueue<QueuedEvent>([], compareEvents);
-  /** Named FIFO lanes for events that are pushed in time order. */
+  /** FIFO queues ("lanes") for events that are pushed in time order, which is cheaper than using the heap. */
   readonly #lanes = new Map<string | number, Lane<QueuedEvent>>();
   #length = 0;
   readonly #limit: number;
@@ -54,8 +58,8 @@ export class EventQueue {
   }
 
   /**
-   * At the limit, drops the event and marks the queue as overloaded. Events with the same `lane` must be pushed in time
-   * order; a few lanes keep most events out of the heap.
+   * Adds an event. If the queue is full, drops the event and marks the queue as overloaded. Passing a `lane` uses a
+   * FIFO instead of the heap; events in one lane must be pushed in time order.
    */
   push(event: QueuedEvent, lane?: string | number): void {
     if (this.#length >= this.#limit) {

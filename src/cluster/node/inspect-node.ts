@@ -37,15 +37,18 @@ export interface InspectedNode {
   readonly node: NodeId;
   readonly settings: Settings;
   readonly engine: Engine;
-  /** The trees that the node uses; undefined if it is stopped or anti-entropy is off. */
+  /** The running node's Merkle trees; undefined if it is stopped or anti-entropy is off. */
   readonly index: MerkleIndex | undefined;
 }
 
-/** Fails with a LabError if the data is corrupt or exceeds a limit. */
+/** Answers a query about one node. Fails with a LabError if the data is corrupt or exceeds a limit. */
 export const inspectNode = <Q extends NodeQuery>(node: InspectedNode, query: Q): Steps<NodeResultOf<Q>> =>
   runNodeQuery(node, query) as Steps<NodeResultOf<Q>>;
 
-/** Recovers the disk in memory and commits nothing. REQUIRES: the node is stopped. */
+/**
+ * Answers a query from a stopped node's disk. Recovery runs in memory only, so the disk is unchanged. REQUIRES: the
+ * node is stopped.
+ */
 export function inspectStoppedNode<Q extends NodeQuery>(
   node: NodeId,
   settings: Settings,
@@ -90,7 +93,7 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
 
 function* recordAt(engine: Engine, name: string): Steps<Uint8Array | undefined> {
   const [entry] = yield* wait(engine.peek({ gte: utf8(name), lte: utf8(name) }, 1));
-  return entry?.[1].slice(); // a view would retain, and send to the page, the whole chunk
+  return entry?.[1].slice(); // copy; a subarray would send its whole buffer to the page
 }
 
 function* replicaOf(engine: Engine, key: string): Steps<VersionSet | undefined> {
@@ -98,7 +101,8 @@ function* replicaOf(engine: Engine, key: string): Steps<VersionSet | undefined> 
   return record && decodeSet(record);
 }
 
-// Hints are ordered by owner, so this skips from one owner to the next.
+// Returns the node's hints for `key`. Hint records are sorted by owner, so this does one lookup per owner instead of
+// scanning them all.
 function* hintsOf(engine: Engine, key: string): Steps<NodeRecords['hints']> {
   const hints: NodeRecords['hints'][number][] = [];
   const all = prefixBounds(utf8('h/'));
@@ -168,7 +172,8 @@ function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
   };
 }
 
-// An undecodable record is listed only by size. The node reports the corruption on its next read (rule 37).
+// Decodes the siblings of a data or hint record. Returns none if the record is corrupt; the node reports the corruption
+// on its next read (rule 37).
 function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
   if (prefix !== 'd/' && prefix !== 'h/') return [];
   return unlessLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];

@@ -1,5 +1,5 @@
-// The load clients on one node. Generates each request from the seed and the client's last response, and tallies the
-// results.
+// The load generator's clients on one node. Generates each request from the seed and the client's last response, and
+// tallies the results.
 
 import { countUpTo } from '../../base/collections';
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../base/ids';
@@ -12,7 +12,10 @@ import type { Clock } from '../../protocol/versions/clock';
 import { type HostLoad, intervalOf, type LoadPlan, type LoadTally } from '../wire/load';
 
 const STEPS = 2 ** 30;
-/** Delay after a failed request. Rejections take no lab time, so a client would otherwise spin. */
+/**
+ * Delay after a failed request. A rejection takes no lab time, so without the delay a client would retry in a tight
+ * loop.
+ */
 const FAILURE_BACKOFF_US = 10_000;
 
 interface RunningLoad {
@@ -30,7 +33,7 @@ export interface ClientTurn {
   readonly load: RunningLoad;
   /** In an open-loop load, the next operation arrives regardless of this one's response. */
   readonly isOpenLoop: boolean;
-  /** The result of the read in a read-modify-write, when the write is next. */
+  /** Set between the two steps of a read-modify-write: the key and context that the read returned. */
   readonly read: { readonly key: string; readonly context: Clock } | undefined;
 }
 
@@ -85,13 +88,14 @@ export class LoadClients {
   }
 
   /**
-   * `due` is the scheduled time, which is before `now` if the node was paused. Returns undefined if the load has ended.
+   * Generates a client's next request, or returns undefined if the load has ended. `due` is the scheduled time, which
+   * is before `now` if the node was paused.
    */
   nextRequest(turn: ClientTurn, due: LabTime, now: LabTime): ClientRequest | undefined {
-    const { load, isOpenLoop: passesBy, read } = turn;
+    const { load, isOpenLoop, read } = turn;
     const { plan, until, gapUs } = load.host;
     if (load.stopped || now >= until) return undefined;
-    if (passesBy && read === undefined && gapUs !== undefined) this.#scheduleArrival(load, gapUs, due);
+    if (isOpenLoop && read === undefined && gapUs !== undefined) this.#scheduleArrival(load, gapUs, due);
     const key = read?.key ?? `${plan.prefix}${load.choose(load.random)}`;
     const writes = read !== undefined || !load.random.chance(plan.reads);
     const willWrite = read === undefined && writes && !plan.blind;
@@ -113,16 +117,16 @@ export class LoadClients {
     if (open === undefined) return false;
     this.#open.delete(request);
     const { turn, key, since, willWrite } = open;
-    const { load, isOpenLoop: passesBy } = turn;
+    const { load, isOpenLoop } = turn;
     const tally = this.#tallyOf(load, now);
     tally[outcome === 'failed' ? 'refused' : outcome]++;
     if (siblings !== undefined && siblings.length > 1) tally.siblings++;
     tally.latencies.push(bucketOf(now - since));
     const isRead = willWrite && outcome === 'ok';
-    if (isRead) this.#ports.schedule({ load, isOpenLoop: passesBy, read: { key, context } }, addTime(now, 1));
-    else if (!passesBy)
+    if (isRead) this.#ports.schedule({ load, isOpenLoop, read: { key, context } }, addTime(now, 1));
+    else if (!isOpenLoop)
       this.#ports.schedule(
-        { load, isOpenLoop: passesBy, read: undefined },
+        { load, isOpenLoop, read: undefined },
         addTime(now, outcome === 'ok' ? 1 : FAILURE_BACKOFF_US),
       );
     return true;
@@ -173,7 +177,8 @@ export class LoadClients {
 const uniformFraction = (random: RandomStream): number => random.integer(0, STEPS - 1) / STEPS;
 
 /**
- * Cache shared by the nodes of one thread. One entry is enough, because concurrent loads rarely differ in key count.
+ * The last result of `harmonicSums`, shared by all nodes in this thread. One entry is enough, because concurrent loads
+ * usually have the same key count.
  */
 let sums: Float64Array = new Float64Array(0);
 
@@ -190,8 +195,8 @@ function harmonicSums(count: number): Float64Array {
 }
 
 /**
- * Samples keys and inter-arrival times for load clients. Uses only basic arithmetic, because powers and logarithms
- * round differently between browsers and would break determinism. Returns a sampler of key numbers, starting at 1.
+ * Returns a function that picks a key number from 1 to `keys`, with a uniform or Zipf distribution. Uses only basic
+ * arithmetic, because powers and logarithms round differently between browsers and would break determinism.
  */
 export function createKeyChooser({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>): (random: RandomStream) => number {
   if (skew === 'uniform') return (random) => random.integer(1, keys);

@@ -6,8 +6,8 @@ import { type Engine, openEngine } from '../../storage/engine/engine';
 import type { StorageEvent } from '../../storage/storage-event';
 
 /**
- * A missing log tail can be detected only until recovery cleans it up. Recovery is therefore committed together with
- * the node's first writes, which record the data loss (rule 15).
+ * Opens the engine without committing its recovery. Committing would erase the evidence of a truncated log, so the
+ * caller commits the recovery together with the node's first writes, which record the data loss (rule 15).
  */
 export const openNodeEngine = (
   disk: Disk,

@@ -1,5 +1,5 @@
-// Hosts one node: its protocol state machine, storage, network model and event queue. Handles events in order up to the
-// granted time. No message, reply or event leaves the host before its writes are durable.
+// Hosts one node: its protocol state machine, storage, network model and event queue. Handles events in order, up to
+// the lab time that the conductor grants. No message, reply or event leaves the host before its writes are durable.
 
 import { assert, assertUnreachable } from '../../base/assert';
 import { addTime, type LabTime, type MessageId, type NodeId } from '../../base/ids';
@@ -51,7 +51,7 @@ export interface HostPorts {
   /** Builds the node from its stored records. */
   readonly boot: (spec: BootSpec) => PreparedBoot;
   readonly openEngine: OpenEngine;
-  /** Sends a batch, which arrives before the destination runs its next grant. */
+  /** Sends a batch of messages. It arrives before the destination runs its next window. */
   readonly post: (batch: Batch) => void;
 }
 
@@ -69,12 +69,15 @@ export class NodeHost {
   #clock: NodeClock;
   /** Number of events handled at `#now`. */
   #handled = 0;
-  /** The start of the current window, and the number of commands applied by then. */
+  /**
+   * The start time of the current simulation window, and the number of logged commands applied by then. Both go into
+   * the disk's watermark.
+   */
   #window: Pick<Watermark, 'from' | 'commands'>;
   /** The sequence counter that orders queued commands and the node's own events. */
   #nextOrder = 0;
   readonly #arrivals = new Arrivals();
-  /** A fatal error that occurred between grants. */
+  /** A fatal error that occurred while the node was between two windows. */
   #pendingError: LabError | undefined;
   #events: LabEvent[] = [];
   #replies: TimedReply[] = [];
@@ -111,7 +114,7 @@ export class NodeHost {
     });
   }
 
-  /** Number of messages sent before the grant's window that have not arrived yet. */
+  /** Number of messages that were sent to this node in earlier windows and have not arrived yet. */
   missingMessageCount({ window, expect }: Grant): number {
     return expect - this.#arrivals.countBefore(window);
   }
@@ -131,24 +134,24 @@ export class NodeHost {
     return runSteps(this.#start());
   }
 
-  /** REQUIRES: the node has started, and no grant is under way. */
+  /** Processes the events of one granted window. REQUIRES: the node has started and is not already running a window. */
   run(grant: Grant, foreign?: ForeignTraffic): MaybePromise<HostReport> {
     return runSteps(this.#run(grant, foreign));
   }
 
-  /** Exports the durable data. REQUIRES: the node has started, and no grant is running. */
+  /** Exports the durable data. REQUIRES: the node has started, and is not running a window. */
   exportFiles(): MaybePromise<readonly ExportedFile[]> {
     return this.#openStorage.exportFiles();
   }
 
-  /** REQUIRES: the node has started, and no grant is running. */
+  /** Answers a read-only query. REQUIRES: the node has started and is not running a window. */
   inspect<Q extends NodeQuery>(query: Q): MaybePromise<NodeResultOf<Q>> {
     assert(this.#engine !== undefined, 'the engine is open once a node runs');
     const { node, settings } = this.#spec;
     return runSteps(inspectNode({ node, settings, engine: this.#engine, index: this.#node?.merkleIndex }, query));
   }
 
-  /** Makes the node crash with this error at its next grant. */
+  /** Makes the node crash with this error when it next runs. */
   fail(error: LabError): void {
     this.#pendingError ??= error;
   }
@@ -238,7 +241,7 @@ export class NodeHost {
     this.#handled = 0;
   }
 
-  /** Encodes the watermark for a commit of all writes so far. */
+  /** Encodes the watermark stored with each commit, which records how far the node had run when it committed. */
   #watermark(): Uint8Array {
     const { session, start } = this.#spec;
     return encodeWatermark({ ...this.#window, session, start, until: this.#now, events: this.#handled });
@@ -284,8 +287,8 @@ export class NodeHost {
     }
   }
 
-  // A fractional order places a duplicate after its original and earlier duplicates, but before the link's next
-  // message.
+  // Replaces a queued message after the user drops, delays or duplicates it. A duplicate gets a fractional `order`,
+  // which sorts it after the original and earlier duplicates but before the link's next message.
   #redirectMessage({ id, into, copies }: Extract<HostCommand, { kind: 'Message' }>): void {
     const taken = this.#queue.takeMessage(id);
     if (taken === undefined) return;
@@ -391,15 +394,16 @@ export class NodeHost {
     );
   }
 
-  // The minimum of 1 µs keeps a self-renewing timer from stopping the clock. Request timers with equal delays share a
-  // FIFO lane.
+  // The minimum delay of 1 µs ensures that lab time advances even if a timer keeps renewing itself. Request timers with
+  // equal delays fire in order, so they share a FIFO lane.
   #setTimer(afterUs: number, timer: Timer): void {
     const at = addTime(this.#now, Math.max(1, Math.round(afterUs)));
     const event = { kind: 'Timer', at, source: FROM_SELF, order: this.#nextOrder++, timer } as const;
     this.#queue.push(event, 'request' in timer ? afterUs : undefined);
   }
 
-  // Nearly all requests finish long before their timeouts fire.
+  // True for the timeout of a request that has finished. Most requests finish long before their timeouts, so dropping
+  // these keeps the queue small.
   #isObsolete(event: QueuedEvent): boolean {
     return event.kind === 'Timer' && 'request' in event.timer && this.#node?.isOver(event.timer.request) === true;
   }

@@ -1,5 +1,5 @@
-// The service in a node's worker: handles the executor's requests one at a time and passes incoming batches to the
-// host.
+// The service in a node's worker: handles the executor's requests one at a time and passes incoming message batches to
+// the `NodeHost`.
 import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
@@ -163,14 +163,15 @@ class NodeChannels {
     };
     this.#open = open;
     this.#pairs = new Map([...pairs].map(([other, name]) => [other, listenOn(name)]));
-    this.#own = listenOn(own); // opened last, so Hello implies all are connected
+    this.#own = listenOn(own); // opened last, so hearing Hello proves that all channels are connected
     const hello: Hello = { hello: own };
     this.#own.postMessage(hello);
   }
 
   /**
-   * An open channel receives messages even without a listener, so a peer's own channel is opened only to post one
-   * batch. Opening costs more than posting, which is why pairwise channels stay open.
+   * Sends a batch on the channel shared with its destination. If there is none, opens the destination's own channel and
+   * closes it again, because leaving it open would also receive that node's other messages. Shared channels stay open,
+   * because opening costs more than posting.
    */
   post(lab: string, batch: Batch): void {
     const pair = this.#pairs.get(batch.to);
@@ -184,7 +185,7 @@ class NodeChannels {
     this.#foreign = { ignored, detail: this.#foreign?.detail ?? detail.slice(0, MAX_DETAIL) };
   }
 
-  /** Returns the foreign traffic since the last call; `detail` describes the first message. */
+  /** Returns and resets the count of ignored messages from outside the cluster. `detail` describes the first one. */
   takeForeign(): ForeignTraffic | undefined {
     const taken = this.#foreign;
     this.#foreign = undefined;
@@ -192,6 +193,9 @@ class NodeChannels {
   }
 }
 
-/** Whether a batch is for this node and from this cluster. Added nodes are numbered after the configured ones. */
+/**
+ * True if a batch is addressed to this node and its sender is a cluster member: either a configured node, or one added
+ * later (which has a higher `source` number).
+ */
 const isAddressed = (batch: Batch, to: NodeId, nodes: readonly { readonly id: NodeId }[]): boolean =>
   batch.to === to && (batch.source >= FIRST_SENDER + nodes.length || nodes.some(({ id }) => id === batch.from));

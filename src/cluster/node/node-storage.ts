@@ -19,7 +19,10 @@ import { prefixBounds } from '../../storage/format/key-range';
 import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { StorageEvent } from '../../storage/storage-event';
 
-/** `tracesReads` returns whether to emit a ReadServed event for the current read. */
+/**
+ * Opens the node's storage engine. The engine calls `tracesReads` to decide whether to emit a ReadServed event for a
+ * read.
+ */
 export type OpenEngine = (onEvent: (event: StorageEvent) => void, tracesReads: () => boolean) => MaybePromise<Engine>;
 
 export interface StoredRecord {
@@ -42,15 +45,17 @@ export class NodeStorage {
   #lastCompletion: LabTime;
   /** Whether the last commit failed on a full disk. */
   #isFull = false;
-  /** The free space required before the disk is no longer treated as full. */
+  /**
+   * After a crash on a full disk, the size of the failed commit. The disk counts as full until that much space is free.
+   */
   #neededBytes = 0;
-  /** True if small commits succeed but `#neededBytes` do not fit. */
+  /** True if the disk accepts small commits but has less than `#neededBytes` free. */
   #isNearlyFull = false;
   /** True if there are uncommitted appends. */
   #uncommitted = false;
   /**
-   * The error of an append that failed partway. It blocks further commits, because the batch may be in the log although
-   * its write was never reported.
+   * The error of an append that failed partway. No more commits are allowed after it, because they could make a write
+   * durable that the node never reported.
    */
   #failure: { readonly thrown: unknown } | undefined;
 
@@ -112,7 +117,8 @@ export class NodeStorage {
     }
   }
 
-  // Avoids a generator, because nearly every read is served synchronously from a memtable.
+  // Reads the keys synchronously where possible. Nearly every read is served from a memtable, so a generator is created
+  // only when a read must wait.
   #read(keys: readonly string[]): MaybePromise<StorageResult> {
     const values: (Uint8Array | undefined)[] = [];
     try {
@@ -191,13 +197,13 @@ export class NodeStorage {
   }
 
   /**
-   * Appends and commits immediately, on a disk that may be full. If the disk is full, returns a failure; the batch
-   * stays readable and becomes durable with the next successful commit. All writes then take this path until one
-   * succeeds. REQUIRES: no other writes are uncommitted.
+   * Appends and commits a batch immediately. If the disk is full, returns a failure; the batch stays readable and
+   * becomes durable with the next successful commit. Until then, every write goes through this method. REQUIRES: no
+   * other writes are uncommitted.
    */
   *tryCommit(batch: readonly WriteEntry[]): Steps<StorageResult> {
     try {
-      if (this.#isNearlyFull) yield* this.#checkSpace(); // check first, so that retried commits do not use up the remaining space
+      if (this.#isNearlyFull) yield* this.#checkSpace(); // first, so retries do not use up the space
       if (this.#isFull) yield* wait(this.#engine.commit(this.#mark())); // retry the previous failed commit
       yield* wait(this.append(batch));
       yield* wait(this.#engine.commit(this.#mark())); // also commits the changes made by recovery
@@ -214,7 +220,10 @@ export class NodeStorage {
     }
   }
 
-  /** The first `tryCommit` after a start. It and its retries fail unless another `neededBytes` would also fit. */
+  /**
+   * Makes the first commit after a start. The disk counts as full, for this and later commits, until it also has
+   * `neededBytes` free.
+   */
   tryFirstCommit(batch: readonly WriteEntry[], neededBytes = 0): Steps<StorageResult> {
     this.#neededBytes = neededBytes;
     return this.tryCommit(batch);
@@ -239,7 +248,7 @@ export class NodeStorage {
     return this.#engine.exportFiles();
   }
 
-  /** Makes all appended writes durable. After a failure, no further writes become durable. */
+  /** Makes all appended writes durable. If an append has failed, throws its error and commits nothing. */
   commit(): MaybePromise<void> {
     if (this.#failure !== undefined) throw this.#failure.thrown;
     if (!this.#uncommitted) return;

@@ -1,4 +1,4 @@
-// Buffers a host's outgoing messages during a window, one batch per destination.
+// Buffers a node's outgoing messages during a window, one batch per destination.
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';

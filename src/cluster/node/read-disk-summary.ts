@@ -1,4 +1,5 @@
-// Reads a node's metadata from its disk. An empty or corrupt disk yields none; the node's next start handles that case.
+// Reads a node's metadata from its disk. An empty or corrupt disk gives an empty summary, and the node handles the
+// problem at its next start.
 import { textOf, utf8 } from '../../base/bytes';
 import type { NodeId } from '../../base/ids';
 import type { Steps } from '../../base/maybe-promise';
@@ -17,7 +18,7 @@ export const emptyDiskSummary = (node: NodeId): DiskSummary => ({
   reach: undefined,
 });
 
-/** REQUIRES: the node does not run. */
+/** Reads a node's incarnation, ring and watermark from its disk. REQUIRES: the node is stopped. */
 export function* readDiskSummary(node: NodeId, disk: Disk): Steps<DiskSummary> {
   const { mark, entries = [] } = yield* inspectDisk(disk, utf8('m/'));
   const records = new Map(entries.map(([key, value]) => [textOf(key), value]));

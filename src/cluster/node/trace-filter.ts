@@ -1,5 +1,5 @@
-// Filters a metrics-only load out of the trace: its requests, their messages, and their effects on replicas and disks.
-// Everything else is still traced.
+// Keeps the requests of a metrics-only load out of the trace, along with their messages and their effects on replicas
+// and disks. Everything else is still traced.
 import type { RequestId } from '../../base/ids';
 import { isMetricsOnly } from '../../base/load-request-ids';
 import type { Message } from '../../protocol/messages';
@@ -15,7 +15,7 @@ const REQUEST_SIDE_EFFECTS: ReadonlySet<EventBody['kind']> = new Set([
   'LogAppended',
 ]);
 
-/** Untraced writes still emit one LogAppended each time the memtable grows by 1/16 of its limit. */
+/** For untraced writes, one LogAppended event is still emitted each time the memtable grows by 1/16 of its limit. */
 const MEMTABLE_PARTS = 16;
 
 export class TraceFilter {
@@ -35,8 +35,8 @@ export class TraceFilter {
   }
 
   /**
-   * A message of class `request` that has no request ID belongs to the request being handled. Hint deliveries are
-   * always traced, because the next hint may come from any client's write.
+   * True if the message belongs to an untraced request. A `request`-class message without a request ID is attributed to
+   * the request being handled. Hint deliveries are always traced, because a hint may come from any client's write.
    */
   hidesMessage(message: Message): boolean {
     if (!this.#hasSeenUntraced || message.kind === 'DeliverHint' || message.kind === 'AcknowledgeHint') return false;

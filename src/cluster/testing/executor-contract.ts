@@ -16,7 +16,7 @@ export interface ExecutorContract {
   readonly create: () => Promise<Executor> | Executor;
   /** Returns the reference trace hash from the in-process executor. */
   readonly hashOf: (log: readonly LoggedCommand[], untilUs: number) => Promise<string> | string;
-  /** Fraction of the long scripts to run, up to 1. */
+  /** Scales the length of the long tests, from 0 to 1. */
   readonly share: number;
 }
 
@@ -47,14 +47,14 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
       executor = undefined;
     });
 
-    it('produces the reference trace, including faults', async () => {
+    it('produces the same trace as the in-process executor for a run with faults', async () => {
       const untilUs = Math.round(6 * SECOND * share);
       const log = randomLog(3, options.settings, Math.round(40 * share), untilUs);
       const run = await runLog(options, await createExecutor(), log, labTime(untilUs));
       expect(run.hash()).toBe(await hashOf(log, untilUs));
     });
 
-    it('serves requests through any node', async () => {
+    it('a value written through one node can be read through another', async () => {
       const run = await runOf([]);
       await run.apply([put(1, 'cart', 'milk', 'n1')]);
       await runTo(run, SECOND);
@@ -88,7 +88,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
       expect(run.takeReplies().at(-1)?.reply).toMatchObject({ outcome: 'ok', siblings: [] });
     });
 
-    it('loses writes of a node killed before the disk latency has elapsed', async () => {
+    it('loses a write if the nodes are killed before it reaches their disks', async () => {
       const run = await runOf([]);
       await run.apply([put(1, 'cart', 'milk')]);
       const written = (await runTo(run, 2 * 1000)).filter((event) => event.kind === 'VersionStored');
@@ -108,7 +108,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
       expect(run.hash()).toBe(await hashOf(log, untilUs));
     });
 
-    it('notifies both ends of a cut link', async () => {
+    it('delivers no messages over a cut link until it is healed', async () => {
       const run = await runOf([]);
       await run.apply([cut('n1>n2', 'n2>n1')]);
       const events = await runTo(run, 3 * SECOND);
@@ -131,7 +131,7 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
 }
 
 function disksContract(open: () => Promise<{ run: ClusterRun; executor: Executor }>): void {
-  it('exports the disk of a running or stopped node and imports it into another', async () => {
+  it('exports the same files from a running or stopped node, and imports them into another node', async () => {
     const { run, executor } = await open();
     await run.apply([put(1, 'cart', 'milk', 'n1')]);
     await runTo(run, SECOND);
@@ -143,7 +143,7 @@ function disksContract(open: () => Promise<{ run: ClusterRun; executor: Executor
     expect(await executor.exportDisk(nodeId('n2'))).toEqual(running);
   });
 
-  it('keeps a quarantined disk until the node is wiped', async () => {
+  it('includes a quarantined disk in exports until the node is wiped', async () => {
     const { run, executor } = await open();
     const n1 = nodeId('n1');
     await run.apply([kill('n1')]);

@@ -14,11 +14,11 @@ export interface FaultyCluster {
   readonly run: ClusterRun;
   submit(...commands: Command[]): void;
   inject(node: string, fault: DiskFault): void;
-  /** Runs for `us` and returns the events since the last call. */
+  /** Runs for `us` µs of lab time and returns the events since the last call. */
   runFor(us: number): LabEvent[];
 }
 
-/** `createInnerDisk` creates the disk that each faulty disk wraps. */
+/** Opens a cluster with a fault-injecting disk on each node. `createInnerDisk` creates the disk that each one wraps. */
 export function faultyCluster(config: SettingsInput = {}, createInnerDisk: () => Disk = memoryDisk): FaultyCluster {
   const disks = new Map<string, FaultyDisk>();
   const diskOf = (node: string): FaultyDisk => {
@@ -40,11 +40,11 @@ export function faultyCluster(config: SettingsInput = {}, createInnerDisk: () =>
 }
 
 /**
- * Corrupts a block of the node's first table and restarts it with an empty cache. Node metadata sorts last in tables
- * and stays intact.
+ * Corrupts a block of the node's first SSTable, then restarts the node so that its cache is empty. The node's metadata
+ * is at the end of the table and stays intact.
  */
-export function damageTable({ submit: give, inject: inflict }: FaultyCluster, node: string): void {
-  give(kill(node));
-  inflict(node, { kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0, offset: 0.4 });
-  give(start(node));
+export function damageTable({ submit, inject }: FaultyCluster, node: string): void {
+  submit(kill(node));
+  inject(node, { kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0, offset: 0.4 });
+  submit(start(node));
 }

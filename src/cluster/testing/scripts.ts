@@ -14,22 +14,25 @@ import type { LabEvent } from '../wire/lab-event';
 export const runOptions = (config: SettingsInput = {}, seed = 1): RunOptions =>
   newCluster(settingsFrom(config), seed, true);
 
-/** Opens an in-process run, leaving its start-up events uncollected. */
+/** Opens an in-process run. Its start-up events stay buffered for the next `takeEvents` call. */
 export function openRun(options = runOptions(), log: readonly LoggedCommand[] = [], boot = prepareBoot): ClusterRun {
   const run = new ClusterRun(options, new InProcessExecutor({ boot }), log);
   expectSync(run.open());
   return run;
 }
 
-/** Starts the real protocol, but makes it throw at a random step among the first 2 × `steps`. */
+/**
+ * Returns a boot function for nodes that run the real protocol but throw after a random number of steps, up to 2 ×
+ * `steps`.
+ */
 export const crashingBoot =
   (steps: number): typeof prepareBoot =>
   (spec) => {
     const { node, writes, freshDisk } = prepareBoot(spec);
     let left = randomStream(spec.incarnation, `life of ${spec.self}`).integer(1, 2 * steps);
-    const step: typeof node.step = (input, expectSync, clockUs) => {
+    const step: typeof node.step = (input, now, clockUs) => {
       if (left-- === 0) throw new Error('a step too many');
-      return node.step(input, expectSync, clockUs);
+      return node.step(input, now, clockUs);
     };
     return { writes, freshDisk, node: { ...node, incarnation: node.incarnation, step } };
   };
@@ -89,7 +92,7 @@ export const setDisk = (node: string, minMs: number, maxMs: number): Command => 
   node: nodeId(node),
   latency: { minMs, maxMs },
 });
-/** A short load with random nodes and a random tracing level. */
+/** Returns a short `Load` command with random settings. */
 const load = (number: number, random: RandomStream): Command => ({
   kind: 'Load',
   plan: {
@@ -170,7 +173,7 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
       return get(number, key, via);
     default: {
       const command = put(number, key, `v${number}`, via);
-      // One named client, which does not wait for its responses.
+      // Send every other put as the client `phone`, which does not wait for its earlier responses.
       return number % 2 === 0 ? command : { ...by('phone', command), meanwhile: true };
     }
   }

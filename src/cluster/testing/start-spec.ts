@@ -1,4 +1,4 @@
-// The StartSpec of a host's first start, for tests that run without a conductor.
+// Builds the StartSpec for a node's first start, for tests that run without a conductor.
 import { labTime, type NodeId } from '../../base/ids';
 import type { Settings } from '../../protocol/settings';
 import type { StartSpec } from '../wire/grant';

@@ -1,13 +1,15 @@
 // Chooses a playback speed that a user can follow: important messages take a second or more, and repetitive activity
 // passes quickly. Used for both live playback and replay.
 
-/** The visible activity at one moment. */
+/** A summary of the cluster's current activity, from which the playback speed is chosen. */
 export interface Scene {
-  /** The lowest mean latency (ms) among links that carry a message worth slowing down for; undefined if none does. */
+  /**
+   * The lowest mean latency (ms) among links with a request or suspicion message in flight; undefined if there is none.
+   */
   readonly followedMs: number | undefined;
   /** Whether other work is pending: a request waiting for a disk or timeout, anti-entropy, or a range transfer. */
   readonly busy: boolean;
-  /** Whether a fault is active. Its effects take seconds of lab time to appear. */
+  /** True if a fault is active. Playback then runs faster, because the effects take seconds of lab time to appear. */
   readonly unsettled: boolean;
 }
 
@@ -18,7 +20,7 @@ const BUSY_PACE = 0.1;
 const IDLE_PACE = 0.25;
 const FAULT_PACE = 1;
 
-/** Lab seconds per wall second. */
+/** Returns the playback speed for this activity, in lab seconds per wall-clock second. */
 export function autoPace({ followedMs, busy, unsettled }: Scene, messageSeconds: number = MESSAGE_SECONDS): number {
   if (followedMs !== undefined) return Math.min(FAULT_PACE, followedMs / 1000 / messageSeconds);
   if (busy) return BUSY_PACE;

@@ -1,5 +1,5 @@
-// Validates batches from a node's channel, to which any page of this origin can post. Handwritten, because a schema
-// library would make up a third of each node worker's bundle.
+// Validates the message batches received on a node's BroadcastChannel, because any page of this origin can post to it.
+// The checks are written by hand, because a schema library would make up a third of each node worker's bundle.
 import { type Batch, MESSAGE_CLASS } from './envelope';
 
 const MAX_ENVELOPES = 1_000_000;
@@ -30,8 +30,8 @@ const BATCH: Readonly<Record<string, Check>> = {
 };
 
 /**
- * Returns the batch, or the reason why it is invalid. Message contents are not validated, because only nodes post
- * well-formed batches.
+ * Returns the batch, or the reason why it is invalid. Checks only the batch's structure and message kinds; a
+ * well-formed batch is assumed to come from a node.
  */
 export function parseBatch(data: unknown): Batch | string {
   const wrong = findInvalidField(data, BATCH);

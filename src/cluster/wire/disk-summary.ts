@@ -9,8 +9,14 @@ export interface DiskSummary {
   readonly incarnation: number | undefined;
   /** The node's ring; undefined for the initial one. */
   readonly ring: RingConfiguration | undefined;
-  /** Ring changes that the node has yet to deliver to the claimant, including its own join. */
+  /**
+   * Ring changes, including the node's own join, that it has not yet delivered to the claimant (the member that
+   * coordinates them).
+   */
   readonly proposals: readonly RingChange[];
-  /** The watermark; undefined on disks written before watermarks existed. */
+  /**
+   * The disk's watermark, which records how far the node had run at its last commit. Undefined on disks from older
+   * releases.
+   */
   readonly reach: Watermark | undefined;
 }

@@ -1,4 +1,4 @@
-// The data sent between hosts: batches of messages, each with an ID and a due time.
+// The data sent between nodes: batches of messages, each with an ID and a due time.
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Message } from '../../protocol/messages';
 import type { MessageKind } from './lab-event';
@@ -14,20 +14,21 @@ export interface Envelope {
   readonly untraced?: true;
 }
 
-/** All messages from one host to another in one window. */
+/** All messages from one node to another in one simulation window. */
 export interface Batch {
   readonly session: number;
   readonly window: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The sender's rank for ordering events at the same instant. */
+  /** The sender's number, which breaks ties between events at the same instant. */
   readonly source: number;
   readonly envelopes: readonly Envelope[];
 }
 
 /**
- * The purpose of a message. `request` and `upkeep` messages count as pending work. `gossip` and `question` (suspicion
- * checks) can continue indefinitely and do not. Automatic speed slows down for `request` and `question` messages.
+ * The purpose of a message. `request` (client traffic) and `upkeep` (anti-entropy, transfers, purges) count as pending
+ * work. `gossip` and `question` (suspicion checks) do not, because they can go on forever. The `auto` speed slows down
+ * for `request` and `question` messages.
  */
 export type MessageClass = 'request' | 'upkeep' | 'question' | 'gossip';
 
@@ -82,7 +83,7 @@ export const isWorkMessage = (type: MessageKind): boolean =>
 export const isFollowed = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'question';
 
-/** The key and request that a message concerns, for display. */
+/** Returns the key that a message concerns, if any, for display. */
 export const keyOf = (message: Message): string | undefined => ('key' in message ? message.key : undefined);
 export const requestOf = (message: Message): RequestId | undefined =>
   'request' in message ? message.request : undefined;

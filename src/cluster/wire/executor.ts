@@ -21,17 +21,23 @@ export interface Executor {
    * failure.
    */
   wipeAll(): MaybePromise<void>;
-  /** Starts stopped nodes together: all are listening before any sends. A node that cannot start reports a failure. */
+  /**
+   * Starts stopped nodes together, so that all are listening before any sends a message. A node that cannot start has a
+   * `failure` in its report.
+   */
   start(specs: readonly StartSpec[]): MaybePromise<readonly StartReport[]>;
-  /** REQUIRES: the node is running and has no other grant. A rejection means that the lab has failed, not the node. */
+  /**
+   * Runs one simulation window on a node. A node crash is returned in the report; a rejection means that the lab itself
+   * has failed. REQUIRES: the node is running and is not already processing a window.
+   */
   run(node: NodeId, grant: Grant): MaybePromise<HostReport>;
   /** Stops the node immediately, losing all data that is not durable. Does nothing if it is not running. */
   kill(node: NodeId): MaybePromise<void>;
   /** Deletes a stopped node's disk and any quarantined one. Rejects with a LabError on failure. */
   wipe(node: NodeId): MaybePromise<void>;
   /**
-   * Flips one bit, chosen by `number`, in the newest file of a stopped node's store. Returns the file name, or
-   * undefined if there is no file. Rejects with a LabError on failure.
+   * Flips one bit in the newest file of `store` on a stopped node's disk; `number` determines which bit. Returns the
+   * file name, or undefined if there is no file. Rejects with a LabError on failure.
    */
   flipBit(node: NodeId, store: FileStore, number: number): MaybePromise<string | undefined>;
   /**
@@ -41,7 +47,7 @@ export interface Executor {
   quarantine(node: NodeId): MaybePromise<readonly ExportedFile[]>;
   /**
    * Returns the node's durable data as a LevelDB directory, with any quarantined disk in the folder `damaged`.
-   * REQUIRES: no grant is running.
+   * REQUIRES: the node is not processing a window.
    */
   exportDisk(node: NodeId): MaybePromise<readonly ExportedFile[]>;
   /**
@@ -50,12 +56,12 @@ export interface Executor {
    */
   copyDisk(node: NodeId, maxBytes: number): MaybePromise<DiskCopy | undefined>;
   /**
-   * Reads a running or stopped node without changing it. Rejects with a LabError if it cannot be read. REQUIRES: no
-   * grant is running.
+   * Reads a running or stopped node without changing it. Rejects with a LabError if it cannot be read. REQUIRES: the
+   * node is not processing a window.
    */
   inspect<Q extends NodeQuery>(node: NodeId, settings: Settings, query: Q): MaybePromise<NodeResultOf<Q>>;
   /** Atomically replaces a stopped node's disk. Rejects with a LabError on failure. */
   importDisk(node: NodeId, files: readonly ExportedFile[]): MaybePromise<void>;
-  /** Stops every node. Pending grants are rejected with LabError `closed`. */
+  /** Stops every node. Pending `run` calls are rejected with LabError `closed`. */
   close(): MaybePromise<void>;
 }

@@ -1,4 +1,4 @@
-// The conductor's requests to a host (start a node, run a span of lab time) and the host's reports.
+// The conductor's requests to a node (start, or run a window of lab time) and the node's reports.
 
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
@@ -26,7 +26,9 @@ export interface StartSpec extends RingBootSpec {
   readonly at: LabTime;
   /** Number of commands applied in this session, including the one that starts the node. */
   readonly logged: number;
-  /** Batches from earlier windows predate this start and are dropped. */
+  /**
+   * The current simulation window. Message batches from earlier windows were sent before this start and are dropped.
+   */
   readonly window: number;
   /** Sequence number of the node's next event. */
   readonly firstSeq: number;
@@ -35,7 +37,7 @@ export interface StartSpec extends RingBootSpec {
   readonly disk: DiskLatency;
   readonly clock: NodeClock;
   readonly lastNumbers: readonly (readonly [NodeId, number])[];
-  /** The node's rank for ordering events at the same instant: configured nodes first, then added ones. */
+  /** The node's number, which breaks ties between simultaneous events. Configured nodes come before added ones. */
   readonly source: number;
   /** The running loads for which the node's clients must resume sending. */
   readonly loads: readonly HostLoad[];
@@ -45,7 +47,7 @@ export interface StartSpec extends RingBootSpec {
 
 export interface Grant {
   readonly window: number;
-  /** No host has an unprocessed event before this time. */
+  /** The start of the window. No node has an unprocessed event before this time. */
   readonly from: LabTime;
   /** Run every event before this time. */
   readonly until: LabTime;
@@ -53,11 +55,14 @@ export interface Grant {
   readonly maxEvents: number | undefined;
   /** How many commands of this session have taken effect. */
   readonly logged: number;
-  /** The host may run only after receiving this many messages from earlier windows, counted since it started. */
+  /**
+   * Total number of messages sent to the node in earlier windows since it started. It must receive them all before it
+   * runs.
+   */
   readonly expect: number;
   /**
-   * Commands to apply, stamped no later than `from` and ahead of the host's events. They all have the same time, unless
-   * they queued up while the node was paused.
+   * Commands to apply before the node's own events. They all have the same time, no later than `from`, unless they
+   * accumulated while the node was paused.
    */
   readonly commands: readonly HostCommand[];
 }
@@ -93,13 +98,13 @@ export interface HostReport {
   readonly loads: readonly LoadTally[];
   /** One entry per destination. */
   readonly sent: readonly SentCount[];
-  /** Time of the host's next event, excluding messages that it has not received yet. */
+  /** Time of the node's next event, excluding messages that it has not received yet. */
   readonly nextAt: LabTime | undefined;
   /** The node has a request, a storage access or a hint delivery under way. */
   readonly busy: boolean;
   readonly isOnlyComparingRoots?: boolean | undefined;
   readonly foreign: ForeignTraffic | undefined;
-  /** Set if the node went down during this grant. The rest of the report covers the time up to the failure. */
+  /** Set if the node went down during this window. The rest of the report covers the time up to the failure. */
   readonly failure: HostFailure | undefined;
 }
 

@@ -8,7 +8,10 @@ import type { EngineContents } from '../../storage/storage-contents';
 
 /** One inspection asks at most this many nodes. */
 export const MAX_INSPECTED_NODES = 64;
-/** Ranges with more keys are compared only by hash. Also limits the keys read to build trees from a disk. */
+/**
+ * A range with more keys than this is compared by hash only, without listing its keys. This also limits the keys read
+ * to build Merkle trees from a disk.
+ */
 export const MAX_INSPECTED_KEYS = 20_000;
 
 /** The queries that a cluster answers, by kind. */
@@ -18,7 +21,10 @@ interface Queries {
     query: { readonly key: string; readonly nodes: readonly NodeId[] };
     result: { readonly nodes: readonly NodeRecords[] };
   };
-  /** `key` is a record key such as `d/cart`, or empty for the first entries. */
+  /**
+   * The contents of a node's storage engine, listed around `key` (such as `d/cart`), or from the start if `key` is
+   * empty.
+   */
   Engine: { query: { readonly node: NodeId; readonly key: string }; result: StorageContents };
   Merkle: { query: MerkleQuery; result: MerkleSurvey };
 }
@@ -27,7 +33,7 @@ interface Queries {
 interface NodeQueries {
   Records: { query: { readonly key: string }; result: Pick<NodeRecords, 'replica' | 'hints'> };
   Engine: { query: { readonly key: string }; result: StorageContents };
-  /** The roots of the node's non-empty ranges. */
+  /** The Merkle root hash of each of the node's non-empty ranges. */
   Roots: {
     query: { readonly changes: readonly RingChange[] };
     result: readonly { readonly range: string; readonly hash: string; readonly keys: number }[];
@@ -64,14 +70,20 @@ export interface ReplicaSummary {
 }
 
 export interface NodeTree {
-  /** In heap order: the root is 1, and node i has children 2i and 2i+1. `''` is an empty subtree. */
+  /**
+   * The tree's hashes in binary heap order: the root is at index 1, and node i has children 2i and 2i+1. `''` marks an
+   * empty subtree.
+   */
   readonly hashes: readonly string[];
   readonly keys: number;
   /** Each bucket's keys with their digests; undefined above MAX_INSPECTED_KEYS. */
   readonly buckets: readonly (readonly (readonly [key: string, digest: string])[])[] | undefined;
 }
 
-/** Selects the replicas to compare. If an option is omitted or invalid on this ring, prefers replicas that differ. */
+/**
+ * Selects the two replicas to compare. If `range` or `pair` is omitted or invalid on this ring, replicas that differ
+ * are preferred.
+ */
 export interface MerkleQuery {
   /** The completed ring changes, which determine the ranges. */
   readonly changes: readonly RingChange[];
@@ -82,7 +94,7 @@ export interface MerkleQuery {
   /** Breaks ties between pairs of replicas: prefers pairs that include this node, and this key's range. */
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
-  /** A bucket to list even if it matches. */
+  /** A Merkle bucket whose keys are listed even if both replicas agree on them. */
   readonly bucket?: number | undefined;
 }
 
@@ -94,7 +106,7 @@ export interface ReplicaPair {
 export interface MerkleSurvey {
   /** The ranges that hold keys; those whose replicas differ come first. */
   readonly ranges: readonly { readonly range: string; readonly differs: boolean }[];
-  /** The first pairs whose roots differ, and the number of all such pairs. */
+  /** The first few replica pairs whose root hashes differ. `differingCount` counts all of them. */
   readonly differing: readonly ReplicaPair[];
   readonly differingCount: number;
   /** Why some nodes were left out. */
@@ -106,11 +118,17 @@ export interface MerkleSurvey {
 export interface MerkleComparison extends ReplicaPair {
   /** Each replica's hashes, as in NodeTree. */
   readonly hashes: readonly [readonly string[], readonly string[]];
-  /** The number of keys held by either replica, or by the larger replica if `counts` is undefined. */
+  /**
+   * The number of distinct keys in the two replicas. If `counts` is undefined, the key count of the larger replica
+   * instead.
+   */
   readonly keys: number;
   /** The number of keys and of differing keys in each bucket; undefined above MAX_INSPECTED_KEYS. */
   readonly counts: { readonly keys: readonly number[]; readonly differing: readonly number[] } | undefined;
-  /** The requested bucket, then the first differing ones. Differing keys come first in each. */
+  /**
+   * The buckets whose keys are listed: the requested one, then the first few that differ. Within a bucket, differing
+   * keys come first.
+   */
   readonly listed: readonly { readonly bucket: number; readonly keys: readonly ComparedKey[] }[];
 }
 

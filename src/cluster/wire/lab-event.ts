@@ -1,4 +1,5 @@
-// The trace's event type: a stamped union of protocol, storage, network, load and conductor events.
+// The type of all trace events: protocol, storage, network, load and conductor events, each with a time, node and
+// sequence number.
 
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Histogram } from '../../base/latency-histogram';
@@ -14,13 +15,17 @@ import type { LoadPlan } from './load';
 export const LAB = 'lab';
 
 /**
- * The trace is in time order. Within one instant the order is: crashes, the effects of each command in turn (including
- * a started node's first events), automatic restarts, messages due at dead nodes, then nodes by number.
+ * The time, source and sequence number of a trace event. The trace is in time order. Events at the same instant are
+ * ordered: crashes, the effects of each command in turn (including a started node's first events), automatic restarts,
+ * messages due at dead nodes, then each node's events, by node number.
  */
 export interface Stamp {
   readonly at: LabTime;
   readonly node: NodeId | typeof LAB;
-  /** Sequence number per source, from 0 and across restarts. Events outside the hash count down from -1. */
+  /**
+   * Sequence number among the events of `node`, starting at 0 and continuing across restarts. Events that are excluded
+   * from the trace hash count down from -1.
+   */
   readonly seq: number;
 }
 
@@ -28,8 +33,8 @@ export type LabEvent = Stamp & EventBody;
 export type EventBody = ProtocolEvent | StorageEvent | NetworkEvent | LoadEvent | ConductorEvent;
 
 /**
- * Adds the stamp to an event in place, because a copy costs more than most protocol steps. REQUIRES: the emitter does
- * not keep the object.
+ * Adds the time, node and sequence number to an event in place, because copying would cost more than most protocol
+ * steps. REQUIRES: the emitter does not keep the object.
  */
 export function stampEvent(body: EventBody, at: LabTime, node: Stamp['node'], seq: number): LabEvent {
   const event = body as { -readonly [Field in keyof Stamp]: Stamp[Field] } & EventBody;

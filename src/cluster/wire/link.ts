@@ -22,7 +22,7 @@ export interface LinkChange {
 
 export const linkKey = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 
-/** The link's minimum latency, from which the simulation's lookahead is derived. */
+/** The link's minimum latency in µs. The smallest over all links limits the length of a simulation window. */
 export const minLatencyUs = (settings: LinkSettings): number => Math.max(1, usFromMs(settings.latency.minMs));
 export const maxLatencyUs = (settings: LinkSettings): number =>
   Math.max(minLatencyUs(settings), usFromMs(settings.latency.maxMs));

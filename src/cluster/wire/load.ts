@@ -1,5 +1,5 @@
-// Types for load generation. Load clients are co-located with their node, so each host generates their requests within
-// its grants, without involving the conductor.
+// Types for load generation. Each simulated client runs on the node that it sends requests to, so nodes generate the
+// requests without involving the conductor.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { QuorumOptions } from '../../protocol/quorum-levels';
 
@@ -21,7 +21,7 @@ export interface LoadPlan {
   readonly reads: number;
   /** Whether writes skip the read and carry no context, making them concurrent with existing versions. */
   readonly blind: boolean;
-  /** Each key is `prefix` followed by a number, starting at 1. */
+  /** The number of distinct keys. Each key is `prefix` followed by a number, starting at 1. */
   readonly keys: number;
   readonly prefix: string;
   /** With `zipf`, key k is chosen 1/k times as often as the first key. */
@@ -48,7 +48,7 @@ export const COUNT_EVERY_US = 100_000;
 
 export const intervalOf = (at: LabTime): number => Math.floor(at / COUNT_EVERY_US);
 
-/** One node's load metrics for the part of a window that falls in one reporting interval. */
+/** One node's load metrics for one simulation window. A window that spans two reporting intervals gives two tallies. */
 export interface LoadTally {
   readonly load: RequestId;
   /** Index of the reporting interval, starting at 0 at lab time 0. */

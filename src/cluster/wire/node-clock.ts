@@ -1,7 +1,7 @@
 // Models the skew of a node's time-of-day clock. It affects timestamps, never timers.
 import { type LabTime, labTime } from '../../base/ids';
 
-/** An accurate clock has no offset and no drift. */
+/** A node's clock, described by its offset from lab time and its drift. Both are 0 for an accurate clock. */
 export interface NodeClock {
   /** Offset from lab time at `setAt`; negative means behind. */
   readonly offsetMs: number;
@@ -10,7 +10,7 @@ export interface NodeClock {
   readonly setAt: LabTime;
 }
 
-/** An undefined field keeps the clock's current offset or drift. */
+/** A change to a node's clock. An undefined field keeps its current value. */
 export interface ClockChange {
   readonly offsetMs: number | undefined;
   readonly driftPpm: number | undefined;

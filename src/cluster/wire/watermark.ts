@@ -1,5 +1,5 @@
-// The watermark stored with each commit: the lab time up to which a node's disk is complete. A resumed cluster
-// continues after it, and a replay uses it to find where each disk stopped.
+// The watermark is stored with each commit and records the lab time up to which the node's writes are on its disk. A
+// resumed cluster continues from that time, and a replay uses it to find each disk's last write.
 import { ByteWriter } from '../../base/byte-writer';
 import { type LabTime, labTime } from '../../base/ids';
 import { ByteReader } from '../../storage/format/byte-reader';
@@ -8,10 +8,14 @@ export interface Watermark {
   readonly session: number;
   /** How many times the node had started in that session. */
   readonly start: number;
-  /** The last window with a write. All of the node's writes before `until` are on disk. */
+  /**
+   * The start and end of the last simulation window with a write. All of the node's writes before `until` are on disk.
+   */
   readonly from: LabTime;
   readonly until: LabTime;
-  /** How many events at exactly `until` also have their writes on disk; non-zero only after single steps. */
+  /**
+   * How many events at exactly `until` also have their writes on disk. Non-zero only when the user is single-stepping.
+   */
   readonly events: number;
   /** Number of commands applied in the session. */
   readonly commands: number;

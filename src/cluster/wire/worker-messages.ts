@@ -35,7 +35,7 @@ export const nodeResource = (lab: string, node: string): string => `ringside/${l
 /** The largest cluster that gets a channel per pair of nodes. More channels would slow start-up. */
 const MAX_PAIRED_NODES = 12;
 
-/** In a small cluster, every pair of initial nodes shares a dedicated channel. */
+/** Returns the names of a node's channels: its own and, in a small cluster, one shared with each other initial node. */
 export function channelsOf(lab: string, node: string, initialNodes: readonly string[]): ChannelNames {
   const isPaired = initialNodes.length <= MAX_PAIRED_NODES && initialNodes.includes(node);
   const others = isPaired ? initialNodes.filter((other) => other !== node) : [];

@@ -1,5 +1,5 @@
-// One compaction, run in bounded steps (leveldb db/db_impl.cc, DoCompactionWork). It drops versions that are shadowed
-// in every snapshot, and tombstones with no older version beneath them.
+// One compaction, run in bounded steps (leveldb db/db_impl.cc, DoCompactionWork). It drops versions that no snapshot
+// can see, and tombstones for which no deeper level can hold an older version.
 
 import { groupBy } from '../../base/collections';
 import type { Steps } from '../../base/maybe-promise';
@@ -39,15 +39,15 @@ export class CompactionJob {
   /** The previous entry's key and sequence number. */
   private last: { key: Uint8Array; sequence: number } | undefined;
   /**
-   * Tracks the level below the output level: how many of its tables end before the last key processed, and how many of
-   * its bytes the current output table overlaps.
+   * Overlap with the grandparent level (the one below the output level). `tables` counts its tables that end before the
+   * current key; `bytes` is how much of it the current output table overlaps.
    */
   private readonly grandparentOverlap = { tables: 0, bytes: 0 };
   /** The levels that may hold versions older than the inputs. */
   private readonly deeper: Levels;
   /**
-   * File number for the output of a compaction within level 0. Reserved up front, so that it sorts after its inputs but
-   * before tables flushed meanwhile.
+   * File number for the output of a compaction within level 0. Level 0 is ordered by file number, so reserving it up
+   * front makes the output newer than its inputs but older than tables flushed during the compaction.
    */
   private readonly level0Number: number | undefined;
 
@@ -64,8 +64,8 @@ export class CompactionJob {
   }
 
   /**
-   * Processes at least `bytes` of entries and returns the amount processed, which is less only when the compaction is
-   * done.
+   * Compacts at least `bytes` of input and returns the number of bytes processed. A result below `bytes` means that the
+   * compaction has finished.
    */
   *advance(bytes: number): Steps<number> {
     const { tables } = this.context;
@@ -92,7 +92,8 @@ export class CompactionJob {
     this.last = { key, sequence };
     const isTombstone = typeOf(key) === TYPE_DELETION;
     const isHidden = newer !== undefined && newer <= oldestSnapshot;
-    // Any older version among the inputs is shadowed by this tombstone and is dropped too.
+    // The tombstone can be dropped if no deeper table can hold its key. Older versions among the inputs are dropped
+    // with it.
     const isObsoleteTombstone =
       isTombstone && sequence <= oldestSnapshot && tablesCoveringKey(this.deeper, userKeyOf(key)).length === 0;
     if (!isHidden && !isObsoleteTombstone) return true;
@@ -111,7 +112,7 @@ export class CompactionJob {
     this.builder.add(key, value);
   }
 
-  // An output never ends between two versions of a key.
+  // True if the output table should be closed before key `next`. It is never closed between two versions of one key.
   private isOutputFull(builder: TableBuilder, next: Uint8Array): boolean {
     if (this.level0Number !== undefined) return false;
     if (builder.largestKey && sameUserKey(builder.largestKey, next)) return false;

@@ -1,6 +1,6 @@
 // Picks the next compaction's inputs and output level. Levelled compaction follows leveldb db/version_set.cc,
 // PickCompaction. Size-tiered compaction keeps one sorted run per level and merges adjacent runs of similar size
-// (RocksDB's universal compaction), so deeper data is still always older.
+// (RocksDB's universal compaction). In both, deeper levels always hold older data.
 import { compareBytes } from '../../base/bytes';
 import { LEVELS } from '../format/constants';
 import { compareInternalKeys, userKeyOf } from '../format/internal-key';
@@ -26,8 +26,8 @@ export interface CompactionPlan {
   level: number;
   outputLevel: number;
   /**
-   * The input tables, in level order. Older overlapping data exists only below `outputLevel` or, if that is level 0,
-   * also in the rest of level 0.
+   * The input tables, in level order. Older versions of their keys can exist only in levels below `outputLevel` (and,
+   * if that is 0, in the other level-0 tables).
    */
   inputs: readonly TableMeta[];
   /** A trivial move: the single input changes level without being rewritten. */
@@ -36,9 +36,9 @@ export interface CompactionPlan {
 
 interface PlanLimits {
   style: CompactionStyle;
-  /** The size of a full memtable, and of the tables that a merge writes. */
+  /** The size of a full memtable, which is also the target size of a compaction's output tables. */
   tableBytes: number;
-  /** For each level, the largest internal key of its last compaction. */
+  /** For each level, the key at which its last compaction ended. The next one starts after it. */
   pointers: ReadonlyMap<number, Uint8Array>;
   /** Corrupt tables, which are never chosen as inputs. */
   damaged: ReadonlySet<number>;
@@ -85,8 +85,9 @@ function planMergeIntoNextLevel(levels: Levels, level: number, first: TableMeta,
   };
 }
 
-// Selects all of level 0, then each older run that is no larger than the inputs so far. The output goes just above the
-// first remaining run. Runs roughly double per level, so there are enough levels for any lab.
+// Plans a size-tiered compaction: takes all of level 0, then each older sorted run that is no larger than the inputs so
+// far. The output goes to the level just above the first run that is not taken. Runs roughly double in size per level,
+// so the fixed number of levels is enough.
 function planTiered(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {
   const [newest = [], ...runs] = levels;
   if (newest.length < LEVEL_0_TRIGGER || isDamaged([...newest, ...(runs[0] ?? [])], limits)) return undefined;
@@ -99,16 +100,16 @@ function planTiered(levels: Levels, limits: PlanLimits): CompactionPlan | undefi
       outputLevel = level - 1;
       break;
     }
-    // A merged run cannot go into level 0, so level 1 is included regardless of size. The exception is a corrupt level
-    // 2, which would cause level 1 to be rewritten every time.
+    // Level 1 is normally included whatever its size, because the output cannot go into level 0. But if level 2 is
+    // corrupt, a large level 1 would be rewritten every time, so plan nothing.
     if (isLarger && isDamaged(runs[1] ?? [], limits)) return undefined;
     inputs.push(...run);
   }
   return { because: 'level-0-full', level: 0, outputLevel, inputs, isMove: false };
 }
 
-// When corruption blocks compaction out of level 0, merges its newest tables and older ones of similar size in place to
-// bound read amplification (RocksDB's intra-L0 compaction).
+// Used when corrupt tables block compaction out of level 0. Merges the newest level-0 tables of similar size into one,
+// to limit read amplification (RocksDB's intra-L0 compaction).
 function planWithinLevel0(tables: readonly TableMeta[], limits: PlanLimits): CompactionPlan | undefined {
   const inputs: TableMeta[] = [];
   for (const table of tables) {

@@ -44,9 +44,9 @@ export interface CompactionTotals {
 export class Compactor {
   readonly totals: CompactionTotals = { compactions: 0, moves: 0, readBytes: 0, writtenBytes: 0 };
   private job: CompactionJob | undefined;
-  /** Tables in which compaction found corruption. They stay in place until the next open. */
+  /** Tables in which compaction found corruption. They are not compacted again until the engine is reopened. */
   private readonly damaged = new Set<number>();
-  /** The last `levels` value that needed no compaction, cached to skip planning. */
+  /** The last set of levels that needed no compaction. Planning is skipped until the levels change. */
   private settledLevels: Levels | undefined;
   /** Number of level-0 tables at the last append. */
   private level0 = 0;
@@ -94,14 +94,14 @@ export class Compactor {
       } catch (thrown) {
         if (thrown instanceof CorruptionError) this.abandonOnCorruption(job, thrown);
         else {
-          this.abandon(); // the job has advanced past entries that it could not read
+          this.abandon(); // cannot resume: the job has already skipped the unreadable entries
           throw thrown;
         }
       }
     }
   }
 
-  // Performs trivial moves until a real compaction is needed, and starts it. Returns undefined if none is.
+  // Starts the next compaction job, after performing any trivial moves. Returns undefined if no compaction is needed.
   private startNext(): CompactionJob | undefined {
     const { manifest, tables, compression } = this.parts;
     const { style, tableBytes } = this.options;

@@ -44,13 +44,13 @@ export function describeDisk(name: string, freshDisk: () => Disk): void {
 }
 
 function describeTransactions(session: () => DiskSession): void {
-  it('starts empty', async () => {
+  it('a new disk has no metadata, chunks or files', async () => {
     expect(await session().readMeta('CURRENT')).toBeUndefined();
     expect(await session().readChunks('wal', 1, 0, 9)).toEqual([]);
     expect(await session().listFiles('sst')).toEqual([]);
   });
 
-  it('reads ranges of chunks in order, whatever the order of the writes', async () => {
+  it('returns a range of chunks in chunk order, even if they were written out of order', async () => {
     await session().commit([chunk('sst', 3, 10, 'k'), chunk('sst', 3, 9, 'j'), chunk('sst', 3, 2, 'c')]);
     await session().commit([chunk('sst', 3, 11, 'l'), chunk('sst', 30, 0, 'x')]);
     expect(texts(await session().readChunks('sst', 3, 0, 99))).toEqual(['c', 'j', 'k', 'l']);
@@ -58,7 +58,7 @@ function describeTransactions(session: () => DiskSession): void {
     expect(await session().readChunks('wal', 3, 0, 99)).toEqual([]);
   });
 
-  it('lists files in ascending order and reveals missing chunks', async () => {
+  it('lists files in ascending order, with counts that show whether chunks are missing', async () => {
     await session().commit([
       chunk('wal', 10, 0, 'a'),
       chunk('wal', 9, 0, 'b'),
@@ -138,7 +138,7 @@ function describeSessions(disk: () => Disk, session: () => DiskSession): void {
     expect(await successor.readMeta('owner')).toEqual(utf8('second'));
   });
 
-  it('is empty after destroy, which also closes the session', async () => {
+  it('destroy deletes all data and ends the open session', async () => {
     await session().commit([meta('m', '1'), chunk('wal', 1, 0, 'a')]);
     await disk().destroy();
     await expect((async () => session().readMeta('m'))()).rejects.toMatchObject({ name: 'Fault' });
@@ -158,17 +158,20 @@ function everyCall(session: DiskSession): (() => Promise<unknown>)[] {
 }
 
 function describeEngine(disk: () => Disk): void {
-  // With the larger memtable, tables are built incrementally while the disk is busy.
+  // The larger memtable tests incremental table building, which happens while a commit is in flight.
   it.each([
     { memtableBytes: 20_000, valueBytes: 500 },
     { memtableBytes: 280_000, valueBytes: 4_000 },
-  ])('gives the same engine events and bytes as the memory disk ($memtableBytes)', async (sizes) => {
-    const [here, reference] = [await runEngine(disk(), sizes), await runEngine(memoryDisk(), sizes)];
-    expect(here.events.map(({ kind }) => kind)).toContain('TableWritten');
-    expect(here.events).toEqual(reference.events);
-    expect(here.files).toEqual(reference.files);
-    expect(here.entries).toEqual(reference.entries);
-  });
+  ])(
+    'an engine produces the same events and files as on a memory disk (memtable of $memtableBytes bytes)',
+    async (sizes) => {
+      const [here, reference] = [await runEngine(disk(), sizes), await runEngine(memoryDisk(), sizes)];
+      expect(here.events.map(({ kind }) => kind)).toContain('TableWritten');
+      expect(here.events).toEqual(reference.events);
+      expect(here.files).toEqual(reference.files);
+      expect(here.entries).toEqual(reference.entries);
+    },
+  );
 }
 
 // Runs appends, reads and restarts on a disk, with overlapping reads and randomly timed commits.

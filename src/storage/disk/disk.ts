@@ -9,8 +9,8 @@ import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 export const MAX_CHUNK_BYTES = 60 * 1024;
 
 /**
- * The stores of numbered files: `manifest` [snapshot, n], `wal` [segment, n], `sst` [table, chunk]. A file is the
- * concatenation of its chunks 0, 1, 2…
+ * The three stores of numbered files: MANIFESTs, commit logs and SSTables. Each file is stored as chunks 0, 1, 2…,
+ * keyed by [file number, chunk number].
  */
 export const FILE_STORES = ['manifest', 'wal', 'sst'] as const;
 export type FileStore = (typeof FILE_STORES)[number];
@@ -67,7 +67,7 @@ export interface DiskSession {
   close(): MaybePromise<void>;
 }
 
-/** Returns the writes that delete every file of these stores. */
+/** Returns the writes that delete every file in the given stores. */
 export function* deletionsOf(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
   const writes: DiskWrite[] = [];
   for (const store of stores)
@@ -75,7 +75,7 @@ export function* deletionsOf(session: DiskSession, stores: readonly FileStore[])
   return writes;
 }
 
-/** Reads chunks for an inspection, which must not change the run. */
+/** Reads chunks without triggering an injected read failure, so that an inspection does not change the run. */
 export const peekChunks = (session: DiskSession, ...range: Parameters<DiskSession['readChunks']>) =>
   session.peekChunks ? session.peekChunks(...range) : session.readChunks(...range);
 
@@ -85,7 +85,10 @@ export const DISK_FULL = 'disk-quota';
 export const isDiskFull = (thrown: unknown): thrown is LabError =>
   thrown instanceof LabError && thrown.code === DISK_FULL;
 
-/** Up to this size, copying is faster than accessing `.buffer`, which the JavaScript engine allocates on demand. */
+/**
+ * Arrays up to this size are always copied. Checking `.buffer` would be slower, because the JavaScript engine allocates
+ * it on first access.
+ */
 const SMALL_BYTES = 64;
 
 /**

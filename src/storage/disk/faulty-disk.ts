@@ -50,7 +50,7 @@ export type DiskFault =
   | { readonly kind: 'DamageMeta'; readonly name: string; readonly offset: number };
 
 export interface FaultyDisk extends Disk {
-  /** A `Damage` fault has no effect if there is no chunk to corrupt. */
+  /** Injects a fault. A `Damage` fault has no effect if there is no chunk to corrupt. */
   inject(fault: DiskFault): void;
 }
 
@@ -67,7 +67,7 @@ type Damage =
 
 const chunkKey = ({ store, file, chunk }: ChunkName): string => `${store} ${file} ${chunk}`;
 
-/** REQUIRES: an empty disk, or one that only this wrapper has written. */
+/** Wraps a disk so that faults can be injected. REQUIRES: the disk is empty, or only this wrapper has written to it. */
 export function faultyDisk(disk: Disk): FaultyDisk {
   const state = new FaultState();
   return {
@@ -95,10 +95,10 @@ class FaultState {
   refuseOpen = false;
   full = false;
   maxCommitBytes = Number.POSITIVE_INFINITY;
-  /** Counts of opened sessions, and of those that have lost their connection. */
+  /** `sessions` counts the sessions opened so far. Those numbered up to `disconnected` have lost their connection. */
   sessions = 0;
   disconnected = 0;
-  /** Stored chunks in order of first commit; `Damage` indexes into this order. */
+  /** The stored chunks, in the order first committed. A `Damage` fault picks its chunk by position in this order. */
   readonly #chunks = new Map<string, ChunkName>();
   readonly #damaged = new Map<string, Damage>();
   /** By `meta` key: the position of the flipped bit, as a fraction of the value's length. */

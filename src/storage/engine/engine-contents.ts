@@ -31,13 +31,19 @@ import type { WritePath } from './write-path';
 
 /** Entries listed for each log, memtable and table. */
 export const MAX_LISTED_ENTRIES = 16;
-/** Tables beyond this limit are only summarised. Tables whose range covers the key are listed first. */
+/**
+ * At most this many tables have their entries listed; the rest are only summarised. Tables whose range covers the
+ * queried key have priority.
+ */
 export const MAX_LISTED_TABLES = 32;
 /** An inspection stops reading once it has read this many bytes. */
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 
 export interface ContentsQuery<Value> {
-  /** Memtables and tables list the entries nearest to this key, and each table reports the result of looking it up. */
+  /**
+   * The key to inspect. Each memtable and table lists the entries nearest to it, and each table reports the result of
+   * looking it up.
+   */
   readonly key: Uint8Array;
   /** Summarises a stored value, so that large values need not leave the node. */
   describe(key: Uint8Array, value: Uint8Array): Value;
@@ -51,7 +57,7 @@ interface RawEntry {
 
 type EngineState = Pick<WritePath, 'parts' | 'immutable'>;
 
-/** REQUIRES: no append runs until the steps have finished. */
+/** Reads the engine's logs, memtables and tables for display. REQUIRES: no append runs until it has finished. */
 export const readContents = <Value>(state: EngineState, query: ContentsQuery<Value>): Steps<EngineContents<Value>> =>
   new Inspection(state, query).contents();
 
@@ -112,7 +118,7 @@ class Inspection<Value> {
     return { ...ends, entries: listed, total: memtable.entries };
   }
 
-  // Lists what is durable: appends that await their commit are not in the files yet.
+  // Lists the entries in the log files on disk. Uncommitted appends are not included.
   private *inspectLogs(): Steps<LogContents<Value>[]> {
     const { parts, immutable } = this.path;
     if (parts.log.writer.bytes + (immutable?.log.writer.bytes ?? 0) > MAX_INSPECTED_BYTES / 2) throw new OverLimit();
@@ -125,7 +131,8 @@ class Inspection<Value> {
     return logs;
   }
 
-  // `newest` maps each key to its highest sequence number in newer logs. This log's keys are added to it.
+  // Lists a log's last entries. `newest` holds each key's highest sequence number in the logs listed so far, to detect
+  // shadowed entries; this call updates it.
   private listLog(file: number, bytes: Uint8Array, newest: Map<string, number>): Listing<Value> {
     const { records, damage } = readLog(bytes);
     if (damage !== undefined) throw corrupt(`log ${file}`, 'log-record', damage.fault, damage.offset);
@@ -246,7 +253,7 @@ function* takeEntries(batches: Iterable<Steps<readonly BlockEntry[]>>): Steps<Ra
   return taken;
 }
 
-// Centres the listing on the key. `before` is in descending order.
+// Picks the entries to list, centred on the queried key. `before` is in descending key order.
 function nearestEntries(before: readonly RawEntry[], after: readonly RawEntry[]) {
   const earlier = Math.min(before.length, Math.max(MAX_LISTED_ENTRIES / 2, MAX_LISTED_ENTRIES - after.length));
   const later = MAX_LISTED_ENTRIES - earlier;
@@ -254,6 +261,6 @@ function nearestEntries(before: readonly RawEntry[], after: readonly RawEntry[])
   return { entries, hasEarlier: before.length > earlier, hasLater: after.length > later };
 }
 
-// The filter's last byte is its probe count.
+// Formats a Bloom filter as 0s and 1s. The last byte is omitted, because it holds the probe count.
 const filterBitString = (filter: Uint8Array): string =>
   Array.from(filter.subarray(0, -1), (byte) => [...byte.toString(2).padStart(8, '0')].reverse().join('')).join('');

@@ -30,7 +30,7 @@ import { WritePath } from './write-path';
  */
 const DEFAULT_MEMTABLE_BYTES = 256 * 1024;
 
-/** The limit for one range deletion. More keys would make a batch of many megabytes. */
+/** Maximum number of keys in one range deletion. More would make a batch of many megabytes. */
 const MAX_RANGE_DELETE_KEYS = 100_000;
 
 const DEFAULT_CACHE_BYTES = 1024 * 1024;
@@ -45,8 +45,8 @@ export interface EngineOptions {
   /** Block compression for new tables. The default is none. Existing tables are readable either way. */
   compression?: Compression;
   /**
-   * Defers recovery's writes to the caller's first commit, so that the caller can record the outcome in the same
-   * transaction. By default, opening commits them.
+   * If set, the writes made by recovery wait for the caller's first commit, so that the caller can record any data loss
+   * in the same transaction. By default, opening commits them.
    */
   commitsRecovery?: 'by-caller';
   /** Called for each get; false suppresses its ReadServed event. */
@@ -64,8 +64,8 @@ export interface Engine {
    * Writes a batch that is visible immediately and durable after the next commit. The caller must not modify the bytes
    * afterwards.
    *
-   * A failed commit blocks appends (after 'disk-quota', only until a commit succeeds). If the append fails during
-   * compaction, the batch is already in the log and the next commit makes it durable.
+   * After a failed commit, appends fail too; after 'disk-quota' they work again once a commit succeeds. If the append
+   * fails during compaction, the batch is already in the log and the next commit makes it durable.
    */
   append(batch: readonly BatchEntry[]): MaybePromise<void>;
   /**
@@ -131,7 +131,7 @@ function* runOpen(disk: Disk, options: EngineOptions): Steps<Engine> {
   }
 }
 
-// Recovery's writes can be committed later, so on a full disk the engine opens read-only.
+// Commits recovery's writes. On a full disk they stay pending, and the engine opens read-only.
 function* commitUnlessFull(engine: Engine): Steps<void> {
   try {
     yield* wait(engine.commit());
@@ -292,7 +292,7 @@ class LsmEngine implements Engine {
 
 interface EngineStats {
   memtable: { entries: number; bytes: number; limitBytes: number };
-  /** The full memtable awaiting its flush, which happens at the next append, or later if it is large. */
+  /** The full memtable that is waiting to be flushed. A small one is flushed at the next append, a large one later. */
   immutable: { entries: number; bytes: number } | undefined;
   log: { file: number; bytes: number };
   /** Bytes appended but not yet sent to the disk. */

@@ -51,8 +51,8 @@ export function readMemory(
 }
 
 /**
- * REQUIRES: no memtable contains the key. Fails with a CorruptionError if a needed block is corrupt, because an older
- * table could return a stale value.
+ * Looks the key up in the SSTables. Fails with a CorruptionError if a needed block is corrupt, because falling back to
+ * an older table could return a stale value. REQUIRES: no memtable contains the key.
  */
 export function readTables(
   { parts, immutable }: WritePath,
@@ -73,7 +73,7 @@ interface Lookup {
   readonly probes: TableProbe[];
 }
 
-// Searches the tables in order until one contains the key. Stays synchronous while the table reads are.
+// Searches the tables in order until one contains the key. Returns a promise only if a table read is asynchronous.
 function searchTables(
   tables: TableStore,
   metas: readonly TableMeta[],

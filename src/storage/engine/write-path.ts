@@ -14,11 +14,14 @@ import type { StorageEvent } from '../storage-event';
 /** A memtable up to this size takes milliseconds to flush, and is flushed at the first append after its rotation. */
 const PROMPT_FLUSH_BYTES = 256 * 1024;
 /**
- * A larger memtable is flushed once new writes reach this fraction of its size above that limit. The delay leaves time
- * to build the table incrementally.
+ * Delays the flush of a larger memtable, to leave time to build its table incrementally. It is flushed once new writes
+ * total this fraction of (memtable limit − PROMPT_FLUSH_BYTES).
  */
 const FLUSH_DELAY_FRACTION = 0.75;
-/** Bytes of the pending table to build per byte being committed; enough to finish the table before its flush. */
+/**
+ * For each byte being committed, this many bytes of the next SSTable are built. That is enough to finish it before the
+ * flush.
+ */
 const DRAFT_FACTOR = 2;
 
 /** A full memtable, its log and its partly built table. */
@@ -66,7 +69,10 @@ export class WritePath {
     return this.compactor.afterAppend(bytes);
   }
 
-  /** Builds part of the pending table while the disk writes `bytes` bytes. Has no observable effect. */
+  /**
+   * Builds part of the immutable memtable's SSTable while a commit of `bytes` bytes is in flight. This only spreads out
+   * the work of the flush.
+   */
   advanceTableDraft(bytes: number): void {
     this.immutable?.draft.advance(DRAFT_FACTOR * bytes);
   }

@@ -3,20 +3,23 @@
 
 // Log files (commit log and MANIFEST): 32 KiB blocks of records.
 export const LOG_BLOCK_BYTES = 32 * 1024;
-/** Masked CRC-32C (4), payload length (2), record type (1). */
+/** Size of a log record's header: masked CRC-32C (4 bytes), payload length (2) and record type (1). */
 export const LOG_HEADER_BYTES = 7;
 export const RECORD_FULL = 1;
 export const RECORD_FIRST = 2;
 export const RECORD_MIDDLE = 3;
 export const RECORD_LAST = 4;
 
-/** Added to the rotated CRC, because the CRC of data with embedded CRCs would otherwise be weak. */
+/**
+ * LevelDB's mask, added to the rotated CRC before it is stored. An unmasked CRC is weak for data that itself contains
+ * CRCs.
+ */
 export const CRC_MASK_DELTA = 0xa282ead8;
 
 // Entry types in write batches and internal keys.
 export const TYPE_DELETION = 0;
 export const TYPE_VALUE = 1;
-/** Sequence number (7) and type (1), appended to each user key. */
+/** Size of the sequence number (7 bytes) and type (1 byte) appended to each user key. */
 export const KEY_TRAILER_BYTES = 8;
 
 // The SSTable format.
@@ -24,7 +27,7 @@ export const KEY_TRAILER_BYTES = 8;
 export const BLOCK_BYTES = 4096;
 export const DATA_RESTART_INTERVAL = 16;
 export const INDEX_RESTART_INTERVAL = 1;
-/** Compression type (1) and masked CRC-32C (4), appended to each block. */
+/** Size of the compression type (1 byte) and masked CRC-32C (4 bytes) appended to each block. */
 export const BLOCK_TRAILER_BYTES = 5;
 export const COMPRESSION_NONE = 0;
 export const COMPRESSION_SNAPPY = 1;

@@ -1,4 +1,4 @@
-// The error for stored bytes that differ from what was written. A read that raises it returns no further data.
+// The error for stored bytes that differ from what was written.
 
 import { LabError } from '../../base/lab-error';
 import { describeReason, type Reason, type ReasonArgs, type ReasonCode, reasonFor } from '../../base/reasons';
@@ -14,7 +14,7 @@ export class CorruptionError extends LabError {
   readonly detail: string;
 
   constructor(
-    /** Names the file and the block or record in it. Rewording this name changes the trace hash. */
+    /** The file, and the block or record in it. This text is part of the trace hash, so do not reword it. */
     readonly where: string,
     readonly fault: Reason,
   ) {

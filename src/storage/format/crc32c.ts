@@ -45,8 +45,8 @@ function buildSlicingTables(): Int32Array {
 }
 
 /**
- * The checksum that precedes every log record and follows every table block: CRC-32C, rotated and masked (leveldb
- * util/crc32c.h). Returns the masked CRC-32C of `bytes`. `before` is the unmasked CRC of any preceding bytes.
+ * Returns the masked CRC-32C of `bytes`, as stored with every log record and table block (leveldb util/crc32c.h).
+ * `before` is the unmasked CRC of any preceding bytes.
  */
 export function maskedCrc(bytes: Uint8Array, before = 0): number {
   const crc = crc32c(bytes, before);

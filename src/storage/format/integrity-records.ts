@@ -1,12 +1,12 @@
-// Records the newest log's length and the MANIFEST's checksum in every transaction that extends them. The log format
-// can reveal a torn last record, but not whole records missing from the end. These values are stored separately, so the
-// files stay LevelDB-compatible.
+// Integrity records: the newest log's length and the MANIFEST's checksum, updated in every transaction that extends
+// those files. They detect whole records missing from the end of a file, which LevelDB's log format cannot. They are
+// stored outside the files, so the files stay LevelDB-compatible.
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from './byte-reader';
 import { corrupt } from './corruption';
 import { maskedCrc } from './crc32c';
 
-/** The `meta` key of the mark that the caller last passed to `commit`. */
+/** The `meta` key under which the `mark` argument of the last commit is stored. */
 export const MARK = 'MARK';
 
 /** The `meta` keys of the two integrity records. */
@@ -25,7 +25,7 @@ export interface ManifestSum {
   readonly crc: number;
 }
 
-/** Placeholder on a disk whose files were imported. */
+/** The value of an integrity record when it is unknown, as on a disk whose files were imported. */
 export const UNKNOWN_END = new Uint8Array(0);
 
 export const encodeLogEnd = ({ file, bytes }: LogEnd): Uint8Array => encodeWithChecksum(file, bytes);

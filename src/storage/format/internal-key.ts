@@ -21,8 +21,8 @@ export const typeOfValue = (value: Uint8Array | undefined): ValueType =>
   value === undefined ? TYPE_DELETION : TYPE_VALUE;
 
 /**
- * The internal key at which to seek for the newest version of a user key up to `sequence`. If `sequence` is omitted,
- * the key sorts before every version.
+ * Returns the internal key to seek to for the newest version of `userKey` at or before `sequence`. Without `sequence`,
+ * it sorts before every version of that key.
  */
 export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
   if (sequence !== undefined) return internalKey(userKey, sequence, TYPE_VALUE);
@@ -35,7 +35,9 @@ export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
 /** Returns the user key as a view, without copying. REQUIRES: an internal key. */
 export const userKeyOf = (key: Uint8Array): Uint8Array => key.subarray(0, key.length - KEY_TRAILER_BYTES);
 
-/** Throws a LabError when the bytes are too short for an internal key or have no known type. */
+/**
+ * Returns an internal key's type: value or deletion. Throws a LabError if the key is too short or the type is unknown.
+ */
 export const typeOf = (key: Uint8Array): ValueType => typeAt(key, key.length);
 
 /** Like `typeOf`, for the key in the first `length` bytes. */

@@ -66,8 +66,8 @@ export function encodeEdit(edit: VersionEdit): Uint8Array {
 }
 
 /**
- * `where` names the record in errors. Throws a LabError if it is not a valid edit. The obsolete previous log number is
- * skipped.
+ * Decodes a MANIFEST record, ignoring LevelDB's obsolete "previous log number" field. Throws a LabError if the record
+ * is invalid; `where` names it in the message.
  */
 export function decodeEdit(record: Uint8Array, where: string): VersionEdit {
   const reader = new ByteReader(record, where);

@@ -15,8 +15,8 @@ import { META_KEYS } from './import-files';
 export type DiskCopy = readonly Exclude<DiskWrite, { kind: 'DeleteFile' }>[];
 
 /**
- * Returns undefined if the disk exceeds `maxBytes`. REQUIRES: no engine has it open, because this opens its own
- * session.
+ * Copies all of a disk's metadata and chunks. Returns undefined if they exceed `maxBytes`. REQUIRES: no engine has the
+ * disk open, because this opens its own session.
  */
 export function copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefined> {
   return withSession(disk, function* (session) {
@@ -49,7 +49,7 @@ function* chunksOf(
   if (chunks === nextChunk) {
     return (yield* wait(session.readChunks(store, file, 0, nextChunk - 1))).map((value, chunk) => [chunk, value]);
   }
-  const present: NumberedChunk[] = []; // if chunks are missing, read singly to learn each one's number
+  const present: NumberedChunk[] = []; // some chunks are missing, so read one at a time to keep their numbers
   for (let chunk = 0; chunk < nextChunk; chunk++) {
     for (const value of yield* wait(session.readChunks(store, file, chunk, chunk))) present.push([chunk, value]);
   }

@@ -4,13 +4,13 @@ import { FILE_STORES } from '../disk/disk';
 
 const SCRATCH = 'ringside: new log';
 /**
- * The log rotation is repeated because Chromium's LevelDB skips it if one of its own writes races with the deletion
- * (measured: 10 of 2,300, never twice in a row).
+ * How many times to force a new IndexedDB log file (see `rotateChromiumLog`). Chromium ignores an attempt that races
+ * with one of its own writes (measured: 10 of 2,300, never twice in a row).
  */
 const ROTATIONS = 2;
 /**
- * A shared lock held by every worker that has opened a disk. If it is held, the log has already been rotated since the
- * browser started.
+ * A shared lock held by every worker that has opened a disk. If any worker holds it, `rotateChromiumLog` has already
+ * run since the browser started.
  */
 const ROTATED_LOCK = 'ringside: a new log has begun';
 

@@ -11,17 +11,26 @@ import { IndexedDbSession } from './indexeddb-session';
 export interface IndexedDbOptions {
   /** Names the database and its lock. */
   name: string;
-  /** `strict` (the default) waits for the disk itself, `relaxed` for the operating system. */
+  /**
+   * `strict` (the default) waits until a commit is on the physical disk; `relaxed` waits only until the operating
+   * system has it.
+   */
   durability?: 'strict' | 'relaxed';
   /** Runs `onDue` once after the delay. Returns a function that cancels the timer. */
   startTimer(delayMs: number, onDue: () => void): () => void;
-  /** Reports errors that arise outside a call's result: blocked (the open keeps waiting), superseded or lost. */
+  /**
+   * Reports errors that no call returns: the open is blocked by an older connection, another session has taken over, or
+   * the connection was lost.
+   */
   onError(error: LabError): void;
 }
 
 /** How long open and destroy wait for another holder to release the disk. */
 const LOCK_TIMEOUT_MS = 10_000;
-/** Timeout for a hung browser. Generous, because a busy machine can be ten times slower. */
+/**
+ * How long to wait for the browser to open or delete a database. Generous, because a busy machine can be ten times
+ * slower.
+ */
 const BROWSER_TIMEOUT_MS = 60_000;
 
 /** Creates a disk. Its database is not touched until `open` is called. */
@@ -108,7 +117,8 @@ async function openSession(options: IndexedDbOptions, deadline: Deadline): Promi
   }
 }
 
-// An abandoned open request cannot be cancelled. Hold the lock until it ends, so that no successor overtakes it.
+// Releases the lock once a timed-out open request ends. The request cannot be cancelled, and releasing earlier would
+// let the next session race with it.
 function releaseAfter(opening: ReturnType<typeof openNextVersion>, lock: NodeLock): void {
   opening.then(
     (database) => {

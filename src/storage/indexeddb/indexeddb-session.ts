@@ -19,7 +19,7 @@ const STORES = ['meta', ...FILE_STORES] as const;
 export class IndexedDbSession implements DiskSession {
   /** Why the session ended. Once set, it never changes. */
   private ended: LabError | undefined;
-  /** The latest read transaction, kept for reuse. It does not see commits started after it. */
+  /** The latest read transaction, kept for reuse. A commit clears it, because it would not see the new data. */
   private readTransaction: ReadTransaction | undefined;
 
   constructor(
@@ -116,7 +116,8 @@ function requestChunks(
   return chunks.get([file, first]).then((only) => (only === undefined ? [] : [only]));
 }
 
-// Bypasses idb's wrappers, whose promise and two listeners per request double the cost of a small transaction.
+// Commits the writes in one transaction. Uses IndexedDB directly, because the `idb` library's per-request promises and
+// listeners double the cost of a small transaction.
 function transact(
   database: IDBDatabase,
   writes: readonly DiskWrite[],
@@ -127,7 +128,7 @@ function transact(
     try {
       const requests = writes.map((write) => requestWrite(transaction, write));
       transaction.oncomplete = () => resolve();
-      // Sometimes only an individual request carries the quota error.
+      // Check the requests too, because a quota error is sometimes reported only on a request, not on the transaction.
       transaction.onabort = () => {
         const errors = requests.map((request) => (request.readyState === 'done' ? request.error : null));
         reject(

@@ -13,7 +13,7 @@ export function* reportCorruptionInSteps<T>(read: Steps<T>, onEvent: OnEvent): S
   }
 }
 
-/** Variant without a generator, for reads that are usually synchronous. */
+/** Like `reportCorruptionInSteps`, but avoids a generator, for reads that are usually synchronous. */
 export function reportCorruptionInRead<T>(read: () => MaybePromise<T>, onEvent: OnEvent): MaybePromise<T> {
   try {
     const result = read();

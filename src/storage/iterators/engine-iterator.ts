@@ -40,8 +40,8 @@ export class RangeIterator implements EngineIterator {
   private range: KeyRange;
   private remaining: number;
   /**
-   * Forwards: the last key whose visible version was found. Backwards: the newest visible version so far of the current
-   * key.
+   * Iterating forwards: the last entry chosen, so that older versions of its key are skipped. Iterating backwards: the
+   * newest visible version of the current key seen so far.
    */
   private held: BlockEntry | undefined;
   private closed = false;

@@ -11,13 +11,16 @@ import type { TableStore } from '../persistence/table-store';
 import type { BlockEntry } from '../sstable/block-reader';
 import type { Direction, SourceOptions } from '../sstable/table-reader';
 
-/** Each element, when run, returns the next batch, which may be empty. Callers may keep but not modify entries. */
+/**
+ * A lazy sequence of entry batches. Running each element loads the next batch, which may be empty. Callers may keep
+ * entries but must not modify them.
+ */
 export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;
 
-/** Large enough to amortise the cost per batch, small enough to keep short reads cheap. */
+/** Entries per memtable batch: enough to amortise the cost per batch, and few enough to keep short reads cheap. */
 const BATCH_ENTRIES = 64;
 
-/** All versions that a memtable keeps of the keys in a range. */
+/** Yields every version of the memtable's keys in a range, in batches. */
 export function* memtableSource(view: MemtableView, range: KeyRange, direction: Direction): EntrySource {
   let batch: BlockEntry[] = [];
   const keys = direction === 'up' ? view.forward(range.start) : view.backward(range.end);
@@ -34,7 +37,10 @@ export function* memtableSource(view: MemtableView, range: KeyRange, direction: 
   yield loadedBatch(batch);
 }
 
-/** All versions of the keys in a range from tables that do not overlap. REQUIRES: tables in key order. */
+/**
+ * Yields every version of the keys in a range from a sorted run of tables. REQUIRES: the tables are in key order and do
+ * not overlap.
+ */
 export function* tablesSource(
   metas: readonly TableMeta[],
   tables: TableStore,

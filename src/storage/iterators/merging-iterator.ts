@@ -1,4 +1,4 @@
-// Merges sorted sources into one sorted sequence of entries, every version of every key (leveldb table/merger.cc).
+// Merges sorted sources into one sorted sequence that includes every version of every key (leveldb table/merger.cc).
 import type { Steps } from '../../base/maybe-promise';
 import { compareInternalKeys } from '../format/internal-key';
 import type { BlockEntry } from '../sstable/block-reader';
@@ -17,7 +17,10 @@ interface Head {
 export class MergingIterator {
   /** The sources that are not exhausted, unordered. */
   private readonly heads: Head[] = [];
-  /** The two sources with the smallest current entries. Most steps stay in one source and need only one comparison. */
+  /**
+   * The sources with the smallest and second-smallest current entries. Consecutive entries usually come from one
+   * source, so most steps need only one comparison, with `second`.
+   */
   private first: Head | undefined;
   private second: Head | undefined;
   private readonly sign: 1 | -1;
@@ -26,7 +29,7 @@ export class MergingIterator {
     this.sign = direction === 'up' ? 1 : -1;
   }
 
-  /** REQUIRES: no internal key comes from two sources. */
+  /** Creates an iterator positioned at the first entry. REQUIRES: no internal key appears in two sources. */
   static *create(sources: readonly EntrySource[], direction: Direction): Steps<MergingIterator> {
     const merge = new MergingIterator(direction);
     for (const source of sources) {

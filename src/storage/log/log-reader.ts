@@ -1,5 +1,6 @@
-// Parses a commit log or MANIFEST (leveldb doc/log_format.md, db/log_reader.cc). Stricter than LevelDB, which skips
-// unreadable data: only the tail may be torn, and it counts as torn only if no valid record follows.
+// Parses a commit log or MANIFEST (leveldb doc/log_format.md, db/log_reader.cc). LevelDB skips unreadable data, but
+// this reader reports it as corruption. The one exception is a torn write: an incomplete last record with no valid
+// record after it.
 
 import { concatBytes } from '../../base/bytes';
 import { type Reason, reasonFor } from '../../base/reasons';
@@ -11,7 +12,7 @@ export interface LogContents {
   records: Uint8Array[];
   /** The number of trailing bytes that belong to an incomplete record. */
   tornBytes: number;
-  /** Describes the corruption, if a once-complete record is unreadable. */
+  /** Set if a record that was written completely is now unreadable: the kind of corruption and its offset. */
   damage?: { readonly fault: Reason; readonly offset: number };
 }
 
@@ -23,8 +24,8 @@ interface Fragment {
 }
 
 /**
- * `bytes` is the whole file; unfragmented payloads are views into it. Records from `durableBytes` onwards were never
- * acknowledged, so an incomplete one counts as torn even if its payload resembles valid records.
+ * Parses a whole log file; the returned records may be views into `bytes`. Data past `durableBytes` was never
+ * acknowledged, so an incomplete record there is treated as a torn write even if its payload looks like valid records.
  */
 export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINITY): LogContents {
   const records: Uint8Array[] = [];

@@ -11,7 +11,7 @@ import {
 } from '../format/constants';
 import { crc32c, maskedCrc } from '../format/crc32c';
 
-/** Precomputed CRC of each type byte, which starts a fragment's checksum. */
+/** The CRC of each record type byte, precomputed because every fragment's checksum covers its type byte first. */
 const CRC_OF_TYPE = Array.from({ length: 1 + RECORD_LAST }, (_, type) => crc32c(Uint8Array.of(type)));
 
 export class LogWriter {
@@ -27,7 +27,7 @@ export class LogWriter {
   write(record: Uint8Array, out: ByteWriter): number {
     const before = out.length;
     let done = 0;
-    let isFirst = true; // not the same as `done === 0`: a first fragment at the end of a block can be empty
+    let isFirst = true; // `done === 0` would not work: a first fragment can be empty
     do {
       const blockLeft = LOG_BLOCK_BYTES - ((this.size + out.length - before) % LOG_BLOCK_BYTES);
       if (blockLeft < LOG_HEADER_BYTES) out.raw(new Uint8Array(blockLeft));

@@ -5,7 +5,7 @@ import { ByteReader } from '../format/byte-reader';
 import { TYPE_DELETION, TYPE_VALUE } from '../format/constants';
 import { corrupt } from '../format/corruption';
 
-/** `value: undefined` deletes the key. */
+/** One write in a batch. An undefined `value` deletes the key. */
 export interface BatchEntry {
   key: Uint8Array;
   value: Uint8Array | undefined;

@@ -17,7 +17,7 @@ interface Segment {
   readonly depth: number;
 }
 
-/** The sort yields after examining this many keys. */
+/** The sort pauses (yields) each time it has examined this many keys, so that it can run incrementally. */
 const STEP_KEYS = 4_096;
 
 /** Sorts in place in byte order, yielding periodically. REQUIRES: keys are unique. */
@@ -68,5 +68,5 @@ function swap(items: Keyed[], i: number, j: number): void {
 
 const keyAt = (items: readonly Keyed[], i: number): Uint8Array => (items[i] as Keyed).key;
 
-// The end of a key sorts before every byte.
+// Returns the key's byte at `depth`, or -1 past its end, so that a prefix sorts first.
 const byteAt = (item: Keyed | undefined, depth: number): number => item?.key[depth] ?? -1;

@@ -26,7 +26,7 @@ interface Slot {
   readonly key: Uint8Array;
   readonly hash: number;
   newest: MemtableEntry;
-  /** Whether the slot has been written since `ordered` was built. */
+  /** True if the key has been written since the last sort, so that the slot is in the `unordered` list. */
   isUnordered: boolean;
   /** The next slot of the same bucket. */
   next: Slot | undefined;
@@ -47,7 +47,10 @@ export class Memtable {
   private unordered: Slot[] = [];
   private written = 0;
 
-  /** Total bytes written. Includes overwritten versions, so that the memtable limit also bounds the log. */
+  /**
+   * Total bytes written. Overwritten versions count too, so that the memtable size limit also limits the size of its
+   * commit log.
+   */
   get bytes(): number {
     return this.written;
   }

@@ -1,5 +1,5 @@
-// Builds a table from a full memtable incrementally. Sorting and encoding 4 MiB takes as long as twenty transactions,
-// so the work is done while waiting for the disk. The result does not depend on how the work is split.
+// Builds an SSTable from a full memtable incrementally. Sorting and encoding 4 MiB takes as long as twenty disk
+// transactions, so the work is done in pieces while waiting for commits. The result does not depend on how it is split.
 import { assert } from '../../base/assert';
 import type { Compression } from '../format/compression';
 import { TABLE_CHUNK_BYTES } from '../format/constants';
@@ -16,12 +16,12 @@ export class TableDraft {
   private readonly steps: Generator<undefined, BuiltTable>;
   private built: BuiltTable | undefined;
 
-  /** REQUIRES: a non-empty memtable that receives no more writes. */
+  /** Prepares to build the table. REQUIRES: the memtable is not empty and receives no more writes. */
   constructor(memtable: Memtable, compression: Compression) {
     this.steps = buildIncrementally(memtable, compression);
   }
 
-  /** Does about as much work as encoding `bytes` bytes. */
+  /** Continues the build by roughly `bytes` bytes of output. */
   advance(bytes: number): void {
     for (let left = bytes; left > 0 && !this.built; left -= STEP_BYTES) this.step();
   }

@@ -6,7 +6,7 @@ import { type DiskSession, type DiskWrite, isDiskFull, MAX_CHUNK_BYTES, sizeOf }
 import type { Staging } from './staging';
 import type { TableStore } from './table-store';
 
-/** The scratch file's number. It cannot collide with the engine's files, which are numbered from 1. */
+/** The temporary file that `checkSpace` writes. Number 0 cannot collide with the engine's files, which start at 1. */
 const SCRATCH_FILE = { store: 'wal', file: 0 } as const;
 
 export class CommitQueue {
@@ -17,8 +17,8 @@ export class CommitQueue {
   /** Whether the disk is asynchronous. If so, commits requested in the same tick share one transaction. */
   private isAsync = false;
   /**
-   * The last commit's error. It is permanent: the disk's state is unknown, so nothing more may be acknowledged. The
-   * exception is a full disk, which wrote nothing: the next commit retries the same writes.
+   * The last commit's error. It normally blocks all later commits, because the disk's state is unknown. A full disk is
+   * the exception: nothing was written, so the next commit retries the writes in `refused`.
    */
   private failure: { reason: unknown; refused: readonly DiskWrite[] | undefined } | undefined;
 
@@ -26,7 +26,7 @@ export class CommitQueue {
     private readonly session: DiskSession,
     private readonly staging: Staging,
     private readonly tables: TableStore,
-    /** Does background work while the disk writes this many bytes. */
+    /** Called while the disk writes `bytes` bytes, so that the engine can do other work in the meantime. */
     private readonly workAhead: (bytes: number) => void,
   ) {}
 
@@ -37,8 +37,8 @@ export class CommitQueue {
 
   /** Resolves when everything staged before the call is durable. */
   commit(): MaybePromise<void> {
-    // A commit requested between two transactions must not overtake queued ones, or a client that commits in a loop
-    // would starve the others.
+    // Start at once only on an idle, synchronous disk. Otherwise join the queued transaction, so that a client that
+    // commits in a loop cannot starve the others.
     if (!this.inFlight && !this.queued && !this.isAsync) return this.send();
     this.queued ??= runSteps(this.sendWhenIdle());
     return this.queued;
@@ -48,7 +48,10 @@ export class CommitQueue {
     return sizeOf(this.failure?.refused ?? []);
   }
 
-  /** Writes and deletes a scratch file in one transaction. Its bytes are random, because some backends compress. */
+  /**
+   * Tests whether `bytes` would fit, by writing and deleting a scratch file in one transaction. The file's bytes are
+   * random, because some backends compress.
+   */
   checkSpace(bytes: number): MaybePromise<void> {
     const random = randomStream(1, 'scratch file');
     const filler = Uint8Array.from({ length: Math.min(bytes, MAX_CHUNK_BYTES) }, () => random.integer(0, 255));
@@ -98,7 +101,7 @@ export class CommitQueue {
       try {
         yield* wait(this.inFlight);
       } catch {
-        // The operation's own caller receives the error, and `send` rejects commits that must not follow it.
+        // The operation's own caller receives the error, and `failure` blocks later commits if necessary.
       }
     }
   }

@@ -18,7 +18,10 @@ export interface FlushTarget {
   compression: Compression;
 }
 
-/** Stages the table, the version edit and the removal of `log`. `nextLog` is the oldest log that is still needed. */
+/**
+ * Stages the new table, its MANIFEST record and the deletion of commit log `log`. `nextLog` is the oldest log that is
+ * still needed.
+ */
 export function flushMemtable(
   target: FlushTarget,
   draft: TableDraft,

@@ -36,6 +36,7 @@ export const sizeOf = (tables: readonly TableMeta[]): number => tables.reduce((s
 const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
-// Finds the first table in a level below level 0 whose largest key is at or after the user key.
+// Returns the index of the first table whose largest key is at or after `userKey`. For levels 1 and deeper, which are
+// sorted.
 const firstTableReaching = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
   countWhile(tables, ({ largest }) => compareUserKey(userKey, largest) > 0);

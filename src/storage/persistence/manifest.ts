@@ -20,7 +20,10 @@ import type { Staging } from './staging';
 /** The `meta` key that holds the name of the live MANIFEST. */
 export const CURRENT = 'CURRENT';
 
-/** The size at which the MANIFEST is rewritten: a few hundred edits, and small enough to read at every start. */
+/**
+ * The size at which the MANIFEST is rewritten. It holds a few hundred edits, which is little enough to read at every
+ * start.
+ */
 const MANIFEST_LIMIT_BYTES = 32 * 1024;
 
 /** An atomic change that adds and removes tables. */
@@ -50,7 +53,7 @@ export class Manifest {
     private written: { file: number; writer: LogWriter; snapshotBytes: number },
   ) {}
 
-  /** The state of an empty database, staged as its first MANIFEST. */
+  /** Creates the state of an empty database and stages its first MANIFEST. */
   static create(staging: Staging): Manifest {
     const manifest = new Manifest(staging, { file: 0, writer: new LogWriter(), snapshotBytes: 0 });
     manifest.startFile(manifest.newFileNumber());
@@ -89,7 +92,7 @@ export class Manifest {
     return this.nextFile++;
   }
 
-  /** Reserves a file number found on disk. */
+  /** Records that a file with this number exists, so that the number is not allocated again. */
   markUsed(file: number): void {
     this.nextFile = Math.max(this.nextFile, file + 1);
   }

@@ -41,7 +41,7 @@ export interface EngineParts extends FlushTarget {
   log: OpenLog;
 }
 
-/** Recovery has no readers, so it keeps no versions for snapshots. */
+/** The snapshot sequence number meaning "none". No snapshots are open during recovery. */
 const NO_SNAPSHOT = 0;
 
 export interface RecoveryOptions {
@@ -65,7 +65,7 @@ interface Replay {
   cutBytes: number;
 }
 
-/** Throws a CorruptionError when committed data cannot be trusted. */
+/** Rebuilds the engine's state from its disk. Throws a CorruptionError if committed data is corrupt. */
 export function* recover(
   session: DiskSession,
   options: RecoveryOptions,
@@ -99,8 +99,8 @@ export function* recover(
   };
   const oldestLog = manifest.logNumber;
   const logs = files.wal.filter(({ file }) => file >= oldestLog);
-  // A missing oldest log is corruption only if this engine wrote the disk: LevelDB creates empty logs, which an import
-  // drops. Log number 0 means no log.
+  // Treat a missing oldest log as corruption only if this engine wrote the disk (it has a LOG-END record). An imported
+  // disk may lack the log, because imports drop empty files. Log number 0 means that there is no log.
   if (end !== undefined && oldestLog > 0 && logs[0] && logs[0].file !== oldestLog)
     throw corrupt(`log ${oldestLog}`, 'file-missing');
   if (manifest.isTorn) checkTornManifest(manifest, files);
@@ -126,7 +126,8 @@ export function* recover(
 
 type KnownEnd = LogEnd | 'unreadable' | undefined;
 
-// A corrupt integrity record is reported but does not prevent opening, because the file it describes may be intact.
+// Decodes an integrity record (LOG-END or MANIFEST-SUM). If it is corrupt, reports that and continues, because the file
+// that it describes may be intact.
 function decodeOrReport<Decoded>(
   decode: (stored: Uint8Array | undefined) => Decoded | undefined,
   stored: Uint8Array | undefined,
@@ -142,8 +143,8 @@ function decodeOrReport<Decoded>(
   }
 }
 
-// Returns how many durable bytes are missing from the log tail. Without a LOG-END record, torn bytes may have been
-// durable and count as lost. If that record is corrupt, at least one byte is assumed lost.
+// Returns how many committed bytes are missing from the end of the logs. Without a LOG-END record, any dropped bytes
+// may have been committed, so they count as lost. If LOG-END is corrupt, at least one byte is assumed lost.
 function lostBytesOf(oldestLog: number, { end, droppedBytes, goodBytes, cutBytes }: Replay): number {
   if (end === undefined) return droppedBytes;
   if (end === 'unreadable') return Math.max(1, droppedBytes);
@@ -185,13 +186,14 @@ function* loadManifest(
   return Manifest.load(staging, file, chunks);
 }
 
-// Distinguishes a torn last MANIFEST record from a corrupt one. If the record never committed, the files that it would
-// have deleted still exist.
+// Throws if an incomplete last MANIFEST record is corruption rather than a torn write. After a torn write the record
+// never committed, so the files that it would have deleted must still exist.
 function checkTornManifest(manifest: Manifest, { wal, sst }: Files): void {
   const isComplete = (files: readonly StoredFile[], file: number): boolean =>
     files.some((stored) => stored.file === file && stored.chunks === stored.nextChunk);
   const known = new Set(manifest.tables.map(({ table }) => table));
-  // Assume that a missing log was empty, unless a table that the MANIFEST does not list shows that it was flushed.
+  // A missing log is acceptable, since it may have been empty. But a table that the MANIFEST does not list means that
+  // the log was flushed and deleted, so the record had committed.
   const isLogThere = isComplete(wal, manifest.logNumber) || sst.every(({ file }) => known.has(file));
   if (isLogThere && manifest.tables.every(({ table }) => isComplete(sst, table))) return;
   throw corrupt(`MANIFEST ${manifest.file}`, 'manifest-truncated');
@@ -216,8 +218,8 @@ function removeOrphans({ staging, manifest }: EngineParts, files: Files): number
   return orphans;
 }
 
-// Replays one log into the memtable. The newest log is reused if it ends cleanly and reaches the MANIFEST's last
-// sequence number. Any other log is flushed to a table and deleted.
+// Replays one log into the memtable. The newest log stays open for appending if it is not torn and includes the
+// MANIFEST's last sequence number. Any other log is flushed to a table and deleted.
 function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefined): Steps<void> {
   const { session, parts, onEvent } = replay;
   const { file, nextChunk } = stored;
@@ -230,7 +232,7 @@ function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefi
   if (tornBytes > 0) probe('torn-log-tail-dropped');
   if (nextLog !== undefined) probe('several-logs-replayed');
   replay.droppedBytes += tornBytes;
-  // Every log but the newest was fully durable and had at least one record.
+  // This log should be complete and non-empty, so a torn or empty one has lost committed data.
   if (durableBytes === Number.POSITIVE_INFINITY && (tornBytes > 0 || records.length === 0))
     replay.cutBytes += Math.max(1, tornBytes);
   replay.goodBytes.set(file, bytes.length - tornBytes);
@@ -246,7 +248,8 @@ function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefi
 
 function replayRecord(replay: Replay, where: string, record: Uint8Array): void {
   const { sequence, entries } = decodeBatch(record, where);
-  // The MANIFEST's last sequence number may lie within the log, but there must be no gap before the log's first record.
+  // Sequence numbers must be consecutive. The first record may start earlier than the MANIFEST's last sequence number,
+  // but must not leave a gap after it.
   const next = replay.lastSequence + 1;
   if (replay.records === 0 ? sequence > next : sequence !== next) {
     throw corrupt(where, 'sequence-order', sequence, replay.lastSequence);

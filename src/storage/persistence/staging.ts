@@ -32,7 +32,7 @@ export class Staging {
   private staged = 0;
   /** The staged bytes that belong to logs and the MANIFEST. */
   private appended = 0;
-  /** The caller's commit mark, written with the next non-empty transaction. */
+  /** The caller's metadata for the commit (see `Engine.commit`), written with the next non-empty transaction. */
   mark: Uint8Array | undefined;
 
   /** Size of the next transaction. */
@@ -81,7 +81,7 @@ export class Staging {
     this.staged += value.length;
   }
 
-  /** REQUIRES: nothing is appended to the file afterwards. */
+  /** Stages a file's deletion. REQUIRES: nothing is appended to the file afterwards. */
   deleteFile(store: FileStore, file: number): void {
     this.growing[store].delete(file);
     this.writes.push({ kind: 'DeleteFile', store, file });

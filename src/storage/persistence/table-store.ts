@@ -84,7 +84,10 @@ export class TableStore {
     return reader;
   }
 
-  /** Returns a function that reads a table's bytes, through `readChunks` once the table is committed. */
+  /**
+   * Returns a function that reads a byte range of the table: from memory until it is committed, then through
+   * `readChunks`.
+   */
   byteReaderFor(meta: TableMeta, readChunks: ReadChunks): ReadTableBytes {
     return (offset, length) =>
       this.uncommitted.get(meta.table)?.subarray(offset, offset + length) ??
@@ -110,9 +113,9 @@ export class TableStore {
     this.staging.deleteFile('sst', table);
   }
 
-  // Infers the chunk size from the chunk count, because flushed tables use larger chunks than compacted ones. A
-  // compacted table that has lost enough chunks to look like a flushed one has also lost its footer, so it is detected
-  // as corrupt.
+  // Infers a table's chunk size from its chunk count; flushed tables use larger chunks than compacted ones. Missing
+  // chunks can make the guess wrong, but only if the footer is missing too, so that table is reported as corrupt
+  // anyway.
   private chunkBytesOf({ table, bytes }: TableMeta): number {
     const chunks = this.chunks.get(table) ?? 0;
     return chunks <= Math.ceil(bytes / FLUSHED_CHUNK_BYTES) ? FLUSHED_CHUNK_BYTES : TABLE_CHUNK_BYTES;

@@ -21,7 +21,7 @@ export class BlockBuilder {
     return this.out.length + 4 * this.restarts.length + 4;
   }
 
-  /** REQUIRES: keys are added in order and not modified afterwards. */
+  /** Appends an entry. REQUIRES: keys are added in order and not modified afterwards. */
   add(key: Uint8Array, value: Uint8Array): void {
     let shared = 0;
     if (this.sinceRestart < this.restartInterval) {
@@ -48,7 +48,7 @@ export class BlockBuilder {
     this.lastKey = NO_KEY;
   }
 
-  /** Returns the finished block as a view that is valid until `restart`. */
+  /** Returns the finished block as a view, which is valid until the builder starts the next block. */
   finish(): Uint8Array {
     for (const restart of this.restarts) this.out.fixed32(restart);
     return this.out.fixed32(this.restarts.length).view();

@@ -24,7 +24,7 @@ export class BlockCache {
     return block;
   }
 
-  /** REQUIRES: the block's checksum has been verified. */
+  /** Caches a block, evicting the least recently used ones if needed. REQUIRES: its checksum has been verified. */
   add(table: number, blockIndex: number, block: BlockReader): void {
     if (block.sizeBytes > this.limitBytes) return;
     this.remove(cacheKey(table, blockIndex));

@@ -46,8 +46,8 @@ export class BlockReader {
   }
 
   /**
-   * Finds the newest version of `key`'s user key at or below its sequence number. `value` is a copy, or undefined for a
-   * tombstone. REQUIRES: internal keys.
+   * Finds the newest version of a user key whose sequence number is at most that of the internal key `key`. The
+   * returned `value` is a copy, or undefined for a tombstone. REQUIRES: the block holds internal keys.
    */
   findVersion(key: Uint8Array): { value: Uint8Array | undefined } | undefined {
     const reader = this.readerAt(this.findRestartPoint(key));
@@ -98,7 +98,7 @@ export class BlockReader {
     if (shared > (before?.length ?? 0)) throw reader.truncationError();
     const rest = reader.raw(unshared);
     const key = new Uint8Array(shared + unshared);
-    // Byte by byte: keys are short, and views cost more than they save.
+    // Copy in a loop: keys are short, so this is faster than creating subarrays.
     for (let i = 0; before && i < shared; i++) key[i] = before[i] ?? 0;
     for (let i = 0; i < unshared; i++) key[shared + i] = rest[i] ?? 0;
     return { key, value: reader.raw(valueLength) };

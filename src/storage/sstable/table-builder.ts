@@ -45,7 +45,10 @@ export class TableBuilder {
   private readonly data = new BlockBuilder(DATA_RESTART_INTERVAL);
   private smallest: Uint8Array | undefined;
   private largest: Uint8Array | undefined;
-  /** A finished data block whose index entry waits for the next key, so that the separator can be short. */
+  /**
+   * The last finished data block, which has no index entry yet. The entry is added once the next key is known, so that
+   * a short separator key can be chosen.
+   */
   private unindexed: BlockHandle | undefined;
   private entries = 0;
   private blocks = 0;
@@ -73,7 +76,7 @@ export class TableBuilder {
     return this.largest;
   }
 
-  /** REQUIRES: internal keys, added in order and not modified afterwards. */
+  /** Appends an entry. REQUIRES: internal keys, added in order and not modified afterwards. */
   add(key: Uint8Array, value: Uint8Array): void {
     assert(
       this.largest === undefined || compareInternalKeys(this.largest, key) < 0,
@@ -89,7 +92,7 @@ export class TableBuilder {
     if (this.data.sizeBytes >= BLOCK_BYTES) this.closeDataBlock();
   }
 
-  /** REQUIRES: at least one entry. */
+  /** Writes the filter, index and footer, and returns the table. REQUIRES: at least one entry. */
   finish(): BuiltTable {
     const { smallest, largest } = this;
     assert(smallest && largest, 'a table must have at least one entry');
@@ -112,7 +115,7 @@ export class TableBuilder {
     this.blocks++;
   }
 
-  // True if the block fits in its chunk now but might overflow it after another entry of this size.
+  // True if the current block should be closed now, because adding this entry might push it across a chunk boundary.
   private isLastInChunk(entryBytes: number): boolean {
     if (this.data.isEmpty) return false;
     const size = this.data.sizeBytes + BLOCK_TRAILER_BYTES;

@@ -32,7 +32,7 @@ export type Direction = 'up' | 'down';
 
 /** Options for reading a sorted range of entries. */
 export interface SourceOptions {
-  /** Use the maximum read-ahead from the first read. */
+  /** If set, reads the maximum amount from the first disk read on, instead of starting with one block. */
   readonly ahead?: 'all' | undefined;
   /** If set, corrupt blocks and tables are skipped and reported here instead of thrown. */
   readonly onDamage?: ((error: CorruptionError) => void) | undefined;
@@ -66,7 +66,10 @@ export class TableReader {
     private readonly filter: FilterBlockReader | undefined,
   ) {}
 
-  /** Throws a LabError if the file is incomplete or its first key does not match the MANIFEST. */
+  /**
+   * Reads a table's footer, index and filter. Throws a LabError if the file is incomplete or its first key does not
+   * match the MANIFEST.
+   */
   static *open(
     { table, bytes: sizeBytes, smallest }: TableMeta,
     read: ReadTableBytes,
@@ -133,8 +136,8 @@ export class TableReader {
   }
 
   /**
-   * Yields all versions of the keys in a range. Read-ahead grows from one block, or starts at the maximum with `ahead:
-   * 'all'`.
+   * Yields all versions of the keys in a range, one batch per disk read. Reads start at one block and grow, unless
+   * `ahead` is 'all'.
    */
   *source(
     { start, end }: KeyRange,
@@ -159,8 +162,8 @@ export class TableReader {
     }
   }
 
-  // Returns the farthest block of the next disk read, which covers one block plus as many adjacent ones as fit in
-  // `bytes`.
+  // Chooses the extent of the next disk read: one block, plus as many adjacent blocks as fit in `bytes`. Returns the
+  // index of the last block in scan order.
   private lastBlockOfRead(direction: Direction, from: number, to: number, bytes: number): number {
     const step = direction === 'up' ? 1 : -1;
     let blockIndex = direction === 'up' ? from : to;
@@ -231,7 +234,8 @@ export class TableReader {
     return entries;
   }
 
-  // Returns undefined if the first block is corrupt, so that the rest of the table stays readable.
+  // Returns the table's first key. If the first block is corrupt, returns undefined instead of throwing, so that the
+  // rest of the table stays readable.
   private *firstKey(): Steps<Uint8Array | undefined> {
     try {
       return (yield* this.readBlocks(0, 0))[0]?.key;
@@ -245,15 +249,16 @@ export class TableReader {
     const what = `block ${blockIndex} of table ${this.table}`;
     const block = new BlockReader(contents(what), what);
     const [before, limit] = [this.dataBlocks[blockIndex - 1]?.limit, this.dataBlocks[blockIndex]?.limit];
-    const { first, lastRestart: someLast } = block.bounds();
+    const { first, lastRestart } = block.bounds();
     // Detects a block with a valid checksum at the wrong position.
-    if ((before && compareInternalKeys(first, before) <= 0) || (limit && compareInternalKeys(someLast, limit) > 0)) {
+    if ((before && compareInternalKeys(first, before) <= 0) || (limit && compareInternalKeys(lastRestart, limit) > 0)) {
       throw corrupt(what, 'foreign-block');
     }
     return block;
   }
 
-  // Reads a block for a get and caches a copy of it. A view would retain the whole chunk.
+  // Reads a block for a get and caches it. The bytes are copied, because a view would keep the whole disk chunk in
+  // memory.
   private *readBlock(blockIndex: number): Steps<BlockReader> {
     const handle = this.dataBlocks[blockIndex]?.handle;
     assert(handle, 'the block to read must be in the index');

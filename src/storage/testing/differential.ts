@@ -11,7 +11,10 @@ import type { BatchEntry } from '../log/write-batch';
 import { filesOf, inDirectory } from './level-files';
 
 const KEYS = 5_000;
-/** Each round writes to both databases, commits, then reads. Restarts happen once in a few hundred rounds. */
+/**
+ * Half of a round's operations write to both databases, and the other half read from both. The databases are restarted
+ * once in a few hundred rounds.
+ */
 const OPERATIONS_PER_ROUND = 100;
 
 type Level = ClassicLevel<Uint8Array, Uint8Array>;
@@ -22,7 +25,7 @@ const openLevel = async (path: string): Promise<Level> => {
   return level;
 };
 
-/** Throws at the first difference. Returns counts of what was compared. */
+/** Runs random operations on both databases and throws at the first difference. Returns counts of what was compared. */
 export async function compareWithLevel(
   seed: number,
   operations: number,
@@ -77,7 +80,10 @@ export async function compareWithLevel(
   });
 }
 
-/** The three bits of `shape` select a lower bound, an upper bound and the direction. */
+/**
+ * Builds a random range. The three bits of `shape` choose whether it has a lower bound, has an upper bound, and is
+ * reversed.
+ */
 function rangeAt(key: () => Uint8Array, shape: number, limit: number): RangeOptions {
   return {
     ...(shape & 1 ? { gte: key() } : {}),

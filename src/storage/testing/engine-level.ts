@@ -27,7 +27,7 @@ const MANIFEST = {
   errorIfExists: false,
 } as const;
 
-/** In abstract-level, an inclusive bound overrides the exclusive one on the same side, and a limit of -1 means none. */
+/** Converts abstract-level's range options. There, an inclusive bound overrides the exclusive one on the same side. */
 const boundsOf = ({ gt, gte, lt, lte, reverse }: LevelRange): RangeOptions => ({
   ...(gte ? { gte } : { gt }),
   ...(lte ? { lte } : { lt }),

@@ -1,4 +1,4 @@
-// A small database as files, which tests damage and open again.
+// Builds the files of a small database, for tests that corrupt them and then reopen the database.
 import type { Disk } from '../disk/disk';
 import { memoryDisk } from '../disk/memory-disk';
 import type { Engine } from '../engine/engine';

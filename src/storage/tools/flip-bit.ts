@@ -20,7 +20,8 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
     const newest = (yield* wait(session.listFiles(store))).findLast(isCandidate);
     if (newest === undefined) return undefined;
     const { file, nextChunk } = newest;
-    // Choose by file offset, because a log's chunk boundaries depend on commit timing.
+    // Pick the byte by its offset in the whole file, so that the choice does not depend on chunk boundaries, which vary
+    // with commit timing.
     const chunks = yield* wait(session.readChunks(store, file, 0, nextChunk - 1));
     let offset = middleOffsetOf(concatBytes(chunks), store);
     let chunk = 0;
@@ -29,7 +30,8 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
     if (value === undefined) return undefined;
     value[offset] = (value[offset] ?? 0) ^ (1 << (number & 7));
     const flipped: DiskWrite = { kind: 'PutChunk', store, file, chunk, value };
-    // Append one byte to the mark per flip, so that a replay can tell that the flip reached the disk.
+    // Count the flip by appending one byte to the disk's commit mark, so that a replay can tell that the flip reached
+    // the disk.
     const mark = yield* wait(session.readMeta(MARK));
     const markWrites: DiskWrite[] = mark?.length
       ? [{ kind: 'PutMeta', name: MARK, value: concatBytes([mark, new Uint8Array(1)]) }]
@@ -39,7 +41,8 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
   });
 }
 
-// If the middle falls in a chunk's zero padding (table-builder.ts), use the start of the next block.
+// Returns the offset of the file's middle byte. If that is in an SSTable's zero padding (table-builder.ts), returns the
+// start of the next block instead.
 function middleOffsetOf(bytes: Uint8Array, store: FileStore): number {
   const middle = bytes.length >>> 1;
   const end = middle - (middle % TABLE_CHUNK_BYTES) + TABLE_CHUNK_BYTES;

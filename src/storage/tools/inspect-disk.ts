@@ -9,7 +9,10 @@ import { prefixBounds } from '../format/key-range';
 import type { KeyValue } from '../iterators/engine-iterator';
 import { type EngineParts, recover } from '../persistence/recovery';
 
-/** No memtable limit is needed, because nothing is written. */
+/**
+ * Recovery options for inspection. No memtable limit or cache is needed, because nothing is written and the disk is
+ * read once.
+ */
 const RECOVERY = { memtableLimitBytes: Number.POSITIVE_INFINITY, cacheBytes: 0, compression: 'none' } as const;
 
 export interface DiskInspection {

@@ -50,7 +50,7 @@ export class CommandLog {
     return logged;
   }
 
-  /** REQUIRES: there is a next command. */
+  /** Returns the next command to replay and moves it to the past commands. REQUIRES: there is one. */
   takeNext(): LoggedCommand {
     const next = this.#upcoming[this.#taken++];
     assert(next !== undefined, 'the replay must have a next command');

@@ -42,7 +42,10 @@ export type Command =
   /** Has no effect if the load has ended. */
   | { readonly kind: 'StopLoad'; readonly load: RequestId };
 
-/** `deliver` delivers the message immediately; `duplicate` delivers a second copy right after it. */
+/**
+ * What the user does to an in-flight message. `deliver` delivers it immediately; `duplicate` delivers a second copy
+ * right after the original.
+ */
 export type MessageFate = 'deliver' | 'drop' | 'duplicate' | { readonly delayMs: number };
 
 export interface RequestCommand {
@@ -51,8 +54,8 @@ export interface RequestCommand {
   /** The node to contact. Default: the first live, unpaused home replica of the key, else the first such node. */
   readonly via: NodeId | undefined;
   /**
-   * Marks a request that a named client sent while still awaiting a response. In a replay, all other requests of a
-   * named client wait for the responses to its earlier ones.
+   * True if the client sent this request while still awaiting another response. In a replay, a request without this
+   * flag waits for the responses to its client's earlier requests.
    */
   readonly meanwhile?: true;
 }
@@ -61,8 +64,9 @@ export interface RequestCommand {
  * The causal context of a put or delete: none (undefined), the context that the client last received for the key
  * (`known`), or the context in the response to an earlier request.
  *
- * The log stores these, not the clock, so a replay with another seed or other settings never overwrites versions that
- * its client has not read. A literal clock is logged only if no response in this run supplied it.
+ * The log stores these references instead of the vector clock, so a replay with another seed or other settings never
+ * overwrites versions that its client has not read. A literal clock is logged only if no response in this run supplied
+ * it.
  */
 export type GivenContext = undefined | 'known' | { readonly answer: RequestId } | Clock;
 

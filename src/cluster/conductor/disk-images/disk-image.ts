@@ -1,7 +1,7 @@
 // Exports and imports a node's disk as a zipped LevelDB directory.
 //
-// An import is read in full before any disk is changed, and its node identity is removed. A node that continued with
-// another node's clock identity, or an outdated one of its own, would reuse counters (rule 15).
+// An import is read in full before any disk is changed, and the actor ID stored in it is removed. A node that kept
+// another node's actor ID, or an outdated one of its own, would reuse vector clock counters (rule 15).
 import { zipSync } from 'fflate';
 import { textOf, utf8 } from '../../../base/bytes';
 import type { NodeId } from '../../../base/ids';
@@ -33,11 +33,11 @@ const MAX_IMPORT_MIB = 64;
 
 export interface DiskImage {
   readonly files: readonly ExportedFile[];
-  /** Number of keys and hints in the image. */
+  /** Number of keys and hints in the disk image. */
   readonly records: number;
 }
 
-/** Deterministic: the same files always give the same bytes. */
+/** Zips the files deterministically: the same files always give the same bytes. */
 export function packDisk(files: readonly ExportedFile[]): Uint8Array {
   return zipSync(Object.fromEntries(files), { mtime: '1980-01-02T00:00:00', level: 6 });
 }
@@ -45,7 +45,10 @@ export function packDisk(files: readonly ExportedFile[]): Uint8Array {
 /** Whether a ring stored on a disk is part of this cluster's history. */
 export type IsKnownRing = (ring: RingConfiguration) => boolean;
 
-/** Prepares an image for the disk of `node`. Throws LabError `bad-import` with the reason if any part is invalid. */
+/**
+ * Unzips and validates a disk image for import into `node`. Throws LabError `bad-import` with the reason if any part is
+ * invalid.
+ */
 export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: NodeId): DiskImage {
   const disk = diskFromFiles(findLevelDbDirectory(unzipFiles(zip, MAX_IMPORT_MIB, rejectImport), rejectImport));
   try {
@@ -63,8 +66,9 @@ export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: Node
 
 // Validates every record, deletes the node-specific ones, and returns the number of keys and hints left.
 //
-// Purge records and the counter floor are kept, so that deleted keys stay deleted. This cluster's ring is kept too,
-// because after all disks are restored it is the only record of membership. Hints for `node` become its replicas.
+// Purge records and the counter floor (a lower bound for new clock counters) are kept, so that deleted keys stay
+// deleted. This cluster's ring is kept too, because after all disks are restored it is the only record of membership.
+// Hints addressed to `node` become its replicas.
 function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeId): number {
   let records = 0;
   let isNode = false;
@@ -84,7 +88,10 @@ function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeI
   return records;
 }
 
-/** Converts a hint addressed to `node` into a replica, unless it already has one. Returns false for other records. */
+/**
+ * If the record is a hint addressed to `node`, stores its versions as that node's replica (unless the key is already
+ * stored) and returns true.
+ */
 function applyOwnHint(engine: Engine, name: string, value: Uint8Array, node: NodeId): boolean {
   const record = recordNameOf(name);
   if (record.kind !== 'hint' || record.owner !== node) return false;
@@ -94,7 +101,7 @@ function applyOwnHint(engine: Engine, name: string, value: Uint8Array, node: Nod
   return true;
 }
 
-/** Keys found on the disk of every node that has run. */
+/** Metadata keys that a node writes to its disk. They identify a LevelDB directory as Ringside's. */
 const NODE_KEYS: readonly string[] = [IDENTITY_KEY, INCARNATION_KEY, FLOOR_KEY];
 
 /** Returns the record's kind and name. Rejects the import if no node could have written it. */

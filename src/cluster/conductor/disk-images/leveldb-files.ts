@@ -36,5 +36,5 @@ export function diskFromFiles(files: readonly ExportedFile[]): Disk {
   return disk;
 }
 
-/** REQUIRES: a memory disk. Throws a LabError if it is corrupt. */
+/** Opens a storage engine synchronously. Throws a LabError if the disk is corrupt. REQUIRES: a memory disk. */
 export const openEngineSync = (disk: Disk): Engine => expectSync(openEngine(disk, { onEvent: () => undefined }));

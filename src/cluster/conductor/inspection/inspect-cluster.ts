@@ -1,4 +1,5 @@
-// Answers an inspection query by asking the nodes. It runs between two windows, so all answers describe one instant.
+// Answers an inspection query by asking the nodes. It runs between two simulation windows, so all responses describe
+// the same instant.
 import { assertUnreachable } from '../../../base/assert';
 import type { NodeId } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';
@@ -8,7 +9,7 @@ import type { Executor } from '../../wire/executor';
 import { MAX_INSPECTED_NODES, type NodeRecords, type Query, type ResultOf } from '../../wire/inspection';
 import { type AskNode, surveyReplicas } from './merkle-survey';
 
-/** REQUIRES: no grant is running. */
+/** REQUIRES: no node is processing events. */
 export function inspectCluster<Q extends Query>(executor: Executor, settings: Settings, query: Q): Steps<ResultOf<Q>> {
   const ask: AskNode = (node, asked) => wait(executor.inspect(node, settings, asked));
   return runQuery(ask, settings, query) as Steps<ResultOf<Q>>;

@@ -69,7 +69,7 @@ const byName = (a: string, b: string): number => a.localeCompare(b, 'en', { nume
 const isPair = (one: ReplicaPair, pair: MerkleQuery['pair']): pair is ReplicaPair['pair'] =>
   pair !== undefined && one.pair.every((node) => pair.includes(node));
 
-/** Every pair of inspected replicas of every range that holds a key. */
+/** Returns every pair of inspected replicas, for each key range that is not empty. */
 function pairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candidate[] {
   const ranges = new Set([...roots.values()].flatMap((own) => [...own.keys()]));
   return [...ranges].flatMap((range) => {
@@ -88,7 +88,9 @@ function pairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candida
   });
 }
 
-/** Sorts the most interesting pair first. */
+/**
+ * Sorts replica pairs so that the best one to display is first: the requested range and pair, then pairs that differ.
+ */
 function rankCandidates(candidates: Candidate[], query: MerkleQuery, keyRange: string | undefined): Candidate[] {
   const criteria: readonly ((one: Candidate) => boolean | number)[] = [
     ({ range }) => range === query.range,
@@ -146,7 +148,8 @@ function* compareTrees(
   };
 }
 
-// A corrupt block can hide a key's versions while its digest is still in the node's tree.
+// Fetches a node's versions of `keys`. Returns undefined on failure, because a corrupt block can make a key unreadable
+// although it is still in the Merkle tree.
 function* fetchSummaries(ask: AskNode, node: NodeId, keys: readonly string[]) {
   try {
     const found = yield* ask(node, { kind: 'Summaries', keys });

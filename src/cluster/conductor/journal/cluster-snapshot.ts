@@ -21,13 +21,13 @@ export interface ClusterSnapshot {
   readonly ring: KnownRing | undefined;
   /** Requested ring changes that were not rejected. */
   readonly asked: readonly RingChange[];
-  /** Number of bit flips so far, so that the next flip picks a different bit. */
+  /** Number of bit flips so far, so that the next `FlipBit` command corrupts a different bit. */
   readonly flips: number;
 }
 
 export interface HostSnapshot {
   readonly node: NodeId;
-  /** `up`: running or about to restart. `left`: an initial node that was permanently removed. */
+  /** `up`: running or about to restart. `left`: one of the cluster's original nodes, since removed permanently. */
   readonly state: 'up' | 'paused' | 'down' | 'left';
   /** The highest incarnation issued to or reported by the node. */
   readonly incarnation: number;
@@ -35,7 +35,7 @@ export interface HostSnapshot {
   readonly hasStored: boolean;
   /** Whether the node has lost data that is not yet known to be restored (data-loss-tracker.ts). */
   readonly hasLostData: boolean;
-  /** Set once the user has abandoned the node by removing it a second time. */
+  /** Set once the user has removed the node a second time, which accepts the loss of its data. */
   readonly isAbandoned?: true | undefined;
   /** Undefined means the configured latency. */
   readonly disk: DiskLatency | undefined;

@@ -1,5 +1,5 @@
-// Compressed copies of the nodes' disks at the start of a session. A replay starts from these when no command log
-// explains the disks' contents, as with disks from the first release, which logged no commands.
+// Compressed copies of the nodes' disks at the start of a session. A replay starts from these copies when the command
+// log cannot reproduce the disks, for example because they date from the first release, which logged no commands.
 import { deflateSync, inflateSync } from 'fflate';
 import { ByteWriter } from '../../../base/byte-writer';
 import { textOf } from '../../../base/bytes';
@@ -70,7 +70,7 @@ function packDiskCopy(parts: DiskCopy): Uint8Array {
 
 /** The highest compression ratio that Deflate can reach. */
 const MAX_DEFLATE_RATIO = 1032;
-/** Allowance for the names and numbers stored with the disk's data. */
+/** Extra bytes allowed for the metadata names, file numbers and chunk numbers in a packed disk. */
 const FRAME_BYTES = 1024 * 1024;
 
 /** Throws LabError `bad-run` if the bytes are not a valid packed disk. */

@@ -15,7 +15,10 @@ import {
 } from './journal';
 import { decodeCommandLine, decodeSessionStart, type SessionStart } from './log-lines';
 
-/** The raw pages; parse-journal.ts decodes them. */
+/**
+ * The journal's undecoded records: cluster parameters (`first`), head record (`now`) and snapshot (`standing`).
+ * parse-journal.ts decodes them.
+ */
 export interface StoredPages {
   readonly first: Uint8Array;
   readonly now: Uint8Array | undefined;
@@ -34,8 +37,8 @@ export function* readPages(session: DiskSession): Steps<StoredPages | undefined>
 }
 
 /**
- * Replaces the stored cluster in one transaction. If the disk is full, first deletes the old log and snapshot, so that
- * the old cluster reads as empty, and then calls `freeSpace`.
+ * Replaces the stored cluster in one transaction. If the disk is full, it deletes the old log and snapshot (leaving the
+ * old cluster empty), calls `freeSpace`, and then writes the new cluster.
  */
 export function* resetJournal(
   session: DiskSession,
@@ -55,7 +58,7 @@ export function* resetJournal(
   }
 }
 
-/** Whether replaying the log reproduces the disks as they were at the end of `last`, the previous session. */
+/** True if the command log is complete up to session `last`, so that a replay reproduces the nodes' disks. */
 export function* hasCompleteLog(
   session: DiskSession,
   { isLogging, from = 1 }: JournalHead,

@@ -1,6 +1,6 @@
-// The journal persists a cluster's initial settings, latest snapshot and every command (docs/formats.md). It has its
-// own disk of the same kind as the nodes', with the same durability and the same fencing against writes from a dead
-// session. journal-pages.ts reads it.
+// The journal persists a cluster's initial settings, latest snapshot and every command (docs/formats.md). It uses its
+// own disk, which is as durable as a node's disk and likewise rejects writes from an earlier session. journal-pages.ts
+// reads it.
 import { concatBytes, utf8 } from '../../../base/bytes';
 import type { LabTime } from '../../../base/ids';
 import type { LabError } from '../../../base/lab-error';
@@ -29,8 +29,8 @@ export interface ClusterPage extends Cluster {
 export const FORMAT = 2;
 
 /**
- * File numbers in the `manifest` store. Each session's log is the `wal` file with the session's number; copies of node
- * disks are `sst` files.
+ * File numbers of the cluster parameters and the snapshot in the journal disk's `manifest` store. The `wal` store has
+ * one log file per session, and the `sst` store holds copies of node disks.
  */
 export const CLUSTER_PAGE = 1;
 export const SNAPSHOT_PAGE = 2;
@@ -65,12 +65,12 @@ export class Journal {
   #sentHead: JournalHead;
   #snapshot = '';
   #sentSnapshot = '';
-  /** This session's unwritten log lines. The next fields give the file and chunk to write them to. */
+  /** This session's unwritten log lines. They will be written to chunk `#nextChunk` of file `#file`. */
   #lines: Uint8Array[] = [];
   #file = 0;
   #nextChunk = 0;
 
-  /** Set if no log could be started for this session. */
+  /** The reason why this session has no command log, if it has none. */
   readonly noLogError: LabError | undefined;
 
   /** `head` is the head record currently on disk. */
@@ -127,7 +127,7 @@ export class Journal {
     return this.#writer.flush();
   }
 
-  /** Runs a reader from journal-pages.ts. Returns undefined if the disk is not open. */
+  /** Runs `read` on the journal's disk. Returns undefined if the disk is not open. */
   read<T>(read: (session: DiskSession) => Steps<T>): MaybePromise<T | undefined> {
     return this.#writer.read(read);
   }
@@ -136,7 +136,10 @@ export class Journal {
     return this.#writer.close();
   }
 
-  /** Logs the line that `lineWith` builds. `lineWith` gets a function that saves a disk and returns its file number. */
+  /**
+   * Logs the line that `lineWith` builds. `lineWith` receives `put`, which saves a disk image as a separate file and
+   * returns its file number.
+   */
   #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
     const disks: Uint8Array[] = [];
     const { imports } = this.#head;
@@ -164,8 +167,8 @@ export class Journal {
     this.#lines = [];
     this.#nextChunk += log.length;
     this.#writer.put(log);
-    // Rewrite the cluster page on the first write, since a migrated cluster has none, and after an error, since the
-    // browser may have cleared the disk.
+    // Write the cluster parameters on the first write, because a migrated cluster has not stored them yet. Write them
+    // again after an error, because the browser may have cleared the disk.
     const isIntact = this.#sentSnapshot !== '' && this.writeError === undefined;
     if (!isIntact) this.#writer.put(clusterPageWrites(this.#clusterPage));
     if (!isIntact || this.#snapshot !== this.#sentSnapshot) {

@@ -10,7 +10,10 @@ import { INITIAL_HEAD, type StoredPages } from './journal-pages';
 export interface JournalPages {
   readonly first: ClusterPage;
   readonly now: JournalHead;
-  /** Undefined if no node was ever started. The disks may then still belong to the previous cluster. */
+  /**
+   * The saved snapshot; undefined if no node of this cluster was ever started. In that case the nodes' disks may still
+   * hold the previous cluster's data.
+   */
   readonly standing: ClusterSnapshot | undefined;
 }
 

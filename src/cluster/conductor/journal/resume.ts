@@ -15,8 +15,8 @@ import type { DiskSummary } from '../../wire/disk-summary';
 import { type ClusterSnapshot, type HostSnapshot, newHost } from './cluster-snapshot';
 
 /**
- * `fallbackIncarnation` is used for nodes whose disks record none, when the snapshot may have missed later
- * incarnations. Pass undefined if every incarnation was journalled before it was issued.
+ * Updates the snapshot with any newer state found on the disks. `fallbackIncarnation` is assumed for a node whose disk
+ * records no incarnation. Pass undefined if the snapshot is known to have every node's latest incarnation.
  */
 export function reconcileSnapshot(
   settings: Settings,
@@ -27,8 +27,8 @@ export function reconcileSnapshot(
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
   const ring = disks.map(ringStoredOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
-  // Joins are not lost, because a joining node proposes its own join again. A removal that is on no disk never reached
-  // a node, so it is dropped and the user can request it again.
+  // Keep all requested joins, because a joining node proposes its join again on start. Keep a removal only if some disk
+  // records it; otherwise it never reached a node, and the user can request it again.
   const additions = snapshot.asked.filter(({ kind }) => kind !== 'remove');
   const asked = distinctChanges([...changesIn(ring), ...additions, ...proposals]);
   const removed = new Set(ring?.changes.map(leavingNodeOf));
@@ -90,7 +90,7 @@ function reconcileHost(host: HostSnapshot, disk: DiskSummary | undefined, fallba
   };
 }
 
-/** The snapshot assumed for a cluster known only from its disks. */
+/** Returns the snapshot to assume when the nodes' disks exist but no snapshot was saved. */
 export const defaultSnapshot = ({ nodes }: Settings): ClusterSnapshot => ({
   session: 1,
   at: labTime(0),

@@ -7,7 +7,7 @@ import { SerialQueue } from '../../../storage/engine/serial-queue';
 
 type Put = Exclude<DiskWrite, { kind: 'DeleteFile' }>;
 
-/** How much of the log is buffered while the disk is full. */
+/** Maximum bytes of command log to buffer while the disk is full. */
 const MAX_PENDING_LOG_BYTES = 256 * 1024;
 
 const writeKey = (write: Put): string =>
@@ -51,7 +51,8 @@ export class RetryingWriter {
     return this.#order.run(() => this.#session?.close());
   }
 
-  // Drop the buffered log, because retrying an ever-growing one would slow the lab. Keep the small snapshot.
+  // Drops the buffered log once it exceeds the limit, because retrying ever larger writes would slow the lab. The
+  // snapshot is small and is kept.
   #dropLongLog(): void {
     const log = [...this.#pending].filter(([, write]) => write.kind === 'PutChunk' && write.store !== 'manifest');
     if (log.reduce((sum, [, { value }]) => sum + value.length, 0) <= MAX_PENDING_LOG_BYTES) return;

@@ -1,5 +1,5 @@
-// A node's disk for replaying a session that ended when its page closed. It keeps accepting writes, but saves a copy of
-// its contents at the real disk's watermark, which marks the last write that the real disk stored.
+// A node's disk for replaying a session that was cut short when the page closed. The real disk's watermark marks the
+// last write that it stored. This disk accepts later writes too, but keeps a copy of its contents as of that watermark.
 import type { Disk, DiskSession } from '../../../storage/disk/disk';
 import type { CopyableDisk } from '../../../storage/disk/memory-disk';
 import { MARK } from '../../../storage/format/integrity-records';
@@ -10,8 +10,8 @@ export class CutoffDisk implements Disk {
   readonly #session: number;
   readonly #realWatermark: Watermark | undefined;
   /**
-   * The latest contents that the real disk also had. Undefined before `startWatching`, when all writes are known to
-   * have been durable.
+   * A copy of this disk after the last write that also reached the real disk. Undefined until watermark checks begin,
+   * because all writes before that are known to be durable.
    */
   #lastDurable: { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } | undefined;
   readonly #position: () => number;
@@ -40,8 +40,8 @@ export class CutoffDisk implements Disk {
   }
 
   /**
-   * True if the session ended between simultaneous events, and the real disk has writes from more of them than this
-   * replayed disk has.
+   * True if the replay must run more events at the session's last instant: several events shared that instant, and the
+   * real disk has writes from some that have not been replayed yet.
    */
   get isBehind(): boolean {
     const { session, until, events } = this.#realWatermark ?? { session: 0, until: 0, events: 0 };

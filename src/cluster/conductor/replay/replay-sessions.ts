@@ -79,7 +79,10 @@ export function* openingEvents(
   return run.takeEvents();
 }
 
-/** Where a session ended, according to the watermarks and lab time that the next session found. */
+/**
+ * Finds the point at which an earlier session ended, from the disk watermarks and lab time recorded at the start of the
+ * next session.
+ */
 class SessionCutoff {
   /** All writes before this time are durable on every disk. */
   readonly durableUntil: number;
@@ -91,7 +94,7 @@ class SessionCutoff {
   readonly #watermarks: ReadonlyMap<NodeId, Watermark | undefined>;
   readonly #disks = new Map<NodeId, CutoffDisk>();
   #isWatching = false;
-  /** Trace length before the current step. */
+  /** Number of trace events before the current replay step. */
   position = 0;
 
   constructor(
@@ -117,11 +120,11 @@ class SessionCutoff {
 
   /** Number of trace events that really happened before the page closed. */
   get durableEvents(): number {
-    return Math.min(...Array.from(this.#disks.values(), ({ firstLostPosition: beyondSince }) => beyondSince));
+    return Math.min(...Array.from(this.#disks.values(), ({ firstLostPosition }) => firstLostPosition));
   }
 
   get isBehind(): boolean {
-    return [...this.#disks.values()].some(({ isBehind: isShort }) => isShort);
+    return [...this.#disks.values()].some(({ isBehind }) => isBehind);
   }
 
   startWatching(): void {
@@ -138,8 +141,9 @@ class SessionCutoff {
   }
 }
 
-// A window starts only after the previous one is durable on all disks. Only from the last window with a write onwards
-// must the replay step event by event and check whether each write reached the disk.
+// Replays one session to its end. A window starts only after the previous one is durable on all disks, so earlier
+// windows run whole. From the last window with a write, the replay steps event by event and checks whether each write
+// reached the real disk.
 function* playToEnd(
   run: ClusterRun,
   cutoff: SessionCutoff,

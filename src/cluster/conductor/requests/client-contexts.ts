@@ -7,9 +7,12 @@ import type { ClientReply } from '../../../protocol/outputs';
 import type { Clock } from '../../../protocol/versions/clock';
 import type { GivenContext } from '../commands/command';
 
-/** Older responses are evicted; a put that refers to one becomes a blind write. */
+/** Maximum number of responses whose contexts are kept. A put that refers to an evicted one becomes a blind write. */
 const MAX_RESPONSES = 10_000;
-/** Limit on (client, key) contexts. The oldest is evicted, which makes its next put a blind write. */
+/**
+ * Maximum number of remembered contexts, one per client and key. Beyond it the oldest is evicted, so that client's next
+ * put of the key is a blind write.
+ */
 const MAX_KNOWN = 100_000;
 
 export class ClientContexts {
@@ -28,7 +31,7 @@ export class ClientContexts {
     if (client !== undefined) setNewest(this.#known, clientKey(client, key), context, MAX_KNOWN);
   }
 
-  /** The clock to send; undefined for a blind write. */
+  /** Resolves the request's context to the vector clock to send. Returns undefined for a get or a blind write. */
   clockOf(request: ClientRequest<GivenContext>): Clock | undefined {
     const { key, client } = request;
     const given = request.op === 'get' ? undefined : request.context;

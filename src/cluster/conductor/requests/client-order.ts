@@ -1,6 +1,5 @@
-// Preserves each client's request order. A program sends a request after the previous response. In a replay with
-// another seed or other settings, that response may arrive later than it was logged, so the request is held until it
-// does.
+// Preserves each client's request order in a replay. A client originally sent each request after the previous response.
+// With another seed or other settings that response may arrive later, so the next request is held until it does.
 
 import { getOrInsert, insertByTime } from '../../../base/collections';
 import type { LabTime, RequestId } from '../../../base/ids';
@@ -21,10 +20,10 @@ export class ClientOrder {
   /** Unanswered requests of each named client, including held ones. */
   readonly #unanswered = new Map<string, Set<RequestId>>();
   readonly #held = new Map<RequestId, HeldRequest>();
-  /** Released requests, in sending order. */
+  /** Requests that are no longer held and are scheduled to be sent, in time order. */
   readonly #due: DueRequest[] = [];
 
-  /** Requests that are logged and not sent yet. */
+  /** Number of requests that are logged but not sent yet. */
   get waiting(): number {
     return this.#held.size + this.#due.length;
   }
@@ -58,7 +57,7 @@ export class ClientOrder {
     return before.size > 0;
   }
 
-  /** Records a response. Requests that were waiting only for it are scheduled at `next`. */
+  /** Records a response. Held requests that now have all the responses they need are scheduled for lab time `next`. */
   markAnswered({ client, request }: RequestCommand['request'], next: LabTime): void {
     const unanswered = this.#unanswered.get(client ?? '');
     if (unanswered?.delete(request) === true && unanswered.size === 0) this.#unanswered.delete(client ?? '');

@@ -26,7 +26,7 @@ import { ClientOrder } from './client-order';
 export const MAX_OPEN_REQUESTS = 100_000;
 
 /**
- * Placeholder for the value of a load client's put. The node has already traced the real value, and the router never
+ * Placeholder value for a put from the load generator. The node has already traced the real value, and the router never
  * reads it.
  */
 const PLACEHOLDER_VALUE: Value = { type: 'string', text: '' };
@@ -108,8 +108,8 @@ export class RequestRouter {
   }
 
   /**
-   * Converts a command to its logged form, which stays valid in a replay where responses have different timing and
-   * contexts.
+   * Converts a request command to the form stored in the log. That form records which responses the request depends on,
+   * so it stays valid in a replay with different timing.
    */
   toLoggedForm(command: RequestCommand): RequestCommand {
     const { request } = command;
@@ -144,7 +144,10 @@ export class RequestRouter {
     this.#respondFromLab(request, nodeId(LAB), 'failed', reason, at);
   }
 
-  /** Updates a request's state from a trace event. Requests of load clients are known only through these events. */
+  /**
+   * Updates a request's state from a trace event. The router learns of load generator requests only through these
+   * events.
+   */
   observe(event: RequestEvent): void {
     const open = this.#open.get(event.request);
     if (event.kind === 'RequestReceived' && open !== undefined) open.received = true;
@@ -217,8 +220,8 @@ export class RequestRouter {
     });
   }
 
-  // Dependent requests are released one lookahead (minimum link latency) after the response. Any window containing the
-  // response has ended by then, so the time does not depend on window boundaries.
+  // Requests that wait for this response are sent one minimum link latency after it. The simulation window that
+  // contains the response has ended by then, so the send time does not depend on window boundaries.
   #recordResponse(request: ClientRequest, reply: ClientReply, at: LabTime): void {
     this.#contexts.recordReply(request, reply);
     this.#order.markAnswered(request, addTime(at, this.#links.lookaheadUs));

@@ -227,16 +227,16 @@ function nodesOf(command: Command): NodeId[] {
 }
 
 /**
- * Faults that a user applies to one in-flight message: deliver now, drop, delay or duplicate. Ignores a message that
- * is not in flight, because a replay with other settings sends different messages.
+ * Applies a user's fault to one in-flight message: deliver now, drop, delay or duplicate. Ignores a message that is not
+ * in flight, because a replay with other settings sends different messages.
  */
 function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate, at: LabTime): void {
-  const { inFlight: flights } = state;
-  const message = flights.find(id);
+  const { inFlight } = state;
+  const message = inFlight.find(id);
   if (message === undefined) return;
-  const arrives = !flights.isUndeliverable(message);
+  const arrives = !inFlight.isUndeliverable(message);
   const arrivals = arrivalsOf(state, message, fate, at);
-  for (const arrival of arrivals) if (arrival !== message) flights.add(arrival, arrives);
+  for (const arrival of arrivals) if (arrival !== message) inFlight.add(arrival, arrives);
   if (arrives) redirectMessage(state, message, arrivals);
 }
 
@@ -247,10 +247,10 @@ function arrivalsOf(
   fate: MessageFate,
   at: LabTime,
 ): readonly InFlightMessage[] {
-  const { inFlight: flights, recorder } = state;
+  const { inFlight, recorder } = state;
   const { id } = message;
   if (fate === 'drop') {
-    flights.end(id);
+    inFlight.end(id);
     recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
     return [];
   }
@@ -261,19 +261,19 @@ function arrivalsOf(
     return [message, copy];
   }
   const due = fate === 'deliver' ? at : addTime(message.due < at ? at : message.due, usFromMs(fate.delayMs));
-  flights.end(id);
+  inFlight.end(id);
   recorder.recordLabEvent(at, { kind: 'MessageRetimed', ...messageFields(message), due });
   return [{ ...message, due }];
 }
 
 /** Instructs the receiver, which has already queued the message, to replace it with `arrivals`. */
 function redirectMessage(
-  { roster, manualDuplicates: copiesByHand }: ClusterState,
+  { roster, manualDuplicates }: ClusterState,
   { id, to }: InFlightMessage,
   arrivals: readonly InFlightMessage[],
 ): void {
   const into = arrivals.map((arrival) => ({ id: arrival.id, due: arrival.due }));
-  roster.enqueue(roster.recordOf(to), { kind: 'Message', id, into, copies: copiesByHand });
+  roster.enqueue(roster.recordOf(to), { kind: 'Message', id, into, copies: manualDuplicates });
 }
 
 const messageFields = ({ id, node, to, type }: InFlightMessage) => ({

@@ -1,12 +1,12 @@
-// One run of a cluster: drives lab time, faults and the command log. Hosts run only within the time windows granted to
-// them.
+// One run of a cluster: drives lab time, faults and the command log. Nodes process events only within the windows of
+// lab time that this class grants them.
 //
 // This is conservative parallel simulation (Chandy & Misra 1979). A window is no longer than the minimum link latency,
-// so hosts need not synchronise within it. The trace depends only on the settings, seed and log, not on window
+// so nodes need not synchronise within it. The trace depends only on the settings, seed and log, not on window
 // boundaries.
 //
-// Order within one instant: crashes from the previous µs, commands in submission order, automatic restarts, held
-// requests, messages due at dead nodes, then nodes by number.
+// Events at the same instant run in this order: crashes from the previous µs, commands in submission order, automatic
+// restarts, held requests, messages due at dead nodes, then each node's events, by node number.
 
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
@@ -30,10 +30,10 @@ import { describePendingWork, isIdle, isWorking } from './pending-work';
 import { emitNodeAdded } from './ring-changes';
 import { runWindow, windowEnd } from './window';
 
-/** Automatic speed considers at most this many in-flight messages. */
+/** When choosing the `auto` playback speed, consider at most this many in-flight messages. */
 const MAX_FOLLOWED_MESSAGES = 16;
 
-/** During a load, playback does not slow down for individual messages. */
+/** The activity reported while the load generator runs, so that playback does not slow down for individual messages. */
 const LOAD_SCENE: Scene = { followedMs: undefined, busy: false, unsettled: true };
 
 /** Commands that modify a node's disk immediately. */
@@ -75,7 +75,7 @@ export class ClusterRun {
     return this.#log.past;
   }
 
-  /** Hosts that are still running their granted window. */
+  /** Nodes that have not finished processing the current window. */
   get awaited(): ReadonlySet<NodeId> {
     return this.#awaited;
   }
@@ -97,10 +97,10 @@ export class ClusterRun {
     return describePendingWork(this.#state);
   }
 
-  /** Whether there is visible activity: an open request or an in-flight message other than gossip. */
+  /** True if the page has activity to show: an open request, or an in-flight message other than gossip. */
   get showing(): boolean {
-    const { router, inFlight: flights } = this.#state;
-    return router.openCount > 0 || flights.work > 0;
+    const { router, inFlight } = this.#state;
+    return router.openCount > 0 || inFlight.work > 0;
   }
 
   /**
@@ -108,15 +108,15 @@ export class ClusterRun {
    * finish.
    */
   get scene(): Scene {
-    const { roster, inFlight: flights, router, links, loads } = this.#state;
+    const { roster, inFlight, router, links, loads } = this.#state;
     if (!loads.isEmpty) return LOAD_SCENE;
     const isAwake = (node: NodeId): boolean => !roster.isPaused(node);
-    const latencies = flights
+    const latencies = inFlight
       .messagesToFollow(isAwake, MAX_FOLLOWED_MESSAGES)
       .map(({ node, to }) => links.meanLatencyMs(node as NodeId, to));
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
-      busy: flights.hasWorkFor(isAwake) || router.hasOpenVia(isAwake),
+      busy: inFlight.hasWorkFor(isAwake) || router.hasOpenVia(isAwake),
       unsettled: links.someCut || roster.someUnavailable,
     };
   }
@@ -126,7 +126,7 @@ export class ClusterRun {
     return this.#state.router.closedCount;
   }
 
-  /** Accepts a request ID or a load ID. */
+  /** True if the request, or the load generator run, with this ID is still in progress. */
   isOpen(request: RequestId): boolean {
     return this.#state.router.isOpen(request) || this.#state.loads.isRunning(request);
   }
@@ -146,7 +146,7 @@ export class ClusterRun {
     return this.#state.recorder.hash();
   }
 
-  /** Resolves once the journal entries that the trace depends on are as durable as the nodes' disks. */
+  /** Resolves once the journal has saved all state that the trace so far depends on. */
   settled(): MaybePromise<void> {
     return this.#state.settled(this.#now);
   }
@@ -209,14 +209,14 @@ export class ClusterRun {
     return runSteps(checkCommands(this.#state, commands));
   }
 
-  /** Applies the commands now, in order, before any other event. REQUIRES: `check` passes. */
+  /** Applies the commands now, in order, before any other event. REQUIRES: they have been validated. */
   apply(commands: readonly Command[]): MaybePromise<LoggedCommand[]> {
     return runSteps(this.#apply(commands));
   }
 
   /**
-   * Runs one window or one replayed command before `limit`. Returns false if nothing remains before it. REQUIRES: a
-   * finite limit.
+   * Runs the next simulation window or replayed command before lab time `limit`. Returns false if there is none.
+   * REQUIRES: a finite limit.
    */
   advance(limit: LabTime): MaybePromise<boolean> {
     return runSteps(this.#advance(limit));
@@ -235,7 +235,7 @@ export class ClusterRun {
     const stateOf = new Map(standing?.hosts.map(({ node, state }) => [node, state]));
     const isUp = (state: HostSnapshot['state'] = 'up'): boolean => state === 'up' || state === 'paused';
     const paused = roster.records.filter(({ node }) => stateOf.get(node) === 'paused');
-    for (const record of paused) roster.markPaused(record); // first, in case the session ends right after the start
+    for (const record of paused) roster.markPaused(record); // before starting, so that the saved snapshot has the pause
     yield* startNodes(
       this.#state,
       roster.records.filter(({ node }) => isUp(stateOf.get(node))),
@@ -320,7 +320,10 @@ export class ClusterRun {
     return this.#log.nextAt === at || this.#restartAt === at || this.#state.router.nextAt === at;
   }
 
-  /** Runs the conductor's own next action: a logged command, else a restart, else a held request. */
+  /**
+   * Runs the next action due at `at` that is not a node's event. In order of priority: a replayed command, an automatic
+   * restart, a held request.
+   */
   *#runAction(at: number): Steps<true> {
     if (this.#log.nextAt === at) yield* this.#replayNext();
     else if (this.#restartAt === at) yield* this.#restart();
@@ -347,11 +350,11 @@ export class ClusterRun {
 
   /** Time of the next event in the cluster, or Infinity if there is none. */
   get nextAt(): LabTime {
-    const { roster, inFlight: flights, crashes, router } = this.#state;
+    const { roster, inFlight, crashes, router } = this.#state;
     const nodesAt = roster.next()?.nextAt ?? Number.POSITIVE_INFINITY;
     const crashAt = crashes[0]?.at ?? Number.POSITIVE_INFINITY;
     return labTime(
-      Math.min(nodesAt, flights.nextUndeliverableAt, crashAt, this.#log.nextAt, this.#restartAt, router.nextAt),
+      Math.min(nodesAt, inFlight.nextUndeliverableAt, crashAt, this.#log.nextAt, this.#restartAt, router.nextAt),
     );
   }
 
@@ -363,8 +366,8 @@ export class ClusterRun {
 }
 
 /**
- * Traces the state of a resumed cluster before its nodes start: its membership and everything that differs from the
- * settings.
+ * Emits events that describe a resumed cluster before its nodes start: its membership, and every link, disk and clock
+ * that differs from the settings.
  */
 function emitSnapshot(state: ClusterState, { hosts, links, ring }: ClusterSnapshot, at: LabTime): void {
   const emit = (event: EventBody): void => state.recorder.recordLabEvent(at, event);

@@ -51,7 +51,7 @@ export interface Crash {
 }
 
 export interface ScheduledRestart {
-  /** The size of the commit that did not fit. */
+  /** The size of the commit that failed because the disk was full. */
   readonly neededBytes: number | undefined;
   readonly at: LabTime;
   readonly record: NodeRecord;
@@ -67,7 +67,7 @@ export class ClusterState {
   readonly links: LinkTable;
   /** Per-node overrides of the configured disk latency. */
   readonly diskLatencies = new Map<NodeId, DiskLatency>();
-  /** Node clocks that have been set; all others show lab time. */
+  /** Clocks of nodes that were given an offset or drift. All other nodes' clocks show lab time. */
   readonly clocks = new Map<NodeId, NodeClock>();
   readonly inFlight = new InFlightMessages();
   readonly router: RequestRouter;
@@ -80,15 +80,18 @@ export class ClusterState {
   readonly crashes: Crash[] = [];
   /** Pending read-only restarts of nodes that crashed on a full disk, in time order. */
   readonly restarts: ScheduledRestart[] = [];
-  /** Number of bit flips so far, so that the next flip picks a different bit. */
+  /** Number of bit flips so far, so that the next `FlipBit` command corrupts a different bit. */
   flips: number;
   /** Number of messages duplicated by the user, which gives each duplicate a unique ID. */
   manualDuplicates = 0;
-  /** Commands that have taken effect in this session. */
+  /** Number of commands that have taken effect in this session. */
   logged = 0;
-  /** True if state that a later session needs has changed without a command and has not been saved yet. */
+  /** True if the cluster snapshot has unsaved changes that no command caused, such as a crash or a new ring. */
   #isDirty = false;
-  /** Counts windows and node starts, so that hosts can tell which window a message was sent in. Not traced. */
+  /**
+   * The current window number, incremented for each simulation window and each node start. Nodes use it to tell which
+   * window a message was sent in. It is not part of the trace.
+   */
   window = 0;
 
   constructor(options: RunOptions, executor: Executor) {
@@ -171,8 +174,8 @@ export class ClusterState {
   }
 
   /**
-   * Emits the conductor's own events: load counts and crashes up to `time`, and losses of messages due at dead nodes
-   * before `undeliverableBefore`.
+   * Emits the due events that no node reports: load metrics and crashes up to `time`, and the loss of messages that
+   * reach a dead node before `undeliverableBefore`.
    */
   emitDueEvents(time: number, undeliverableBefore: number): void {
     for (;;) {
@@ -208,8 +211,8 @@ export class ClusterState {
   }
 
   /**
-   * Handles a node going down: drops in-flight messages to it and ends its open requests. REQUIRES: the cause has been
-   * traced.
+   * Handles a node going down: drops in-flight messages to it and ends its open requests. REQUIRES: the kill or crash
+   * event has been recorded.
    */
   nodeGone(record: NodeRecord, at: LabTime): void {
     const undelivered = record.pending.flatMap((command) =>
@@ -224,8 +227,8 @@ export class ClusterState {
   }
 
   /**
-   * Sends a ring change to the first live, unpaused candidate: the claimant, then a remaining member, then the leaving
-   * node.
+   * Sends a ring change to a live, unpaused node. It prefers the claimant (the member that coordinates ring changes),
+   * then a member that stays, then the leaving node.
    */
   submitRingChange(change: RingChange, at: LabTime): void {
     const { roster, ring } = this;
@@ -244,7 +247,10 @@ export class ClusterState {
     this.announceRingRequests();
   }
 
-  /** Sends the incomplete ring changes to every node, so that a change survives the node that first received it. */
+  /**
+   * Sends the list of unfinished ring changes to every node, so that a change is not lost if the node that first
+   * received it goes down.
+   */
   announceRingRequests(): void {
     const { requests, finalMembers } = this.ring;
     for (const record of this.roster.records)

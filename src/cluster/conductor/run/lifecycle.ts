@@ -19,7 +19,7 @@ import type { ClusterState, Crash } from './cluster-state';
 /**
  * Starts the given nodes at the same instant. A node that cannot start is traced as crashed.
  *
- * If the cause is a corrupt disk, the node restarts on an empty one and its peers rebuild it (rule 37). A disk that may
+ * If its disk is corrupt, the node restarts on an empty one and its peers rebuild it (rule 37). A disk that may
  * hold the only replica of an acknowledged write is kept until the user discards it.
  */
 export function* startNodes(
@@ -66,7 +66,7 @@ function* tryToStart(
   state.window++;
   for (const record of records) state.roster.markStarting(record);
   const specs = records.map((record) => ({ ...startSpec(state, record, at), neededBytes }));
-  yield* wait(state.saveSnapshot(at)); // persist the incarnation first, so that it is never issued twice
+  yield* wait(state.saveSnapshot(at)); // save the new incarnation numbers first, so none is reused
   const reports = yield* wait(state.executor.start(specs));
   for (const [i, report] of reports.entries()) state.roster.applyReport(records[i] as NodeRecord, report);
   for (const report of reports) state.roster.countSent(report);
@@ -105,20 +105,21 @@ function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaul
 
 /**
  * Schedules one restart of a node that crashed on a full disk, as a supervisor would. The node loses its in-memory
- * state but can serve reads. The delay is one lookahead, so no other node has run past the restart time.
+ * state but can serve reads. The delay is the minimum link latency, which is the furthest that other nodes can have run
+ * ahead.
  */
 export function scheduleRestart({ restarts, links }: ClusterState, { record, at: crashedAt, failure }: Crash): void {
   const at = addTime(crashedAt, links.lookaheadUs);
   insertByTime(restarts, { at, record, neededBytes: failure.neededBytes });
 }
 
-/** REQUIRES: a restart is due. */
+/** Performs the earliest scheduled restart. REQUIRES: a restart is due. */
 export function* restartNext(state: ClusterState): Steps<void> {
   const restart = state.restarts.shift();
   if (restart?.record.state === 'down') yield* startNodes(state, [restart.record], restart.at, restart.neededBytes);
 }
 
-/** Also cancels a scheduled restart of the node. */
+/** Kills the node if it is live, and cancels its scheduled restart if there is one. */
 export function* killNode(state: ClusterState, record: NodeRecord, at: LabTime): Steps<void> {
   const planned = state.restarts.findIndex((restart) => restart.record === record);
   if (planned !== -1) state.restarts.splice(planned, 1);
@@ -128,7 +129,7 @@ export function* killNode(state: ClusterState, record: NodeRecord, at: LabTime):
   state.nodeGone(record, at);
 }
 
-/** If the node is live, it is killed first and restarted afterwards. */
+/** Erases the node's disk. A live node is killed first and restarted afterwards. */
 export function* wipeNode(state: ClusterState, record: NodeRecord, at: LabTime): Steps<void> {
   if (record.state === 'left') return;
   const wasLive = record.state === 'live';
@@ -144,7 +145,9 @@ export function* wipeNode(state: ClusterState, record: NodeRecord, at: LabTime):
   if (wasLive) yield* startNodes(state, [record], at);
 }
 
-/** A node that is running or scheduled to restart is restarted on the corrupted disk. */
+/**
+ * Corrupts one bit on the node's disk. A node that was running, or about to restart, is then restarted on that disk.
+ */
 export function* flipBit(state: ClusterState, record: NodeRecord, store: FileStore, at: LabTime): Steps<void> {
   if (record.state === 'left') return;
   const { node: subject } = record;
@@ -159,7 +162,7 @@ export function* flipBit(state: ClusterState, record: NodeRecord, store: FileSto
   if (shouldRestart) yield* startNodes(state, [record], at);
 }
 
-/** Replaces the node's data with the image. The node gets a new clock identity at its next start. */
+/** Replaces the node's data with the disk image. At its next start, the node takes a new actor ID for vector clocks. */
 export function* importDisk(state: ClusterState, record: NodeRecord, image: DiskImage, at: LabTime): Steps<void> {
   if (record.state !== 'down') return;
   const { node: subject } = record;
@@ -201,7 +204,7 @@ function* recordStart(state: ClusterState, record: NodeRecord, report: StartRepo
   if (failure === undefined)
     state.recorder.recordLabEvent(at, { kind: 'NodeStarted', subject, incarnation, freshDisk });
   state.resurrections.recordStart(subject, record.starts);
-  state.hints.forget(subject); // the node reports the hints that it recovers
+  state.hints.forget(subject); // reset the tracked hints; the start events list those still on disk
   for (const event of events) state.observe(event);
   if (!events.some(({ kind }) => kind === 'DiskFull')) state.markHasStored(record);
   record.nextSeq = (events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
@@ -247,7 +250,8 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
   };
 }
 
-// The original seed node may be down or have left, so fall back to a live member.
+// Returns how an added node joins the ring. If its original seed node is down or has left, a live member is used
+// instead.
 function joinSpecOf({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
   if (joining === undefined || roster.isLive(joining.seed)) return joining;
   return { ...joining, seed: ring.ring.nodes.find((member) => roster.isLive(member)) ?? joining.seed };
@@ -258,7 +262,8 @@ function otherContactsOf({ roster }: ClusterState, record: NodeRecord): NodeId[]
   return roster.records.filter((other) => other !== record && other.state !== 'left').map(({ node }) => node);
 }
 
-// A node that was removed while it was down may not know any current member.
+// For a node that has been removed, returns a live member to contact. A node that was removed while it was down may not
+// know any current member.
 function contactOf({ ring, roster }: ClusterState, { node }: NodeRecord): NodeId | undefined {
   return ring.hasRemoved(node) ? ring.ring.nodes.find((member) => roster.isLive(member)) : undefined;
 }

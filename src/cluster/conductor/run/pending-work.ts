@@ -1,17 +1,18 @@
-// Determines whether a run is idle. Gossip never ends and does not count; neither do hints blocked by a dead node or a
-// cut link.
+// Determines whether a run is idle. Gossip does not count as work, because it never ends. Nor do hints that a dead node
+// or a cut link makes undeliverable.
 import type { NodeId } from '../../../base/ids';
 import type { HintCount } from '../state/held-hints';
 import type { ClusterState } from './cluster-state';
 
 /** Whether a load, request, message, storage access, hint delivery or automatic restart is pending. */
-export const isWorking = ({ router, inFlight: flights, roster, restarts, loads }: ClusterState): boolean =>
-  !loads.isEmpty || router.openCount > 0 || flights.work > 0 || roster.busy || restarts.length > 0;
+export const isWorking = ({ router, inFlight, roster, restarts, loads }: ClusterState): boolean =>
+  !loads.isEmpty || router.openCount > 0 || inFlight.work > 0 || roster.busy || restarts.length > 0;
 
 export const isIdle = (state: ClusterState): boolean =>
   !isWorking(state) && !state.hints.counts().some((hint) => isDeliverable(state, hint));
 
-// On slow links the scheduled anti-entropy rounds of different nodes can overlap forever, although they repair nothing.
+// True if the only remaining work is Merkle root comparison. On slow links, the periodic anti-entropy rounds of
+// different nodes can overlap forever although they repair nothing, so this is not reported as pending work.
 function isOnlyComparingRoots(state: ClusterState): boolean {
   const { router, inFlight, roster, restarts, hints, loads } = state;
   return (
@@ -26,7 +27,7 @@ function isOnlyComparingRoots(state: ClusterState): boolean {
 /** Describes the pending work for timeout messages. Empty when the run is idle. */
 export function describePendingWork(state: ClusterState): readonly string[] {
   if (isOnlyComparingRoots(state)) return [];
-  const { router, inFlight: flights, roster, restarts, hints, ring, loads } = state;
+  const { router, inFlight, roster, restarts, hints, ring, loads } = state;
   return [
     ...loads.names.map((load) => `${load} is still running`),
     ...router.openRequests.map(
@@ -42,12 +43,13 @@ export function describePendingWork(state: ClusterState): readonly string[] {
       .filter(({ busy }) => busy)
       .map(({ node, paused }) => `${node} has pending work${paused ? ' and is paused' : ''}`),
     ...restarts.map(({ record }) => `${record.node} is about to be started again`),
-    ...(flights.work > 0 ? [`${flights.work} messages are in flight`] : []),
+    ...(inFlight.work > 0 ? [`${inFlight.work} messages are in flight`] : []),
   ];
 }
 
 /**
- * Whether both nodes are running and connected in both directions, so that gossip will eventually mark the owner as up.
+ * True if the hint's holder and owner are both running and connected in both directions. Gossip will then mark the
+ * owner as up, and the hint will be delivered.
  */
 function isDeliverable({ roster, links }: ClusterState, { holder, owner }: HintCount): boolean {
   const isAwake = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);

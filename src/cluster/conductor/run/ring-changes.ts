@@ -41,11 +41,15 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
   });
 }
 
-/** Removing a node that is already leaving abandons it: ring changes stop waiting for its data and its vote. */
+/**
+ * Requests the node's removal from the ring. If it is already leaving, marks it as abandoned instead, so that ring
+ * changes stop waiting for its data and its vote.
+ */
 export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
   if (state.ring.isLeaving(node)) {
     state.ring.abandon(node);
-    // The remaining members may not know of the latest removals, and would keep waiting for the removed nodes.
+    // Also abandon dead nodes that were already removed: some members may not know of those removals and would keep
+    // waiting for them.
     for (const { node: other } of state.roster.records)
       if (state.ring.hasRemoved(other) && !state.roster.isLive(other)) state.ring.abandon(other);
     state.announceRingRequests();

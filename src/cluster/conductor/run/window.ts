@@ -1,5 +1,5 @@
-// Runs one simulation window: grants it to every host with events due, then merges their reports into the trace in
-// order.
+// Runs one simulation window: lets every node with events due process them, then merges the nodes' reports into the
+// trace in time order.
 import TinyQueue from 'tinyqueue';
 import { insertByTime } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId } from '../../../base/ids';
@@ -17,7 +17,7 @@ export interface Span {
   readonly maxEvents: number | undefined;
 }
 
-/** While the window runs, `awaited` holds the nodes that have not reported yet. */
+/** Runs the given nodes for one window. While it runs, `awaited` holds the nodes that have not reported yet. */
 export function* runWindow(
   state: ClusterState,
   records: readonly NodeRecord[],
@@ -76,7 +76,7 @@ function recordReports(state: ClusterState, reports: readonly HostReport[], { un
       state.observe(event);
     },
   );
-  // After a single step, other events at the same instant may still be pending.
+  // Skip this when single-stepping, because other events at the same instant may still be pending.
   if (maxEvents === undefined) state.emitDueEvents(until, until);
 }
 
@@ -97,12 +97,12 @@ interface Timed {
   readonly at: number;
 }
 
-/** Up to this many lists are scanned linearly; more use a heap. */
+/** Up to this many lists are merged by linear scan; more are merged with a heap. */
 const MAX_LINEAR_SCAN_LISTS = 24;
 
 /**
- * Merges the output of hosts that ran in parallel, ordered by time and then by host. REQUIRES: each list is in the
- * order of time. At equal times the earlier list goes first.
+ * Merges the output lists of nodes that ran in parallel and visits the items in time order. Ties go to the list with
+ * the lower index. REQUIRES: each list is sorted by time.
  */
 export function visitInOrder<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
   if (lists.length > MAX_LINEAR_SCAN_LISTS) mergeWithHeap(lists, visit);
@@ -153,7 +153,7 @@ function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (
     }
     const earliestList = lists[first];
     if (earliestList === undefined) return;
-    // Consume this list until the next list is due, so that a host's simultaneous events stay together.
+    // Consume this list until the next list is due, so that a node's simultaneous events stay together.
     let cursor = cursors[first] ?? 0;
     for (let item = earliestList[cursor]; item !== undefined; item = earliestList[++cursor]) {
       if (nextIsEarlier ? item.at >= nextAt : item.at > nextAt) break;

@@ -1,10 +1,10 @@
-// Paces lab time against the wall clock with a token bucket. The allowance is capped at a fifth of a second, so there
-// is no catch-up burst after a hidden tab or a debugger pause.
+// Paces lab time against the wall clock with a token bucket. The bucket holds at most 200 ms of wall-clock time, so
+// there is no catch-up burst after a hidden tab or a debugger pause.
 import { autoPace, MESSAGE_SECONDS, type Scene } from '../../wire/auto-speed';
 
 /**
- * Lab seconds per wall second. `auto` adapts to the visible activity, `messageSeconds` does so with a chosen time per
- * message, and `max` is unpaced.
+ * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity. `{
+ * messageSeconds }` is like `auto`, but sets how long one message takes on screen. `max` runs as fast as possible.
  */
 export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number };
 
@@ -14,10 +14,13 @@ const SPEEDUP_HALF_LIFE_MS = 4000;
 /** Playback is not sped up until more than this many requests have finished recently. */
 const REQUESTS_BEFORE_SPEEDUP = 2;
 const MAX_DOUBLINGS = 10;
-/** The speed-up never raises the pace above this. */
+/** `RepetitionSpeedup` never raises playback above this many lab seconds per wall-clock second. */
 const MAX_SPEEDUP_PACE = 0.5;
 
-/** Speeds up playback as more requests finish within a few seconds, since the user no longer follows each one. */
+/**
+ * Speeds up playback when many requests finish within a few seconds, because the user is then no longer watching each
+ * one.
+ */
 export class RepetitionSpeedup {
   #level = 0;
   #lastMs = 0;
@@ -41,14 +44,14 @@ export function paceOf(speed: Speed, scene: Scene, speedup: number): number {
 
 export class Pacer {
   #lastMs: number;
-  /** The allowance: lab time in µs that may be run. Fractions carry over. */
+  /** The tokens in the bucket: how many µs of lab time may be simulated. Fractions carry over. */
   #allowanceUs = 0;
 
   constructor(nowMs: number) {
     this.#lastMs = nowMs;
   }
 
-  /** Whole lab µs that may be run now. */
+  /** Adds the allowance earned since the last call, and returns how many whole µs of lab time may be simulated now. */
   allow(nowMs: number, pace: number): number {
     const grown = this.#allowanceUs + Math.max(0, nowMs - this.#lastMs) * US_PER_MS * pace;
     this.#lastMs = nowMs;

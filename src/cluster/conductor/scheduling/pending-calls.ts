@@ -7,7 +7,9 @@ import type { MaybePromise } from '../../../base/maybe-promise';
 const MAX_WAITING_CALLS = 10_000;
 
 interface Call {
-  /** Returns a function that settles the caller's promise. Rejects if the lab itself has failed. */
+  /**
+   * Runs the call and returns a function that later settles the caller's promise. Rejects if the lab itself has failed.
+   */
   readonly run: () => Promise<() => void>;
   readonly reject: (reason: unknown) => void;
 }
@@ -19,7 +21,7 @@ export class PendingCalls {
     return this.#waiting.length;
   }
 
-  /** An error from `check` rejects only this call; an error from `work` fails the whole lab. */
+  /** Queues a call. An error from `check` rejects only this call; an error from `work` fails the whole lab. */
   add<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       if (this.#waiting.length >= MAX_WAITING_CALLS) {

@@ -1,8 +1,8 @@
 // Tracks nodes that have lost data. Writes they acknowledged may survive on only one other disk, which must not be
 // discarded.
 //
-// The data counts as restored once no hints remain and the nodes have then run anti-entropy on all their ranges with
-// every other replica. If hints were lost too, every node must do so, because hints hold other nodes' data.
+// The data counts as restored once all hints are delivered and each affected node has then run anti-entropy with every
+// other replica of its ranges. If hints were lost too, all nodes are affected, because hints hold other nodes' data.
 
 import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
@@ -17,18 +17,20 @@ const NO_NODES: readonly NodeId[] = [];
 export class DataLossTracker {
   readonly #settings: Settings;
   readonly #lost = new Set<NodeId>();
-  /** Nodes with data loss that have not yet compared all their ranges. */
+  /** Nodes that lost data and have not yet run anti-entropy on all their ranges. */
   readonly #rebuilding = new Set<NodeId>();
   /** Nodes with data loss in `cp` mode. These nodes report when their own rebuild is complete. */
   readonly #amnesiac = new Set<NodeId>();
-  /** Corrupt locations already seen, because every read reports them again. */
+  /**
+   * Corrupt disk locations already seen, per node. Every read reports the corruption again, but it counts as one loss.
+   */
   readonly #damage = new Map<NodeId, Set<string>>();
   readonly #hintsHeld = new Map<NodeId, number>();
   /** Whether a node that lost data was holding hints for others. */
   #hasLostHints = false;
   /**
-   * Anti-entropy rounds started since the last data loss or hint delivery, and the range and node pair of each
-   * completed one.
+   * Anti-entropy progress since the last data loss or hint delivery: the IDs of rounds in progress, and (in
+   * `#compared`) the range and node pair of each completed round.
    */
   readonly #startedRounds = new Set<string>();
   readonly #compared = new Set<string>();
@@ -50,14 +52,14 @@ export class DataLossTracker {
     this.#hintsHeld.delete(node);
   }
 
-  /** Call when a node has left, having handed off its hints. */
+  /** Clears the hint count of a node that has handed off its hints and left the cluster. */
   forgetHints(node: NodeId): void {
     this.#hintsHeld.delete(node);
   }
 
   /**
-   * Processes a node's event against the active `ring`. Returns the nodes that have now compared all their ranges since
-   * losing data.
+   * Updates the tracker from a node's event; `ring` is the active ring. Returns the nodes that have just finished
+   * rebuilding their lost data through anti-entropy.
    */
   observe(event: LabEvent, ring: Ring): readonly NodeId[] {
     const { node } = event;

@@ -1,4 +1,5 @@
-// Counts hints by holder and owner, from the nodes' events. A lab is idle only when none can be delivered.
+// Counts hints by holder and owner, from the nodes' events. The idle check needs these counts, because a deliverable
+// hint is pending work.
 
 import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';

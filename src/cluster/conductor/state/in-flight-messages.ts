@@ -9,11 +9,11 @@ import type { LabEvent } from '../../wire/lab-event';
 export type InFlightMessage = Extract<LabEvent, { readonly kind: 'MessageSent' }>;
 
 export class InFlightMessages {
-  /** In sending order. One table serves all nodes, for better CPU cache locality. */
+  /** All in-flight messages, in sending order. One map for all nodes is faster than a map per node. */
   readonly #messages = new Map<MessageId, InFlightMessage>();
   /** Number of non-gossip messages to each node. Zero counts are removed. */
   readonly #workTo = new Map<NodeId, number>();
-  /** Messages sent to a node that was down, by due time. May include some that have already ended. */
+  /** Messages sent to a node that was down, ordered by arrival time. May include some that are no longer in flight. */
   readonly #undeliverable = new TinyQueue<{ readonly message: InFlightMessage; readonly order: number }>(
     [],
     (a, b) => a.message.due - b.message.due || a.order - b.order,
@@ -27,7 +27,7 @@ export class InFlightMessages {
     return this.#work;
   }
 
-  /** Whether all in-flight messages other than gossip compare Merkle hashes. */
+  /** True if every in-flight message is either gossip or a Merkle hash comparison. */
   get hasOnlyMerkleWork(): boolean {
     return [...this.#messages.values()].every(
       ({ type }) => !isWorkMessage(type) || type === 'CompareMerkle' || type === 'AnswerMerkle',
@@ -64,7 +64,10 @@ export class InFlightMessages {
     return false;
   }
 
-  /** Returns up to `limit` messages that playback slows down for, addressed to nodes for which `isAwake` holds. */
+  /**
+   * Returns up to `limit` in-flight messages of the types for which playback slows down. Skips messages to nodes that
+   * fail `isAwake`.
+   */
   messagesToFollow(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
     const found: InFlightMessage[] = [];
     if (this.#followed === 0) return found;

@@ -1,4 +1,4 @@
-// The conductor's record of every directed link. Hosts are notified of changes to their own links.
+// The conductor's record of every directed link. Nodes are notified of changes to their own links.
 
 import { defaultLink } from '../../../base/default-link';
 import type { NodeId } from '../../../base/ids';
@@ -17,7 +17,7 @@ export class LinkTable {
   readonly #datacenters = new Map<NodeId, string>();
   /** Only links that have been changed from the defaults. */
   readonly #changed = new Map<string, LinkChange>();
-  /** The minimum latency of any link in µs, which bounds how far hosts may run ahead of each other. */
+  /** The minimum latency of any link in µs, which bounds how far nodes may run ahead of each other. */
   #lookaheadUs: number;
   #cuts = 0;
 
@@ -71,7 +71,10 @@ export class LinkTable {
     );
   }
 
-  /** The links to and from a node that have been changed or that cross datacenters. */
+  /**
+   * Returns the node's links, in both directions, that do not use the plain `link` default: changed links and
+   * cross-datacenter links.
+   */
   changesOf(node: NodeId): LinkChange[] {
     const crossing = [...this.#datacenters]
       .filter(([, dc]) => dc !== this.datacenterOf(node))

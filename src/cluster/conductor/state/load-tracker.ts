@@ -1,5 +1,5 @@
-// Tracks running loads: their clients on each node, their results and their completion. Metrics are traced at multiples
-// of COUNT_EVERY_US, so they do not depend on window boundaries.
+// Tracks load generator runs: their clients on each node, their results and their completion. Metrics are traced at
+// fixed multiples of COUNT_EVERY_US, so they do not depend on simulation window boundaries.
 
 import { getOrInsert } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId, usFromMs } from '../../../base/ids';
@@ -23,7 +23,7 @@ interface RunningLoad {
   readonly hosts: ReadonlyMap<NodeId, HostLoad>;
   /** When the clients stop sending requests. */
   until: LabTime;
-  /** Unanswered requests per node, as of that node's last window. */
+  /** Number of unanswered requests per node, as of that node's last report. */
   readonly open: Map<NodeId, number>;
   /** Unanswered requests on all nodes, as of the last traced interval. */
   openReported: number;
@@ -70,7 +70,7 @@ export class LoadTracker {
     if (running !== undefined && running.until > at) running.until = at;
   }
 
-  /** The loads that a starting node must continue. */
+  /** Returns this node's share of each running load, so that its clients resume when it restarts. */
   loadsOn(node: NodeId, at: LabTime): readonly HostLoad[] {
     return [...this.#running.values()].flatMap(({ hosts, until }) => (until > at ? (hosts.get(node) ?? []) : []));
   }
@@ -99,7 +99,10 @@ export class LoadTracker {
     }
   }
 
-  /** Traces the interval that ends at `nextAt`. REQUIRES: all earlier tallies have been recorded. */
+  /**
+   * Emits each load's metrics for the interval that ends at `nextAt`. REQUIRES: the nodes' tallies up to then have been
+   * added.
+   */
   emitCounts(recorder: TraceRecorder): void {
     const at = labTime(this.nextAt);
     const number = intervalOf(at) - 1;

@@ -1,5 +1,5 @@
-// Detects resurrections that a node cannot report itself (rule 28). With `grace-only`, a node keeps its purge records
-// only in memory and loses them on restart.
+// Detects deleted values that reappear on a node after a restart (rule 28). With `grace-only`, the node cannot report
+// this itself, because it remembers purged tombstones only in memory.
 import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import type { Settings } from '../../../protocol/settings';
@@ -17,7 +17,8 @@ interface Purge {
   readonly starts: number | undefined;
 }
 
-// A later tombstone need not cover what an earlier one deleted, because the purge discards the earlier clock.
+// Merges two purges of one key. Both clocks are needed: the first purge discarded its clock, so the later tombstone may
+// not cover the versions that the first one deleted.
 const mergePurges = (earlier: Purge, later: Purge): Purge => ({
   ...later,
   clock: mergeClocks(earlier.clock, later.clock),
@@ -30,7 +31,10 @@ export class ResurrectionTracker {
   readonly #starts = new Map<string, number>();
   /** The clocks of stored tombstones, by node and key. */
   readonly #tombstones = new Map<string, Clock>();
-  /** By node and key: the purges before the start in which the node last purged the key, and since then, each merged. */
+  /**
+   * Purged tombstones by node and key, merged into at most two entries: the latest purge together with those made since
+   * the same node start, and all earlier purges.
+   */
   readonly #purges = new Map<string, readonly Purge[]>();
 
   constructor(settings: Settings) {
@@ -76,7 +80,8 @@ export class ResurrectionTracker {
       : { kind: 'KeyResurrected', key, dots: deletedBy(purge), reapedAt: purge.at };
   }
 
-  // A register's tombstone supersedes all earlier versions, ordered by counter and then by actor.
+  // True if the purged tombstone had deleted the version `dot`. In `cp` mode a tombstone deletes all earlier versions,
+  // ordered by counter and then by actor.
   #wasDeleted(dot: Dot, { clock, dots }: Purge): boolean {
     if (this.#settings.consistency !== 'cp') return covers(clock, dot);
     return dots.some(({ counter, actor }) => dot.counter < counter || (dot.counter === counter && dot.actor < actor));

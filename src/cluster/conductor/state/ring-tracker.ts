@@ -48,7 +48,10 @@ export class RingTracker {
   readonly #settings: Settings;
   /** Requested changes that were not rejected, in order. */
   #requested: readonly RingChange[];
-  /** Nodes that the user has abandoned. Ring changes no longer wait for their data or votes. */
+  /**
+   * Nodes that the user has given up on by removing them a second time. Ring changes no longer wait for their data or
+   * votes.
+   */
   readonly #abandoned = new Set<NodeId>();
   /** The highest election term seen in this session. */
   #highestTerm = 0;
@@ -80,10 +83,11 @@ export class RingTracker {
   }
 
   /**
-   * Incomplete changes that a joining node may not propose itself: removals, and joins of nodes already asked to leave.
-   * Empty while a node might reject one as too many.
+   * The unfinished ring changes to announce to every node: removals, and joins of nodes already asked to leave. Other
+   * joins are omitted, because the joining node proposes them itself. Empty while more than `MAX_PROPOSALS` changes
+   * are unfinished, since a node might reject the excess.
    *
-   * While an abandoned node is leaving, all changes are listed, because it may be the only one that knows of some.
+   * While an abandoned node is leaving, all changes are listed, because it may be the only node that knows of some.
    */
   get requests(): readonly RingRequest[] {
     const incomplete = this.#incomplete;
@@ -133,8 +137,8 @@ export class RingTracker {
   }
 
   /**
-   * Whether a ring could be from this cluster: it is not ahead of the newest ring and contains only changes requested
-   * here.
+   * True if a stored ring could be from this cluster: it is not newer than the cluster's newest ring, and all of its
+   * changes were requested here.
    */
   readonly isKnownRing = (ring: RingConfiguration): boolean =>
     !isNewerRing(ring, this.#newest) &&

@@ -1,4 +1,4 @@
-// The conductor's record of each node: its state, the time of its next event, and the commands for its next grant.
+// The conductor's record of each node: its state, the time of its next event, and the commands queued for it.
 import { assert } from '../../../base/assert';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
@@ -8,26 +8,28 @@ import { FIRST_SENDER } from '../../wire/source-order';
 
 export interface NodeRecord {
   readonly node: NodeId;
-  /** The node's rank for ordering events at the same instant. */
+  /** The node's number, which breaks ties between events at the same instant. */
   readonly source: number;
   /** Set for a node added after the cluster was created. */
   readonly joining: JoinSpec | undefined;
   /** `failing`: crashed, but the crash has not been traced yet. `left`: permanently removed. */
   state: 'down' | 'live' | 'failing' | 'left';
-  /** A paused node is alive but gets no grants, so its events queue up. */
+  /** A paused node is alive but processes no events, so they queue up. */
   paused: boolean;
   /** Number of starts in this session, including failed ones. */
   starts: number;
   /** The highest incarnation issued to or reported by the node in any session; 0 before its first start. */
   incarnation: number;
-  /** Whether the node has ever written to its disk; false while its first disk is full. */
+  /**
+   * Whether the node has ever written to its disk. Stays false if the disk has been full since the node's first start.
+   */
   hasStored: boolean;
   nextSeq: number;
   /** Time of the node's next event, including incoming messages. Infinity if there is none or the node is down. */
   nextAt: number;
   /** Number of messages sent to the node since its last start. */
   expect: number;
-  /** Commands to send with the next grant. */
+  /** Commands to deliver to the node when it next runs. */
   pending: HostCommand[];
   busy: boolean;
   isOnlyComparingRoots?: boolean | undefined;
@@ -77,7 +79,7 @@ export class Roster {
 
   recordOf(node: NodeId): NodeRecord {
     const record = this.#byId.get(node);
-    assert(record !== undefined, 'the node must belong to this cluster'); // no template string on this hot path
+    assert(record !== undefined, 'the node must belong to this cluster'); // a constant message keeps this hot path fast
     return record;
   }
 
@@ -103,7 +105,7 @@ export class Roster {
     return this.#byId.get(node)?.paused === true;
   }
 
-  /** The first node with the earliest event. */
+  /** Returns the unpaused node whose next event is earliest. Ties go to the node that was added first. */
   next(): NodeRecord | undefined {
     let first: NodeRecord | undefined;
     for (const record of this.#records) {
@@ -146,13 +148,16 @@ export class Roster {
     record.paused = true;
   }
 
-  /** Events that became due during the pause run at `at`. */
+  /** Resumes a paused node. Events that became due during the pause run at `at`. */
   markResumed(record: NodeRecord, at: LabTime): void {
     record.paused = false;
     record.nextAt = Math.max(record.nextAt, at);
   }
 
-  /** REQUIRES: all reports of a window are recorded before `countSent` is called for any of them. */
+  /**
+   * Updates a node's record from its report. REQUIRES: called for all of a window's reports before any sent messages
+   * are counted, because it overwrites `nextAt`.
+   */
   applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;
@@ -173,7 +178,7 @@ export class Roster {
   enqueue(record: NodeRecord, command: HostCommand): void {
     if (record.state !== 'live') return;
     record.pending.push(command);
-    if (command.kind === 'ChangeRing') record.busy = true; // until the node reports its own state
+    if (command.kind === 'ChangeRing') record.busy = true; // busy until the node's next report says otherwise
     if (command.kind === 'Client' || command.kind === 'ChangeRing' || command.kind === 'Load')
       record.nextAt = Math.min(record.nextAt, command.at);
     if (command.kind === 'Message')

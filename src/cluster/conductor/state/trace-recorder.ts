@@ -1,5 +1,5 @@
-// Records the trace: stamps the conductor's own events, buffers events until they are collected, and maintains the
-// running hash.
+// Records the trace: timestamps and numbers the conductor's own events, buffers all events until they are collected,
+// and maintains the running hash.
 
 import { assert } from '../../../base/assert';
 import { hashedText } from '../../../base/frozen-reasons';
@@ -10,7 +10,7 @@ import { type EventBody, LAB, type LabEvent, type NetworkEvent, stampEvent } fro
 /** Hashing a thousand lines at once takes half as long as hashing them one by one. */
 const HASH_BATCH = 1000;
 
-/** The field that holds the text of `reasonData`, by kind of event. */
+/** For each kind of event with a failure reason, the name of the field that holds the reason's user-facing text. */
 const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
   RequestAnswered: 'reason',
   RingChangeRefused: 'reason',
@@ -27,7 +27,10 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
   CustomFunctionCalled: 'error',
 };
 
-/** Replaces the text of an event's reason, so that rewording it does not change the hash. */
+/**
+ * Returns the event as it is hashed: the reason's user-facing text is replaced with a fixed one, so that rewording does
+ * not change the hash.
+ */
 function hashedForm(event: LabEvent): object {
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
@@ -70,7 +73,9 @@ export class TraceRecorder {
     this.record(stampEvent(event, at, LAB, --this.#foreignSeq));
   }
 
-  /** Records an event on behalf of the node that emitted `source`. Such derived events are not hashed. */
+  /**
+   * Records an event that the conductor inferred from `source`, attributed to the same node and time. It is not hashed.
+   */
   recordDerivedEvent(source: LabEvent, event: EventBody): void {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }

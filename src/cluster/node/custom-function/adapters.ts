@@ -15,10 +15,13 @@ import { versioningOf } from '../../../protocol/versions/versioning';
 import type { Sandbox } from '../../../sandbox/sandbox';
 import { type Arguments, compileDecision, type Decisions, type PlainClock, type PlainReplica } from './signatures';
 
-/** Returns undefined if the function has failed. */
+/** Calls the user's function and returns its validated result, or undefined if the function has failed. */
 type Decide<Name extends CustomFunctionName> = (args: Arguments[Name], key?: string) => Decisions[Name] | undefined;
 
-/** Traces every call. After an error the node stops calling the function, so that an infinite loop runs only once. */
+/**
+ * Builds the protocol overrides that call the user's function, and traces every call. After an error the function is
+ * not called again, so that an infinite loop runs only once.
+ */
 export function overridesOf<Name extends CustomFunctionName>(
   run: Sandbox,
   { name, source }: { readonly name: Name; readonly source: string },
@@ -145,5 +148,8 @@ const plainReplica = ({ clock, siblings }: VersionSet): PlainReplica => ({
   })),
 });
 
-/** JSON has no 64-bit integers, so the function gets the upper 32 bits, shifted to start at 0. */
+/**
+ * Converts a 64-bit token to a number for the user's function, because JSON has no 64-bit integers. Uses the upper 32
+ * bits, shifted to start at 0.
+ */
 const plainToken = (token: bigint): number => Number(token >> 32n) + 2 ** 31;

@@ -1,4 +1,5 @@
-// Loads the support for custom and merge functions only in clusters that use one.
+// Lazily loads the sandbox code, which is needed only by clusters with a user-written merge function or custom
+// function.
 import { lazyLoad } from '../../../base/lazy-load';
 import type { Core } from '../../../protocol/core';
 import { sandbox } from '../../../sandbox/sandbox';

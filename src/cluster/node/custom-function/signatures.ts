@@ -1,5 +1,6 @@
-// The arguments and valid results of each custom function (docs/exercises.md). A valid result may be wrong, but
-// the protocol can act on it. Results are normalised, so that equivalent ones are equal as JSON.
+// Defines the arguments and valid results of each user-written function (docs/exercises.md). Validation checks only
+// that the protocol can use a result, not that it is correct. Results are normalised, so that equivalent ones are equal
+// as JSON.
 
 import { z } from 'zod';
 import type { NodeId } from '../../../base/ids';
@@ -90,7 +91,7 @@ const RESULTS: { readonly [Name in CustomFunctionName]: (...args: Arguments[Name
       .transform((cart) => Object.fromEntries(Object.entries(cart).sort(([a], [b]) => (a < b ? -1 : 1)))),
 };
 
-/** Has either a `decision` or an `error`. */
+/** The outcome of one call to the user's function: either a validated `decision` or an `error`. */
 export interface Evaluation<Name extends CustomFunctionName = CustomFunctionName> extends CallResult {
   readonly decision?: Decisions[Name];
 }

@@ -5,7 +5,10 @@ import { type Contents, LAST, type Target, transactionOf, withWrites } from './k
 export class KillChecker {
   /** Totals of acknowledged transactions and of transactions found on disk. */
   readonly tally = { acknowledged: 0, landed: 0 };
-  /** The current writer's generation, the contents it recovered, and its highest acknowledged transaction. */
+  /**
+   * The current writer's number (its generation), the contents it recovered at start, and its highest acknowledged
+   * transaction.
+   */
   #generation = 0;
   #found: Contents = {};
   #acknowledged = 0;
@@ -20,7 +23,10 @@ export class KillChecker {
     if (generation === this.#generation) this.#acknowledged = Math.max(this.#acknowledged, number);
   }
 
-  /** Checks the contents that a new generation recovered. Returns a description of the violation, if any. */
+  /**
+   * Checks the contents that a new writer recovered against what the previous writer committed. Returns a description
+   * of the violation, if any.
+   */
   opened(generation: number, found: Contents): string | undefined {
     const landed = this.#landed(found[LAST]);
     if (landed === undefined) {
@@ -41,7 +47,8 @@ export class KillChecker {
     return undefined;
   }
 
-  // Number of the current generation's transactions on disk; undefined if the last write came from an older generation.
+  // Returns how many of the current writer's transactions are on disk, or undefined if the last write on disk
+  // unexpectedly came from an older writer.
   #landed(last: string | undefined): number | undefined {
     if (last === this.#found[LAST]) return 0;
     const [generation, number] = (last ?? '').split('.').map(Number);
@@ -53,7 +60,7 @@ export class KillChecker {
   }
 }
 
-/** Describes the first key at which two contents differ. */
+/** Describes the first key whose value differs; undefined if the contents are equal. */
 export function differenceOf(expected: Contents, found: Contents): string | undefined {
   for (const name of new Set([...Object.keys(expected), ...Object.keys(found)])) {
     if (expected[name] !== found[name]) {

@@ -6,7 +6,7 @@ import { randomStream } from '../../../base/random';
 export const TARGETS = ['disk', 'engine'] as const;
 export type Target = (typeof TARGETS)[number];
 
-/** Values by name, with their padding stripped if it is intact. */
+/** A database's contents: each entry's label by name. Stored values are padded labels; intact padding is stripped. */
 export type Contents = Readonly<Record<string, string>>;
 
 /** One write in a transaction. An undefined `text` deletes the entry. */
@@ -22,7 +22,7 @@ const KEYS = 48;
 const SST_CHUNKS = 16;
 const LOG_CHUNKS = 4;
 
-/** The writes of transaction `number` (from 1) of a generation of writers. */
+/** Returns the writes of transaction `number` (from 1) of the writer numbered `generation`. */
 export function transactionOf(seed: number, target: Target, generation: number, number: number): NamedWrite[] {
   const label = `${generation}.${number}`;
   const last = { name: LAST, text: label };
@@ -45,7 +45,7 @@ function chunksOf(label: string, number: number): NamedWrite[] {
   ];
 }
 
-/** The length to which a label is padded. */
+/** Returns the size, pseudo-random but fixed per label, to which a stored label is padded. */
 export const paddedBytes = (target: Target, label: string): number => {
   const random = randomStream(0, `size ${label}`);
   return target === 'disk' ? random.integer(20, 50_000) : random.integer(20, 2_500);

@@ -35,7 +35,7 @@ const post = (message: WriterMessage): void => postMessage(message);
 
 const padded = (target: Target, text: string): Uint8Array => utf8(text.padEnd(paddedBytes(target, text), '.'));
 
-// Strips a value's padding. Appends the length if the padding is wrong.
+// Returns a stored value without its padding. If the padding is wrong, appends the length so that the comparison fails.
 function labelOf(target: Target, bytes: Uint8Array): string {
   const text = textOf(bytes);
   const label = text.replace(/\.+$/, '');

@@ -24,7 +24,10 @@ export interface TerminateResult {
 /** Timeout for a hung worker. Generous, because a busy machine can be ten times slower. */
 const WORKER_TIMEOUT_MS = 300_000;
 
-/** Bounds for the random kill time while opening and while writing. */
+/**
+ * When to kill a writer: `share` of the rounds kill it while it opens, and the rest after a random number of commits.
+ * Both wait up to `maxMs` more.
+ */
 const OPENING = { share: 0.15, maxMs: 60 };
 const WRITING = { maxAcknowledged: 120, maxMs: 12 };
 
@@ -44,7 +47,7 @@ export async function terminateRounds(spec: TerminateSpec): Promise<TerminateRes
     const writer = next;
     round++;
     writer.open();
-    // Preload the successor, so that a terminated worker gets no time to finish its commits.
+    // Load the next worker in advance, so that it opens the database before the terminated one can finish its commits.
     next = new Writer(spec, round + 1, checkers);
     if (!isLast && random.chance(OPENING.share)) {
       await pause(random.integer(0, OPENING.maxMs));
@@ -107,7 +110,7 @@ class Writer {
     await pause(random.integer(0, WRITING.maxMs));
   }
 
-  /** Acknowledgements that arrive after this call are ignored. */
+  /** Kills the worker. Acknowledgements that arrive afterwards are ignored. */
   terminate(): void {
     this.#isTerminated = true;
     this.#worker.terminate();
