@@ -26,14 +26,14 @@ import { withoutExcusedWrites } from './trace-model/write-durability';
 
 interface CheckDefinition {
   readonly name: string;
-  /** The rules of the semantics document that the check verifies. */
+  /** The numbered rules in docs/semantics.md that the check verifies. */
   readonly rules: readonly number[];
   readonly check: Check;
   /** Set if the check only has to pass once the cluster is healed and idle. */
   readonly onceHealed?: true;
   /** Set if the check ignores request events, and so also works with metrics-only load. */
   readonly withoutRequests?: true;
-  /** Set if the disk losses that the check tolerates depend on each write's W. */
+  /** Set if the check judges each write by its own W: a write must survive only if fewer than W disks were lost. */
   readonly perWrite?: true;
   /** Set if the check runs only in clusters with datacenters. */
   readonly needsDatacenters?: true;
@@ -99,8 +99,8 @@ const exemptIfClocksTruncated: Exemption = ({ clockCuts: cuts }) =>
     : `vector clocks were truncated to clockLimit ${cuts} times, so superseded versions can return as false siblings`;
 
 /**
- * A truncated clock no longer shows which versions a replica has seen. `cp` and last-write-wins do not need the clock
- * for that.
+ * Exempts runs whose vector clocks were truncated, because such a clock no longer shows which versions a replica has
+ * seen. `cp` and last-write-wins order versions without the clock, so they are not exempt.
  */
 const exemptIfSiblingClocksTruncated: Exemption = (run) =>
   run.settings.consistency === 'cp' || run.settings.conflicts === 'last-write-wins'
@@ -202,8 +202,8 @@ export function checkRun(events: readonly LabEvent[]): readonly Verdict[] {
 }
 
 /**
- * Runs only the checks that the settings guarantee. REQUIRES: disk losses are within the loss budget, and the run ends
- * healed and idle.
+ * Runs only the checks that the settings guarantee. REQUIRES: no more disks were lost than the settings tolerate
+ * (loss-budget.ts), and the run ends healed and idle.
  */
 export function runGuaranteedChecks(events: readonly LabEvent[]): readonly Verdict[] {
   const run: Run = { ...runOf(events), diskLosses: 0, unsettled: undefined };

@@ -15,7 +15,7 @@ interface GuaranteeDefinition {
   readonly always: readonly string[];
   /** Checks that must pass once the cluster is healed and idle. */
   readonly settled: readonly string[];
-  /** Set to report `not-yet` instead of `holds` while repair is pending. */
+  /** Set to report `not-yet` instead of `holds` while replicas differ but may still be repaired. */
   readonly awaits?: true;
   /** Selects the events shown as supporting examples while the guarantee holds. */
   readonly proof: (event: LabEvent) => boolean;
@@ -84,7 +84,7 @@ function stateOf(
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
   const wrong = [
     ...now.flatMap(({ violations }) => violations),
-    // An inconclusive check will not become conclusive later, so report it now.
+    // Defer a violation that repair may still fix, unless the check was inconclusive: waiting will not change that.
     ...due.flatMap(({ violation, because }) => (because === undefined || violation.undecided ? [violation] : [])),
   ];
   const state = { name, meaning };

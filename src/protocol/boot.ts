@@ -70,7 +70,7 @@ export interface BootSpec extends RingBootSpec {
   readonly limits?: Partial<Limits> | undefined;
   /** The compiled `settings.mergeFunction`. */
   readonly ownMerge?: CustomMerge | undefined;
-  /** Builds the overrides through which `settings.customFunction` replaces a decision of this node. */
+  /** Builds the hooks that let `settings.customFunction` (user code) replace one of this node's built-in algorithms. */
   readonly overridesOf?: ((core: Core) => Core['overrides']) | undefined;
 }
 
@@ -147,10 +147,11 @@ interface RecoveredState {
   readonly events: Output[];
 }
 
-// An actor ID stays valid as long as the disk has every counter issued under it (rule 15). A crash is safe, because it
-// loses only writes that no other node has seen. If the disk has no ID (new, wiped or imported), the node derives one
-// from its incarnation, which never repeats. It does the same if the log was truncated, because published counters or a
-// newer ID may be lost. Losing a single key changes the ID at run time (unreadable-records.ts, ownership-handoff.ts).
+// Returns the node's actor ID. The stored ID stays valid as long as the disk has every counter issued under it (rule
+// 15). A crash is safe, because it loses only writes that no other node has seen. A truncated log may have lost
+// published counters or a newer ID, so the node then derives a new ID from its incarnation, which never repeats. So
+// does a node whose disk has no ID. Losing a single key changes the ID at run time (unreadable-records.ts,
+// ownership-handoff.ts).
 function chooseIdentity({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
   if (!logWasCut) return stored;
   probe('identity-after-cut-log');

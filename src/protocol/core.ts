@@ -49,15 +49,15 @@ export interface Core {
   readonly unownedKeys: UnownedKeyState;
   readonly random: RandomStream;
   readonly versioning: Versioning;
-  /** The user's replacement for a protocol decision; set only with `settings.customFunction`. */
+  /** Hooks through which user code replaces a built-in algorithm; set only with `settings.customFunction`. */
   readonly overrides?: Overrides;
   /** Lab time of the input being handled. */
   now: LabTime;
   /** The node's local clock, which may be skewed, in whole µs. */
   clockUs: number;
   /**
-   * True if the input belongs to a metrics-only request (load-request-ids.ts), so that handlers can skip building
-   * events.
+   * True if the input belongs to a load request that is counted but not traced (load-request-ids.ts), so that handlers
+   * can skip building events.
    */
   metricsOnly: boolean;
   /** Outputs of the input being handled, in order. */
@@ -70,9 +70,14 @@ export interface Core {
    * (rules 15, 28). It is persisted in the batch that drops the counter.
    */
   counterFloor: number;
-  /** The number of fallback actors used so far. Persisted with each actor's first write (local-replica.ts). */
+  /**
+   * How many actor IDs this node has created for writes that it coordinates as a fallback. Persisted with each actor's
+   * first write (local-replica.ts).
+   */
   fallbackActors: number;
-  /** Set while the disk is full. Only the deferred writes are attempted then (full-disk.ts). */
+  /**
+   * Set while the disk is full. The node then writes nothing except retries of its deferred metadata (full-disk.ts).
+   */
   fullDisk: FullDisk | undefined;
   /**
    * Membership: incremented to refute a suspicion, and persisted before it is gossiped. If a full disk prevents that,
@@ -84,7 +89,10 @@ export interface Core {
   readonly members: Members;
   /** Membership: status changes to gossip in a large cluster. */
   readonly gossipUpdates: GossipUpdates;
-  /** Membership: when the last message arrived, and when the last silence of `suspectAfterMs` or more ended. */
+  /**
+   * Membership: when the last message arrived. `hearingSince` is when messages resumed after the last gap of
+   * `suspectAfterMs` or more.
+   */
   lastHeardAt: LabTime;
   hearingSince: LabTime;
   isIsolated: boolean;
@@ -116,10 +124,13 @@ export interface Core {
 
   /** Unreadable records: disk damage already reported since the node started. */
   readonly knownDamage: Set<string>;
-  /** Keys reported as unreadable and not yet rewritten (bounded). A cache may still serve them, but the disk cannot. */
+  /**
+   * Keys whose record was unreadable on disk and has not been rewritten; a cache may still serve them. The set is
+   * bounded.
+   */
   readonly unreadableKeys: Set<string>;
 
-  /** Key lock: a key is present while a read-merge-write of it runs. */
+  /** Key lock: the keys that are locked for a read-merge-write, each with its queue of waiting operations. */
   readonly locks: Map<string, KeyLock>;
   readonly storageWaiters: Map<number, (result: StorageResult) => void>;
   nextOp: number;
@@ -142,14 +153,14 @@ export function reply(core: Core, response: ClientReply): void {
   core.outputs.push({ kind: 'Reply', reply: response });
 }
 
-/** Reads records. `then` runs in the step that delivers the result. */
+/** Reads records from storage, and calls `then` in the later step in which the result arrives. */
 export function read(core: Core, keys: readonly string[], then: (result: StorageResult) => void): void {
   const op = core.nextOp++;
   core.storageWaiters.set(op, then);
   core.outputs.push({ kind: 'Read', op, keys });
 }
 
-/** Reads the records after a key, in key order. `then` runs in the step that delivers the result. */
+/** Reads a batch of the records that sort after `range.after`, and calls `then` when the result arrives. */
 export function scan(
   core: Core,
   range: { readonly prefix: string; readonly after: string; readonly count: number; readonly bytes: number },
@@ -161,8 +172,8 @@ export function scan(
 }
 
 /**
- * Writes records atomically. The host holds the outputs emitted by `release` until the write is durable, then `then`
- * runs. REQUIRES: the disk is not full.
+ * Writes records atomically. `release` runs at once, but the messages and events that it emits are held back until the
+ * write is durable. `then` runs after that. REQUIRES: the disk is not full.
  */
 export function write(core: Core, batch: readonly WriteEntry[], release: () => void, then: () => void): void {
   assert(core.fullDisk === undefined, 'a node with a full disk must only retry its deferred writes');
@@ -170,8 +181,8 @@ export function write(core: Core, batch: readonly WriteEntry[], release: () => v
 }
 
 /**
- * Like `write`, but allowed on a full disk. `then` receives the result; on failure the outputs of `release` are
- * discarded.
+ * Like `write`, but allowed on a full disk. `then` receives the result. If the write fails, the messages and events
+ * that `release` emitted are discarded.
  */
 export function tryWrite(
   core: Core,

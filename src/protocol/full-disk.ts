@@ -1,8 +1,9 @@
 // Read-only mode for a node whose disk is full. The mode begins only at start-up: a running node that fills its disk
 // crashes and is restarted. The disk then counts as full until the write that failed would fit. The node serves reads,
 // and rejects or ignores anything that needs a write. Each gossip interval it retries its deferred metadata writes
-// (such as actor ID and incarnation), and it resumes normal work when they succeed. No other write can therefore return
-// a failure, and no version, promise or acknowledgement depends on state that a crash would lose.
+// (such as actor ID and incarnation), and it resumes normal work when they succeed. Because nothing else is written
+// meanwhile, no other write can fail, and no version, promise or acknowledgement depends on state that a crash would
+// lose.
 
 import { probe } from '../base/probe';
 import { type Reason, reasonFields } from '../base/reasons';

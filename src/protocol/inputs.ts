@@ -23,7 +23,10 @@ export type Input =
   | { readonly kind: 'Timer'; readonly timer: Timer }
   | { readonly kind: 'StorageDone'; readonly op: number; readonly result: StorageResult };
 
-/** `Context` is the type of the causal context, which selects the versions that a put or delete replaces. */
+/**
+ * A client's get, put or delete. `Context` is the type of the causal context, which selects the versions that a write
+ * replaces.
+ */
 export type ClientRequest<Context = Clock | undefined> = {
   readonly request: RequestId;
   readonly key: string;

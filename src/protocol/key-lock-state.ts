@@ -4,8 +4,6 @@
 export interface KeyLock {
   /** Work queued behind the current holder. */
   readonly waiting: (() => void)[];
-  /**
-   * Operations rejected by a full queue since the key was last free. Traced at the first rejection and at the drain.
-   */
+  /** The number of operations rejected because the queue was full. Reported in an event when the key is unlocked. */
   refused: number;
 }

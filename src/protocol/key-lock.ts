@@ -47,7 +47,7 @@ class LockHolder implements LockedKey {
   readonly core: Core;
   readonly key: string;
   readonly #lock: KeyLock;
-  /** The number of running and pending callbacks. */
+  /** The number of callbacks that are running or waiting for I/O. The lock is released when it reaches 0. */
   #steps = 0;
   #afterwards: (() => void)[] | undefined;
 

@@ -57,13 +57,13 @@ export interface ProtocolNode {
   /** The node's Merkle trees, for inspection; undefined without anti-entropy. */
   readonly merkleIndex: Core['merkleIndex'];
   /**
-   * Returns the initial timers and recovery events. `diskFull` is the error if the start-up writes did not fit; they
-   * are then deferred.
+   * Starts the node and returns its initial timers and recovery events. If the start-up writes failed on a full disk,
+   * pass the error as `diskFull`; the node retries them later.
    */
   start(now: LabTime, diskFull?: Reason): Output[];
   /**
-   * `clockUs` is the node's possibly skewed clock, used only to timestamp versions. `metricsOnly` is true if the
-   * resulting events are not traced.
+   * Handles one input and returns the resulting outputs. `clockUs` is the node's possibly skewed clock, used only to
+   * timestamp versions. `metricsOnly` is true if the resulting events are not traced.
    */
   step(input: Input, now: LabTime, clockUs: number, metricsOnly?: boolean): Output[];
   /** True if the request is closed, so that its timers have no effect. */
@@ -78,8 +78,8 @@ export interface ProtocolNode {
 }
 
 /**
- * `writes` are durable before the node starts, unless the disk is full. `dataLoss` is set if the node must rebuild
- * acknowledged data.
+ * Creates the state machine around a booted `core`. `writes` are the start-up writes, which it retries if the disk was
+ * full. `dataLoss` is set if the node must rebuild acknowledged data.
  */
 export function createProtocolNode(
   core: Core,

@@ -1,4 +1,4 @@
-// The interface through which a user's function (the `customFunction` setting) replaces one decision of the protocol.
+// Hooks through which a user's function (the `customFunction` setting) replaces one of the protocol's algorithms.
 import type { NodeId } from '../base/ids';
 import type { CoordinatedRequest } from './coordinator/coordinated-request';
 import type { ComparedNode } from './repair/comparison';

@@ -51,7 +51,7 @@ export interface QuorumCondition extends ReplicaCount {
   readonly level: QuorumLevel;
 }
 
-/** A request's levels as replica counts. The request succeeds when all conditions hold. */
+/** A request's quorum levels, translated into replica counts. The request succeeds when all conditions hold. */
 export interface RequestQuorum {
   /** The larger of R and PR, or of W and PW, summed over datacenters. */
   readonly needed: number;
@@ -72,7 +72,10 @@ function replicaCountsFor({ n, replicasPerDc = {} }: Settings, level: QuorumLeve
   return majorities.filter(({ dc }) => dc === localDc);
 }
 
-/** `localDc` is the datacenter of the node that the client contacted. REQUIRES: `checkQuorum` accepts `given`. */
+/**
+ * Translates quorum levels into replica counts. `localDc` is the datacenter of the node that the client contacted.
+ * REQUIRES: `checkQuorum` accepts `given`.
+ */
 export function resolveQuorum(
   settings: Settings,
   op: RequestKind,
@@ -117,8 +120,8 @@ function levelError(settings: Settings, option: QuorumOption, level: QuorumLevel
   return undefined;
 }
 
-// A majority is not always enough in `cp`: a node that lost its disk rebuilds on the assumption that min(R, W) replicas
-// have each version (rebuilding.ts).
+// Returns an error if a level waits for fewer than min(R, W) replicas in `cp` or `ca` mode. Even a majority can be too
+// few: a node that lost its disk rebuilds on the assumption that min(R, W) replicas have each version (rebuilding.ts).
 function weakeningError(settings: Settings, option: QuorumOption, level: QuorumLevel): string | undefined {
   if (!isStrict(settings) || countsOnlyHomeReplicas(option)) return undefined;
   const { consistency, n, r, w, replicasPerDc } = settings;

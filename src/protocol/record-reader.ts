@@ -4,7 +4,7 @@ import { textOf } from '../base/bytes';
 import { LabError } from '../base/lab-error';
 
 /**
- * Short node names are cached by their bytes: they occur in every record, and a lookup is ten times faster than
+ * Node names of up to this many bytes are cached: they occur in every record, and a lookup is ten times faster than
  * decoding.
  */
 const NAME_BYTES = 6;

@@ -24,8 +24,8 @@ export const REBUILDING_KEY = 'm/rebuilding';
 /** A reused buffer for encoding. Finished records are copied out of it. */
 const scratch = new ByteWriter();
 /**
- * Attaches the decoded version set to its encoded bytes. The memtable returns the same array, so recent writes need no
- * decoding. A separate cache map would cost as much as encoding.
+ * The property that caches a version set on its encoded bytes. The memtable returns the same array, so recent writes
+ * need no decoding. A separate cache map would cost as much as encoding.
  */
 const DECODED_SET = Symbol('version set');
 type SetRecord = Uint8Array & { [DECODED_SET]?: VersionSet };

@@ -74,7 +74,10 @@ const nodesSchema = z.union(
 
 export const MAX_FUNCTION_CHARACTERS = 20_000;
 
-/** Stored as source text, so that it is saved with the run. A function value is converted to its source. */
+/**
+ * A merge function, stored as source text so that it can be saved with the run. A function value is converted to its
+ * source.
+ */
 const mergeFunctionSchema = z.union(
   [
     z.string().max(MAX_FUNCTION_CHARACTERS, `must be at most ${MAX_FUNCTION_CHARACTERS} characters`),
@@ -83,7 +86,7 @@ const mergeFunctionSchema = z.union(
   'must be the text of a function, (base, siblings) => …',
 );
 
-/** A student's function that replaces one decision of the protocol (overrides.ts). */
+/** A student's function that replaces one of the protocol's algorithms (overrides.ts). */
 const customFunctionSchema = exactObject('setting', {
   name: z.enum([
     'compareClocks',
@@ -194,8 +197,8 @@ function withMinQuorums(s: Settings): Settings {
 }
 
 /**
- * Validates settings and applies defaults. Throws LabError `bad-config` listing every problem. `where` locates them in
- * a source file.
+ * Validates settings and applies defaults. Throws LabError `bad-config` listing every problem. `where` maps a setting
+ * to its position in a source file, for the error message.
  */
 export function settingsFrom(
   given: unknown,
@@ -227,7 +230,8 @@ function flattenUnionIssues(issue: Issue): readonly Issue[] {
   return meant.map((inner) => (inner === issue ? issue : { ...inner, path: [...issue.path, ...inner.path] }));
 }
 
-// Keeps the last issue per setting, because earlier ones only report the generic bounds of the setting's type.
+// Keeps only the last validation issue of each setting. Earlier ones are less specific: they report the bounds of its
+// type.
 const lastIssuePerPath = (issues: readonly Issue[]): readonly Issue[] => [
   ...new Map(issues.map((issue) => [issue.path.join('.'), issue])).values(),
 ];

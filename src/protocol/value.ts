@@ -58,13 +58,13 @@ export function decodeValue(bytes: Uint8Array): Value {
   }
 }
 
-// Summaries are cached, because a value appears in several events and hashing it costs as much as the rest of a step.
-// The WeakMap is reset periodically, because the command log keeps every value alive for the whole run.
+// Value summaries are cached, because a value appears in several events and hashing it is expensive. The WeakMap is
+// reset after this many entries, because the command log keeps every value alive for the whole run.
 const MAX_KNOWN_SUMMARIES = 10_000;
 let knownSummaries = new WeakMap<Value, ValueSummary>();
 let known = 0;
 
-/** Pass `digest`, if known, to skip hashing. */
+/** Returns the summary of a value for trace events. Pass `digest`, if known, to skip hashing. */
 export function summarise(value: Value, digest?: string): ValueSummary {
   let summary = knownSummaries.get(value);
   if (summary === undefined) {
@@ -139,7 +139,7 @@ export function plainOf(value: Value): Json | Uint8Array {
 }
 
 function toTypedValue(given: unknown): Value {
-  if (given instanceof Uint8Array) return { type: 'bytes', bytes: new Uint8Array(given) }; // Buffer.slice would not copy
+  if (given instanceof Uint8Array) return { type: 'bytes', bytes: new Uint8Array(given) }; // Buffer.slice does not copy
   if (typeof given === 'string') {
     if (!isWellFormed(given)) {
       throw new LabError(

@@ -11,8 +11,8 @@ import type { Clock, ClockPair } from './versions/clock';
 import type { Lineage, Sibling, VersionSet } from './versions/version-set';
 
 /**
- * The timestamp unit in µs, by format: format 1 has no timestamps, format 2 uses ms and format 3 uses µs. All formats
- * are read and the newest is written (docs/formats.md).
+ * The unit of the stored timestamps in µs, by record format: format 1 has no timestamps, format 2 uses ms and format 3
+ * uses µs. All formats can be read; only the newest is written (docs/formats.md).
  */
 const TIME_UNIT_US: Readonly<Record<number, number | undefined>> = { 1: 0, 2: 1000, 3: 1 };
 const RECORD_FORMAT = 3;
@@ -98,7 +98,7 @@ function readContent(reader: RecordReader): Content {
   return { value: decodeValue(reader.bytes(sizePlusOne - 1)), digest };
 }
 
-// Writes 0 if the lineage is unknown.
+// Writes a version's ancestry, or a single 0 byte if it is unknown.
 function writeLineage(out: ByteWriter, lineage: Lineage | undefined): void {
   if (lineage === undefined) {
     out.byte(0);

@@ -5,7 +5,10 @@ import { SANDBOX_LIMITS, type SandboxError } from './sandbox';
 export const MAX_MESSAGE_LENGTH = 300;
 const MIB = 1024 * 1024;
 
-/** Merge functions and coding exercises keep separate reason codes, because saved traces contain both. */
+/**
+ * Who ran the code: a merge function ('merge') or a coding exercise ('code'). They have separate reason codes, which
+ * saved traces rely on.
+ */
 type Caller = 'merge' | 'code';
 
 function reasonOf(thrown: SandboxError, caller: Caller): Reason {
@@ -13,7 +16,7 @@ function reasonOf(thrown: SandboxError, caller: Caller): Reason {
   const message = thrown.message.slice(0, MAX_MESSAGE_LENGTH);
   const isMerge = caller === 'merge';
   if (name === undefined) return reasonFor(`${caller}-threw`, message);
-  // DETERMINISM_PRELUDE throws errors of this name.
+  // DETERMINISM_PRELUDE throws a 'Refused' error when the code uses Math.random or the current time.
   if (name === 'Refused')
     return isMerge ? reasonFor('merge-nondeterministic', message) : reasonFor('code-nondeterministic');
   if (isMerge && name === 'SyntaxError') return reasonFor('merge-syntax', message);

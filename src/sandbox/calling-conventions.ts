@@ -1,6 +1,6 @@
-// Builds the arguments of a merge function for a signature, and reads its result. The frameworks' calls follow their
-// sources: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28 (sync/impl/helpers.js) and
-// pouch-resolve-conflicts 1.2.
+// Adapts a merge to the user's function signature: builds the arguments and interprets the result. The calling
+// conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
+// (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2.
 import { type Argument, parseSignature, type Signature } from '../base/text/merge-signature';
 import type { Json } from '../protocol/value';
 import type { OptionalJson } from '../protocol/versions/three-way';
@@ -86,7 +86,10 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
   return argument.role === 'siblings' ? [inputs.local, inputs.remote] : inputs[argument.role];
 }
 
-/** True if `value` means "no result": undefined, or else null or false when no input is null or a boolean. */
+/**
+ * True if the function's return value means "no result". That is always so for undefined, and for null or false unless
+ * an input is itself null or a boolean.
+ */
 export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
@@ -103,7 +106,7 @@ function signalsConflict(name: string, value: Json): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
 }
 
-/** Removes the fields that RxDB, WatermelonDB or PouchDB add from a result, unless the user's own data has them. */
+/** Strips a framework's metadata fields (`names`) from the result, except those that the user's own data also has. */
 function withoutFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
   if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };

@@ -108,7 +108,7 @@ export const GLOBALS_PRELUDE = `{
 }`;
 
 /**
- * Adapters by signature. Each wraps a function so that it takes `(base, siblings)`. Other signatures use
+ * Sandbox code, by function signature, that wraps a function so that it takes `(base, siblings)`. Other signatures use
  * SPREAD_ADAPTER.
  */
 export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = {
@@ -136,7 +136,7 @@ export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
   return result instanceof Promise ? result.then(box) : box(result);
 }`;
 
-/** Returns the function's name and source instead of calling it. */
+/** An adapter that returns the user's function's name and source instead of calling it. */
 export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
 
 /** Wraps a script so that it accepts an RxDB conflict handler (an object with a `resolve` method) as the function. */

@@ -31,8 +31,8 @@ const compiled = new Map<string, CustomMerge>();
 const MAX_CACHED_FUNCTIONS = 20;
 
 /**
- * Returns synchronously once the sandbox is loaded in this thread and any TypeScript in this source has been compiled.
- * Invalid source yields a function that always returns an error.
+ * Compiles a merge function. The result is a promise only if the sandbox or the TypeScript compiler is still needed
+ * first. Invalid source yields a function that always returns an error.
  */
 export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   const run = sandbox();
@@ -49,7 +49,10 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   );
 }
 
-/** Returns the first line that may be TypeScript, including `new Set<string>(x)`, which is also valid JavaScript. */
+/**
+ * Returns the line of the first syntax error, which may be TypeScript, or undefined for plain JavaScript. Source with
+ * `new Set<string>(x)` counts as TypeScript (line 1), although it also parses as JavaScript.
+ */
 function typeSyntaxLine(run: Sandbox, text: string): number | undefined {
   const called = callInSandbox(run, text, TYPE_CHECK_SCRIPT, '');
   if ('message' in called && called.reasonData?.code === 'merge-syntax')
@@ -65,7 +68,8 @@ export async function toJavaScript(text: string): Promise<string> {
   const signature = declaredSignature(text);
   if ('code' in stripped) return signature === undefined ? stripped.code : withSignature(stripped.code, signature);
   if (stripped.line <= line || stripped.line > text.trimEnd().split('\n').length) return text;
-  // The TypeScript parser got further, so it found the real mistake. QuickJS would blame the first type annotation.
+  // Both parsers failed, but the TypeScript parser got further, so return code that throws its error at its line.
+  // QuickJS would only report the first type annotation.
   return `${'\n'.repeat(stripped.line - 1)}(() => { throw new SyntaxError(${JSON.stringify(stripped.message)}); })()`;
 }
 
@@ -86,7 +90,7 @@ function memoise(merge: CustomMerge): CustomMerge {
 const encodeArguments = (base: OptionalJson, siblings: readonly OptionalJson[]): string =>
   JSON.stringify([wrapInArray(base), siblings.map(wrapInArray)]);
 
-/** Wraps a value in an array, because JSON cannot represent undefined. */
+/** Encodes undefined as `[]` and any other value as `[value]`, because JSON cannot represent undefined. */
 const wrapInArray = (part: OptionalJson): readonly OptionalJson[] => (part === undefined ? [] : [part]);
 
 const signatureOf = (text: string): string => declaredSignature(text) ?? SIGNATURES[0];
@@ -115,7 +119,7 @@ export function callMergeFunction(
     : { ok: true, ...resolution };
 }
 
-/** Returns the name (empty if anonymous) and source of the function that JavaScript source evaluates to. */
+/** Evaluates JavaScript source to a function, and returns that function's name (empty if anonymous) and source. */
 export function describeFunction(run: Sandbox, text: string): { readonly name: string; readonly source: string } {
   const result = callUserFunction(run, text, undefined, [], DESCRIBE_ADAPTER);
   const [name = '', source = ''] = result.ok && Array.isArray(result.value) ? result.value.map(String) : [];
@@ -194,8 +198,8 @@ const DECLARED =
   /^(?:async\s+)?(?:function\s*\*?\s*([\w$]+)|(?:const|let|var)\s+([\w$]+)\s*=\s*(?:async\s*)?(?:function\b|\(|[\w$]+\s*=>))/gm;
 
 /**
- * Rewrites a module as a script that evaluates to its default export, else to its only export, else to `merge`, else
- * to its last function. Preserves line numbers.
+ * Rewrites a module as a script that evaluates to its merge function, keeping line numbers. In order of preference,
+ * that is the default export, the only export, a function named `merge`, or the last function.
  */
 function moduleAsScript(text: string): string | undefined {
   const script = text
@@ -205,15 +209,16 @@ function moduleAsScript(text: string): string | undefined {
   const handler = HANDLER.test(text)
     ? /^export\s+const\s+([\w$]+)\s*=\s*\{[\s\S]*\bresolve\b/m.exec(text)?.[1]
     : undefined;
-  // Do not change the expression that selects the last function: a different step count would change the line reported
-  // for an infinite loop.
+  // Ignore the only export if the fallback below selects it anyway. Selecting it here would change the sandbox's step
+  // count, and with it the line reported for an infinite loop.
   const exported = [soleExport(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
   const main = [EXPORTED, handler, exported, 'merge'].find(
     (one) => one !== undefined && (one === handler || names.includes(one) || script.includes(`const ${one} =`)),
   );
   if (main !== undefined) return `${script}\n;${main}`;
   if (names.length === 0 && !script.includes('function merge')) return script === text ? undefined : `${script}\n;null`;
-  // The last function may be an anonymous arrow, and `merge` may be declared in the middle of a line.
+  // If the script ends in an anonymous arrow function, it already evaluates to that. Otherwise look for `merge` at run
+  // time, because DECLARED misses declarations in the middle of a line.
   if (/;\s*\n\(.*\)\s*=>/.test(script)) return script;
   return `${script}\n;typeof merge === 'function' ? merge : ${names.at(-1)}`;
 }
@@ -239,7 +244,10 @@ function invalidValueError({ path, is }: InvalidValue, text: string): MergeError
   return { ...messageFields(reason), line: lineOfOnlyReturn(text) };
 }
 
-/** An invalid result can be attributed to a line only if the source has a single return statement. */
+/**
+ * Returns the line of the source's return statement if it has exactly one, so that an invalid result can be traced to
+ * it.
+ */
 function lineOfOnlyReturn(text: string): number | undefined {
   const lines = text.split('\n').flatMap((line, i) => (/\breturn\b/.test(line) ? [i + 1] : []));
   return lines.length === 1 ? lines[0] : undefined;

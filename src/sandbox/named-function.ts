@@ -52,7 +52,7 @@ const CALL_SCRIPT = `(() => {
  */
 const caches = new Map<string, Map<string, CallResult>>();
 
-/** REQUIRES: `name` is an identifier. */
+/** Returns a function that calls `name`, as declared in `source`, in the sandbox. REQUIRES: `name` is an identifier. */
 export function compileNamedFunction(
   run: Sandbox,
   name: string,

@@ -9,11 +9,11 @@ const MAX_STEPS = 3_000_000;
 const PAGE_BYTES = 64 * 1024;
 const INITIAL_MEMORY_BYTES = 16 * 1024 * 1024;
 const MAX_MEMORY_BYTES = 64 * 1024 * 1024;
-/** QuickJS's memory limit only bounds the size and number of allocations. The WebAssembly memory bounds the total. */
+/** The memory limit passed to QuickJS. It does not bound total memory use; MAX_MEMORY_BYTES does. */
 const MAX_ALLOCATION_BYTES = 16 * 1024 * 1024;
 /**
- * QuickJS measures only its stack in WebAssembly memory. Built-ins and the parser use many times as much of the host's
- * stack, so these limits must be small.
+ * Stack limits for QuickJS. They must be small: QuickJS counts only its stack in WebAssembly memory, while its
+ * built-ins and parser use many times as much of the host's stack.
  */
 const STACK_BYTES = 256 * 1024;
 const SMALL_STACKS_BYTES = [16 * 1024, 8 * 1024, 4 * 1024];
@@ -42,7 +42,8 @@ export interface Program {
   /** The user's code, to which error line numbers refer. Its value is passed to `after`. */
   readonly own: string;
   /**
-   * Source of a function that takes the user's value and `given`, and returns a non-empty string or a promise of one.
+   * The source of a function that receives the value of `own` and the string `given`. It returns a non-empty string or
+   * a promise of one.
    */
   readonly after: string;
   readonly given: string;
@@ -132,7 +133,7 @@ function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | u
   return errorResult('InternalError', STACK_OVERFLOW);
 }
 
-/** Returns undefined if the host's stack overflowed. */
+/** Runs a program in a fresh QuickJS runtime. Returns undefined if the host's stack overflowed. */
 function runProgram(engine: QuickJSWASMModule, program: Program, stackBytes: number): SandboxResult | undefined {
   const runtime = engine.newRuntime({ memoryLimitBytes: MAX_ALLOCATION_BYTES, maxStackSizeBytes: stackBytes });
   let left = MAX_STEPS / STEPS_PER_INTERRUPT;
@@ -166,7 +167,8 @@ function compile(context: QuickJSContext, { before, own, after }: Program): Call
   const caller = unwrapHandle(context.evalCode(after, 'after'));
   unwrapHandle(context.evalCode(before, 'before'));
   const value = unwrapHandle(context.evalCode(own, USER_FILE_NAME));
-  // Without timers or I/O, a promise that is pending after all jobs have run never settles.
+  // Runs pending jobs and returns the promise's value. The sandbox has no timers or I/O, so a promise that is still
+  // pending then never settles.
   const resolvePromise = (promise: QuickJSHandle): string => {
     const jobs = context.runtime.executePendingJobs();
     const state =
@@ -215,14 +217,15 @@ function toSandboxError(dumped: unknown): SandboxError {
 type Isolate = <T>(task: () => T) => T;
 
 /**
- * A trap, an abort or a host stack overflow unwinds WebAssembly without any clean-up, which leaves the C heap and the
- * stack pointer corrupt. Merges are synchronous and cannot wait for a new instance, so every task ends by restoring
- * both. REQUIRES: `engine` has not been used.
+ * Returns a task runner that restores the WebAssembly heap and stack pointer after every task. A trap, an abort or a
+ * host stack overflow leaves both corrupt, and merges are synchronous, so they cannot wait for a new instance.
+ * REQUIRES: `engine` has not been used.
  */
 function createIsolate(engine: QuickJSWASMModule): Isolate {
   // biome-ignore lint/complexity/useLiteralKeys: the Emscripten module is a protected field
   const emscripten = engine['module'];
-  // The heap is last in memory and still empty, so all state ends at the allocator header after the first allocation.
+  // The heap comes last in memory and is still empty, so the snapshot can end just after the address of a first
+  // allocation.
   const end = emscripten._malloc(1) + 1024;
   const snapshot = emscripten.HEAPU8.slice(0, end);
   return <T>(task: () => T): T => {
@@ -234,7 +237,8 @@ function createIsolate(engine: QuickJSWASMModule): Isolate {
         outcome = { error };
       }
     };
-    // This build does not export stackSave and stackRestore, but cwrap uses them around any call that passes a string.
+    // Run the task through cwrap, which restores the stack pointer after any call that passes a string. This build does
+    // not export stackSave and stackRestore.
     Object.assign(emscripten, { _task }).cwrap('task', null, ['string'])('');
     emscripten.HEAPU8.set(snapshot);
     if ('error' in outcome) throw outcome.error;

@@ -31,7 +31,7 @@ const DISK_ERROR_CODES: ReadonlySet<string> = new Set([
 
 export interface PlanCheckResult {
   readonly findings: readonly Finding[];
-  /** Keys whose history the linearizability check could not decide. */
+  /** The number of keys whose history the linearizability check could not decide. */
   readonly undecided: number;
   /** The number of `ap` reads that missed an acknowledged write, which rule 17 allows. */
   readonly staleReads: number;
@@ -63,8 +63,8 @@ const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
       : [],
   );
 
-// Reports crash loops. After one full-disk crash, a node must stay read-only until the plan restarts it or changes its
-// disk.
+// Reports a node that keeps crashing on a full disk. Each plan step that targets the node allows one such crash;
+// otherwise it must stay up in read-only mode.
 function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   const allowed = new Map<string, number>();
   const allow = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
@@ -79,7 +79,7 @@ function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   });
 }
 
-// Reports resurrections that the versions' histories prove but no KeyResurrected event announced.
+// Reports a deleted value that reappeared in the trace without a KeyResurrected event.
 function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
   const hasExactClocks =
     settings.conflicts !== 'last-write-wins' &&

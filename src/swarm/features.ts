@@ -62,11 +62,12 @@ const isQuiet = (feature: Feature): boolean => QUIET.includes(feature);
 export function generateFeatures(random: RandomStream): Features {
   const share = pick(random, [0.15, 0.3, 0.5, 0.7]);
   const features = new Set<Feature>(FEATURES.filter(() => random.chance(share)));
-  // Sometimes drop ring changes, because the guarantees then tolerate more disk losses.
+  // Sometimes leave out ring changes, because a cluster without them tolerates the several disk losses that
+  // 'rot-and-wipe' needs.
   if (features.has('rot-and-wipe') && random.chance(0.5)) {
     for (const change of ['join', 'leave', 'replace'] as const) features.delete(change);
   }
-  // This long scenario sometimes runs alone, because other faults would interrupt it.
+  // 'forget-promise' is a long sequence of steps that other faults would interrupt, so sometimes run it without them.
   if (features.has('forget-promise') && random.chance(0.1)) return new Set([...features].filter(isQuiet));
   return features;
 }

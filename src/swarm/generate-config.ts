@@ -3,7 +3,7 @@
 import { logUniform, pick, type RandomStream } from '../base/random';
 import { type SettingsInput, settingsFrom } from '../protocol/settings';
 
-/** `given` overrides the random settings. Throws LabError `bad-config` if the combination is invalid. */
+/** Generates random settings, which `given` overrides. Throws LabError `bad-config` if the combination is invalid. */
 export function generateConfig(random: RandomStream, given: SettingsInput = {}): SettingsInput {
   const placement = pick(random, ['modulo', 'consistent-hash', 'virtual-nodes', 'equal-partitions'] as const);
   const nodes = generateNodes(random, placement === 'consistent-hash');
@@ -43,7 +43,10 @@ export function generateConfig(random: RandomStream, given: SettingsInput = {}):
   return config;
 }
 
-/** Generated after the main settings, because `conflicts: merge` requires dotted version vectors. */
+/**
+ * Generates the remaining settings. They depend on the main ones, because `conflicts: merge` requires dotted version
+ * vectors.
+ */
 function generateSecondarySettings(
   random: RandomStream,
   { consistency, conflicts, versioning }: SettingsInput,
@@ -57,7 +60,10 @@ function generateSecondarySettings(
   };
 }
 
-/** For `cp`, sometimes picks an engine that always reads from disk, and quorums that tolerate several disk losses. */
+/**
+ * For `cp`, sometimes picks a tiny memtable and no cache, so that reads hit the disk, and quorums that tolerate several
+ * disk losses.
+ */
 function generateCpSettings(
   random: RandomStream,
   { consistency, nodes }: SettingsInput,
@@ -89,7 +95,7 @@ function generateTimings(random: RandomStream, nodes: number): SettingsInput {
   const diskMin = pick(random, [0.05, 0.5, 2]);
   const disk = { minMs: diskMin, maxMs: diskMin + pick(random, [0, 0.5, 5]) };
   const fanout = random.integer(1, 3);
-  // A heartbeat needs time to reach every node before the suspicion timeout.
+  // The gossip rounds that a heartbeat needs to reach every node. The suspicion timeout must be longer.
   const rounds = 2 * Math.ceil(Math.log(nodes) / Math.log(fanout + 1));
   const roundTripMs = 2 * link.latency.maxMs + 3 * disk.maxMs;
   const replicaTimeoutMs = Math.ceil(roundTripMs * pick(random, [1.1, 1.5, 3])) + 1;

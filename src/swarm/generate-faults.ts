@@ -64,7 +64,7 @@ export function generateConnectionFaults(scene: GeneratorContext): PlanStep[] {
   });
 }
 
-// Half of all faults start within a few round trips of a request.
+// Picks a fault's start time. Half of the time it is within a few round trips after a request.
 export function randomFaultTime({ random, settings, endUs, busyAt }: GeneratorContext): number {
   if (busyAt.length === 0 || random.chance(0.5)) return random.integer(0, endUs);
   return pick(random, busyAt) + random.integer(0, 4000 * settings.replicaTimeoutMs);
@@ -197,8 +197,8 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   ];
 }
 
-// A wiped node repeatedly runs for claimant and gets a promise from only one peer. That peer is then wiped and regains
-// its vote from the others, so its earlier promise must no longer count.
+// Tests that an election promise lost with a disk no longer counts. A wiped node repeatedly starts claimant elections
+// but can reach only one voter. That voter promises, is wiped too, and regains its vote from the other nodes.
 function forgetPromise({ random, settings, endUs, mayLose }: GeneratorContext, wanted: number): PlanStep[] {
   const [candidate, voter] = random.sample(mayLose, Math.min(2, mayLose.length));
   if (candidate === undefined || voter === undefined || settings.nodes.length < 5) return [];
@@ -213,7 +213,8 @@ function forgetPromise({ random, settings, endUs, mayLose }: GeneratorContext, w
     stepAt(from, { kind: 'Wipe', node: candidate }),
     ...restarts,
     stepAt(from + 8 * round, { kind: 'Wipe', node: voter }),
-    ...cutBetween([[candidate], [voter]], from + 8 * round, from + 14 * round, true), // keeps the candidate from learning the new ring and starting over
+    // This cut keeps the candidate from learning the new ring and starting over.
+    ...cutBetween([[candidate], [voter]], from + 8 * round, from + 14 * round, true),
   ];
 }
 

@@ -22,11 +22,14 @@ export interface PlanOptions {
   readonly config?: SettingsInput;
   /** Adds per-request quorums and, for most seeds, datacenters. */
   readonly quorums?: boolean;
-  /** Adds a scenario to the plan; `all` picks one by seed. REQUIRES: no `quorums`. */
+  /** Adds a scripted scenario to the plan; 'all' picks one by seed. Cannot be combined with `quorums`. */
   readonly scenario?: ScenarioName | 'all' | undefined;
 }
 
-/** Plain vector clocks get fewer operations, because each write adds siblings and the cost is quadratic in them. */
+/**
+ * Plans with plain vector clocks get only this share of the operations, because each write adds siblings and the cost
+ * is quadratic in their number.
+ */
 const PLAIN_SHARE = 0.15;
 
 export function generatePlan(seed: number, options: PlanOptions): Plan {

@@ -4,7 +4,10 @@ import { QUORUM_NAMES, type QuorumLevel, quorumField, resolveQuorum } from '../p
 import type { Settings } from '../protocol/settings';
 import type { PlanStep } from './plan';
 
-/** Every write gets a W greater than `diskLosses`, so that all acknowledged writes must survive the plan. */
+/**
+ * Gives requests random quorums. Every write gets a W greater than `diskLosses`, so that all acknowledged writes must
+ * survive the plan.
+ */
 export function withRandomQuorums(
   random: RandomStream,
   settings: Settings,

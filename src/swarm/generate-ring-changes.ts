@@ -80,8 +80,9 @@ function generateChange(
 }
 
 /**
- * Sometimes kills a node before its removal. A node that is allowed to lose its disk may stay down for good, but only
- * in the first change: an earlier change could wait forever for the dead node and block its removal.
+ * Sometimes kills a node before its removal. The node may stay down permanently only if it is allowed to lose its disk
+ * and this is the plan's first ring change. An earlier change could wait forever for the dead node and block its
+ * removal.
  */
 function generateCrashBeforeRemoval(
   { random, settings, mayLose, gone }: PlannedMembership,

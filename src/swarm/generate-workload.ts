@@ -9,7 +9,10 @@ import type { Features } from './features';
 import type { PlanStep } from './plan';
 
 const MAX_LARGE_BYTES = 20_000;
-/** More blind writes would create so many siblings that they dominate the run. */
+/**
+ * The maximum number of writes without a context per key. More would create so many siblings that they dominate the
+ * run.
+ */
 const MAX_BLIND_PER_KEY = 12;
 
 export interface Workload {

@@ -57,7 +57,8 @@ export class MembershipMonitor {
         this.#unhealthyPeersOf(node).delete(event.of);
         return;
       case 'RingAdopted':
-        // A node forgets the joining node of a suspended change.
+        // When a join is suspended and queued again, nodes drop the joining node from their views, along with any
+        // suspicion of it.
         for (const change of event.queue)
           if (change.kind !== 'remove') this.#unhealthyPeersOf(node).delete(change.member.id);
         return;

@@ -19,7 +19,10 @@ export type PlanStep =
   | {
       readonly at: number;
       readonly command: Command;
-      /** A put or delete uses the context that this client last received for the key. If absent, the write is blind. */
+      /**
+       * The client that sends the request. Its writes use the context that it last received for the key; without a
+       * client, a write is blind.
+       */
       readonly client?: number;
     }
   | { readonly at: number; readonly node: NodeId; readonly disk: DiskFault }
@@ -76,7 +79,7 @@ const planSchema = exactObject('field', {
   healAt: at,
 });
 
-/** Validates a plan written by `--minimise`. Throws LabError `bad-plan` or `bad-config` with the position of the error. */
+/** Validates a plan written by `--minimise`. Throws LabError `bad-plan` or `bad-config` with the error's position. */
 export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
   const parse = <T>(schema: z.ZodType<T>, value: unknown, ...prefix: PropertyKey[]): T =>
     validate(schema, value, (inner, message) => {
@@ -93,7 +96,10 @@ export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
   return { ...plan, steps };
 }
 
-/** True if more nodes stay down than the settings tolerate. Their data may be lost, so only liveness is checked. */
+/**
+ * True if more nodes stay down than the settings tolerate. Data may then be lost, so the run is checked only for
+ * liveness.
+ */
 export const exceedsLossBudget = ({ staysDown = [] }: Plan, settings: Settings): boolean =>
   staysDown.length > lossBudget(settings, true);
 

@@ -39,7 +39,10 @@ export interface RunPorts {
   readonly boot?: typeof prepareBoot;
 }
 
-/** Exceptions from the store are returned as findings instead of thrown. */
+/**
+ * Runs a plan and returns its trace and findings. An exception during the run becomes a finding instead of being
+ * thrown.
+ */
 export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): PlanOutcome {
   const run = new PlanRun(plan, boot);
   try {
@@ -76,7 +79,7 @@ class PlanRun implements PlanOutcome {
   readonly #ring: RingMonitor;
   readonly #disks = new Map<NodeId, FaultyDisk>();
   readonly #backups: Backups;
-  /** Maps each request to its client and key. */
+  /** For each request, its `client key` entry in `#contexts`. */
   readonly #clients = new Map<RequestId, string>();
   /** The latest context, by client and key. */
   readonly #contexts = new Map<string, Clock>();
@@ -129,7 +132,8 @@ class PlanRun implements PlanOutcome {
     this.#waitUntilSettled('all nodes see each other up and nothing is in progress', true);
   }
 
-  // Waits for joins whose seed node died. Each must reach the ring unaided, before a later change announces the ring.
+  // Waits for joins whose seed node died. Each joining node must find the cluster by itself, before a later ring change
+  // contacts it.
   #awaitOrphanedJoins(): void {
     const { staysDown = [] } = this.#plan;
     const limit = this.now + this.#boundUs;
@@ -144,14 +148,17 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  /** The liveness bound. Failure detection and refutation take several gossip rounds each. */
+  /**
+   * How long the cluster may take to recover before that counts as a liveness failure. Failure detection and refutation
+   * take several gossip rounds each.
+   */
   get #boundUs(): number {
     const { suspectAfterMs, gossipIntervalMs, requestTimeoutMs } = this.settings;
     return usFromMs(30 * suspectAfterMs + 100 * gossipIntervalMs + 20 * requestTimeoutMs);
   }
 
-  // Replaces the nodes that stay down, as an operator would. Beyond the loss budget, `cp` also needs each node removed
-  // a second time, which accepts the loss of its data.
+  // Replaces the nodes that stay down, as an operator would. If a `cp` cluster has lost more nodes than it tolerates,
+  // each must also be removed a second time, which confirms that its data may be lost.
   #replaceDeadNodes(): void {
     const hosts = this.#ring.hosts;
     for (const node of this.#plan.staysDown ?? []) {
@@ -172,10 +179,12 @@ class PlanRun implements PlanOutcome {
     return this.#ring.lacksMajority((node) => this.#isGone(node), includeNext);
   }
 
-  // Abandons dead nodes, as an operator would, if ring changes have no live majority.
+  // If ring changes are stuck without a live majority, declares the dead nodes permanently lost by removing them again,
+  // as an operator would.
   #abandonDeadNodes(): void {
     const { staysDown = [] } = this.#plan;
-    // A change that would lose the majority blocks only after an election; otherwise the claimant must suspend it.
+    // If only the next ring lacks a majority, the claimant must recover by suspending the change. It cannot after an
+    // election, so only then does that count as blocked.
     const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
     const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
     while (staysDown.length > 0 && this.#ring.unfinishedChanges().length > 0 && this.now < limit && !isBlocked())
@@ -287,7 +296,10 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  /** True if the node must never restart. If no ring configuration has its removal, it restarts and leaves normally. */
+  /**
+   * True if the node must stay down when faults are healed. A node in `plan.gone` stays down only if its removal
+   * reached the ring; otherwise it restarts and leaves normally.
+   */
   #isGone(node: NodeId): boolean {
     return (
       this.#plan.staysDown?.includes(node) || (this.#plan.gone.includes(node) && this.#ring.isLeavingOrRemoved(node))
@@ -340,7 +352,7 @@ class PlanRun implements PlanOutcome {
         );
         return;
       }
-      // Anti-entropy keeps restarting, so any idle moment within the interval counts.
+      // Anti-entropy rounds never stop, so the cluster counts as idle if it was idle at any moment of the interval.
       const wasIdle = this.#runTo(this.now + sliceUs);
       quiet = wasIdle && (!views || this.#unsettledReasons().length === 0) ? quiet + 1 : 0;
     }

@@ -1,5 +1,5 @@
-// Scenarios target bugs that random faults miss, because those faults are all healed before the checks. Each scenario
-// adjusts the settings of a random plan and replaces its ring changes with steps of its own.
+// Scripted scenarios for bugs that random faults miss because they are all healed before the checks run. Each scenario
+// adjusts the settings of a random plan and replaces its ring changes with scripted steps.
 import { type NodeId, nodeId, requestId, usFromMs } from '../base/ids';
 import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
@@ -79,11 +79,12 @@ function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): Set
   return { nodes: count, n, r: random.integer(Math.min(2, n), n), w };
 }
 
-/** A minority fails permanently, before or during other changes, and is removed or replaced. */
+/** A minority of nodes fails permanently, before or during other ring changes, and is then removed or replaced. */
 const deadNodes: Scenario = {
   configure: tolerantClusterSettings,
   script({ random, settings, nodes, start, suspectUs }) {
-    // If the nodes die first, removing a live node may leave no majority, and the claimant must suspend that removal.
+    // In the tight case, so many nodes die first that removing a live one leaves no majority. The claimant must suspend
+    // that removal.
     const isTight = nodes.length % 2 === 1 && random.chance(0.15);
     const hasRemoval = isTight || random.chance(0.7);
     const maxDead = Math.floor((nodes.length - (hasRemoval && !isTight ? 2 : 1)) / 2);
@@ -118,7 +119,7 @@ const lostMajority: Scenario = {
     const fewest = Math.ceil((candidates.length + 1) / 2);
     const staysDown = candidates.slice(0, random.chance(0.6) ? fewest : random.integer(fewest, candidates.length));
     const living = nodes.filter((node) => !staysDown.includes(node));
-    // The nodes that will die may change the ring first, without the survivors' knowledge.
+    // Sometimes cut the doomed nodes off first, so that they change the ring without the survivors knowing.
     const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
     const steps = [
       ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
@@ -133,7 +134,7 @@ const lostMajority: Scenario = {
 /** The node that accepted a change fails permanently before it has propagated the change. */
 const deadContact: Scenario = {
   configure(random, settings) {
-    // Without spare partitions, a join is valid only after a removal.
+    // A full ring has one partition per node, so a join is valid only after a removal.
     const full = { nodes: 8, placement: 'equal-partitions', partitions: 8 } as const;
     return { ...tolerantClusterSettings(random, settings), ...(random.chance(0.25) ? full : {}) };
   },
@@ -205,7 +206,8 @@ const longAbsence: Scenario = {
     const removed = start + requestUs;
     const deleted = removed + 3 * suspectUs;
     const purged = deleted + 2 * requestUs + usFromMs(settings.tombstoneGraceMs) + 6 * suspectUs;
-    // An expired node's data is discarded, which counts as a disk loss. With N = 2, the owners change instead.
+    // Let the absent node expire only if the settings tolerate a disk loss, because its data is then discarded.
+    // Otherwise (N = 2), replace all other nodes, so that new owners must inherit the purge records.
     const mayExpire = lossBudget(settings, true) > 0;
     const absence = [
       ...keys.flatMap((key, i) => [
@@ -216,7 +218,8 @@ const longAbsence: Scenario = {
       stepAt(removed, { kind: 'Kill', node: absent }),
     ];
     if (settings.tombstoneReap === 'grace-only') {
-      // Here the absent node stays a member, and resurrects the values on restarted nodes that forgot their purges.
+      // With `grace-only`, the absent node stays a member. The others restart and forget their purges, and it then
+      // resurrects the deleted values on them.
       const restarts = others.flatMap((node) => [
         stepAt(purged, { kind: 'Kill', node }),
         stepAt(purged, { kind: 'Start', node }),

@@ -54,7 +54,8 @@ export function checkAcknowledgedWritesPresent(run: Run): readonly Violation[] {
   });
 }
 
-// An `ok` counts even if it never reached the client, because the replicas were written.
+// Returns the first `ok` response to each write. It counts even if it never reached the client, because the replicas
+// were written.
 function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
   const responses = new Map<RequestId, ResponseEvent>();
   for (const event of events) {

@@ -70,8 +70,8 @@ function checkSiblings(
 ): readonly SiblingError[] {
   const seen = ancestry.seenBy(clock);
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
-  // With `grace-only`, a deleted value may reappear beside a version whose counter covers the purged tombstone.
-  // Replicas cannot detect this.
+  // True if only versions that were since deleted and purged supersede `seenDot`. With `grace-only`, replicas keep no
+  // record of those versions, so `seenDot` may legitimately reappear.
   const isSeenOnlyByForgotten = (seenDot: Dot): boolean => {
     const isForgotten = forgottenByNow();
     return clock.every(({ actor, counter }) =>
@@ -91,7 +91,7 @@ function checkSiblings(
       });
     }
   }
-  // A version deleted by a purged tombstone may be absent, even though a later counter of its actor covers it.
+  // Report covered versions that are missing, except those deleted by a tombstone that has since been purged.
   const seenByPurged = ancestry.seenBy(reaped);
   for (const { actor, counter } of clock) {
     const gone = Math.max(seen.get(actor) ?? 0, seenByPurged.get(actor) ?? 0);
@@ -118,7 +118,7 @@ function checkRegister({ ancestry }: KeyHistory, { clock, siblings }: ObservedSi
       { dot: observed.dot, what: `is a register and shows ${siblings.map(({ dot }) => versionId(dot)).join(', ')}` },
     ];
   }
-  // In a register, only each actor's last version can be the newest.
+  // Find the newest version that the clock covers. Only each actor's last version is a candidate.
   const newest = clock
     .flatMap(({ actor, counter }) => ancestry.versionsBetween(actor, 0, counter).slice(-1))
     .reduce((best, { dot }) => (isLater(dot, best) ? dot : best), observed.dot);

@@ -41,7 +41,8 @@ function coveredButUnseenVersions(
   });
 }
 
-// A version left by a torn commit has no creation event, so its ancestors are unknown.
+// True if the trace shows the version's creation. A write that survived a crash in mid-commit has no such event, so its
+// ancestors are unknown.
 const isTraced = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
   ancestry.versionsBetween(actor, counter - 1, counter).length > 0;
 

@@ -19,7 +19,9 @@ export function checkConvergence(run: Run): readonly Violation[] {
   );
 }
 
-/** Returns the nodes whose start-up report was truncated. They may hold keys that the trace does not show. */
+/**
+ * Returns the nodes that recovered more keys at start-up than the trace lists. They may hold keys that it never shows.
+ */
 function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<string> {
   const tracedKeys = new Map<string, number>();
   for (const event of olderThanTrace ? events : []) {
@@ -48,7 +50,7 @@ const valuesOf = (held: TrackedReplica | undefined): string => JSON.stringify(ve
 const withoutTombstones = (held: TrackedReplica | undefined): TrackedReplica | undefined =>
   held === undefined ? undefined : { ...held, siblings: held.siblings.filter(({ value }) => value !== undefined) };
 
-// Registers are compared without their clocks, because overwritten writes do not matter.
+// Fingerprints a `cp` register by its versions alone. Its clock may differ in overwritten writes, which do not matter.
 const versionsOf = (held: TrackedReplica | undefined): string => JSON.stringify(versionsIn(held));
 
 // Clock timestamps are ignored: they are used only for truncation.

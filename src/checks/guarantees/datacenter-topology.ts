@@ -37,7 +37,8 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
   });
 }
 
-// A node that joined and left before a reload is not in the trace, so its datacenter is unknown.
+// True if the trace shows the datacenter of all these nodes. It does not for a node that joined and left before a page
+// reload.
 const areKnown = ({ datacenters }: Run, nodes: readonly string[]): boolean =>
   nodes.every((node) => datacenters.has(node));
 

@@ -19,7 +19,10 @@ interface EverHeld {
 interface CheckState {
   readonly run: Run;
   readonly copies: ReplicaTracker;
-  /** By node and key. Survives wipes, because a later wipe does not invalidate an earlier acknowledgement. */
+  /**
+   * Everything that each node has ever stored, by node and key. Kept after a disk wipe, which does not invalidate an
+   * earlier acknowledgement.
+   */
   readonly everHeld: Map<string, EverHeld>;
   readonly accounted: VersionCoverage;
   /** The versions created for each request. A re-forwarded write may have two. */
@@ -69,7 +72,8 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
   return [];
 }
 
-// Skips requests that created no version: those acknowledgements belong to the write-back of a read.
+// Reports a node that acknowledged a write before storing it. Skips requests that created no version, such as the
+// write-back of a `cp` read.
 function checkAcknowledgement(
   { copies, minted, accounted }: CheckState,
   node: NodeId,

@@ -12,7 +12,7 @@ interface CheckState {
   readonly views: MembershipViews;
   /** The AnswerSuspicion messages sent by nodes that considered themselves isolated. */
   readonly sentInDoubt: Set<MessageId>;
-  /** By node: the sender of the message being handled, if that message is in `sentInDoubt`. */
+  /** For each node that is handling a message from `sentInDoubt`: the isolated node that sent it. */
   readonly handlingDoubt: Map<NodeId, NodeId>;
 }
 

@@ -49,7 +49,10 @@ class Owners {
   readonly #coverage: VersionCoverage;
   /** The most recently purged tombstone, by owner and key. */
   readonly #purged = new Map<string, TrackedReplica>();
-  /** The last confirmed purge of each key. A new owner may have inherited the record of that purge. */
+  /**
+   * The last tombstone of each key that was purged after all replicas confirmed it. New owners inherit the record of
+   * such a purge.
+   */
   readonly #confirmed = new Map<string, TrackedReplica>();
   /** The latest acknowledgement, by owner, sender and key. */
   readonly #acknowledged = new Map<string, Acknowledgement>();

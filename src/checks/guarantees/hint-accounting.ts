@@ -10,7 +10,10 @@ interface KeptHint {
   readonly owner: NodeId;
   readonly key: string;
   readonly since: LabTime;
-  /** After an acknowledgement, the holder may delete the hint and crash before it traces the deletion. */
+  /**
+   * How far delivery has got. An 'acknowledged' hint may be missing after a restart: its holder may have deleted it and
+   * crashed before emitting the event.
+   */
   readonly delivery?: 'sent' | 'acknowledged';
 }
 
@@ -20,7 +23,10 @@ interface Ledger {
   readonly maxAgeMs: number;
 }
 
-/** Must hold at all times. Leftover hints are reported only if the run ends healed and idle, and not for a node that stays down. */
+/**
+ * Reports life-cycle violations at any time. Also reports hints left on a running node, if the run ends healed and
+ * idle.
+ */
 export function checkHintAccounting({ events, settings, unsettled }: Run): readonly Violation[] {
   const maxAgeMs = Math.min(settings.hintWindowMs, settings.tombstoneGraceMs);
   const ledger: Ledger = { kept: new Map(), maxAgeMs };

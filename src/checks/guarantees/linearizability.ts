@@ -40,8 +40,8 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
   );
 }
 
-// With `grace-only`, a node that was down for longer than the grace period can resurrect a deleted value (rule 28). The
-// key's history is cut off at that time, and writes still in progress get an unknown outcome.
+// Cuts off each key's history at its first resurrection; writes still in progress then get an unknown outcome.
+// `grace-only` lets a node that was down for longer than the grace period bring back a deleted value (rule 28).
 function beforeResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
   const backAt = new Map<string, number>();
   for (const { key, at } of findResurrections(events)) if (!backAt.has(key)) backAt.set(key, at);
@@ -82,7 +82,8 @@ function checkKeyHistory(key: string, operations: readonly Operation[], stepLimi
   }
 }
 
-// After a reload, the trace shows neither the initial value nor the writes that were in flight.
+// Marks a key as `undecided` because the page was reloaded: the trace shows neither its initial value nor the writes
+// that were in flight.
 const undecidedAfterReload = ({ key, operations }: KeyVerdict): KeyVerdict => ({
   key,
   operations,

@@ -43,7 +43,8 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
   return violations;
 }
 
-// A version is created and stored in one write, so the node's next store event for the key contains it.
+// If `event` stores the newly created version, returns the replica or hint as it was just before. A node creates and
+// stores a version in one write, so that is its next store event for the key.
 function stateBeforeWrite(
   copies: ReplicaTracker,
   event: LabEvent,

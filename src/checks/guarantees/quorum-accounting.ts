@@ -1,6 +1,6 @@
 // Checks reported outcomes (rules 16, 17, 20): an `ok` write is durable for W distinct home replicas, an `ok` read had
-// R responses, and a `failed` write is never stored anywhere. A request with its own quorum must meet that
-// one (rules 38 to 40, 44, 45). Must hold at all times.
+// R responses, and a `failed` write is never stored anywhere. A request that specifies its own quorum must meet that
+// quorum (rules 38 to 40, 44, 45). Must hold at all times.
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
@@ -18,12 +18,18 @@ interface RequestTally {
   readonly via: LabEvent['node'];
   readonly received: ReceivedEvent;
   readonly primaries: Set<NodeId>;
-  /** Maps each contacted node to the home replica that it is, or stands in for as a fallback. */
+  /**
+   * For each contacted node, the home replica that it represents: itself or, for a fallback, the replica that it
+   * replaces.
+   */
   readonly ownerOf: Map<NodeId, NodeId>;
   readonly answeredFor: Set<NodeId>;
   /** The nodes that actually responded. A fallback is listed under its own name. */
   readonly responders: Set<NodeId>;
-  /** Per version: home replicas that store it (`homes`), and those that store it or have a hint waiting (`owners`). */
+  /**
+   * For each version: the home replicas that store it (`homes`), and those plus the ones for which a hint holds it
+   * (`owners`).
+   */
   readonly durable: Map<string, { readonly dot: Dot; readonly owners: Set<NodeId>; readonly homes: Set<NodeId> }>;
   answer: ResponseEvent | undefined;
 }
@@ -74,7 +80,8 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       return [];
     }
     case 'StorePhaseStarted': {
-      // In the store phase, only replicas that store the version or already have it count.
+      // Restart the count: responses to the read phase of a `cp` request do not count, but replicas that already hold
+      // the version do.
       const tally = state.all.get(event.request);
       tally?.answeredFor.clear();
       tally?.responders.clear();
@@ -155,7 +162,7 @@ function recordStored(
 
 function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): readonly Violation[] {
   const tally = all.get(event.request);
-  // Only responses from the contacted node reach the client. The lab responds on behalf of a node that died.
+  // Check only the response that the client receives: from the node it contacted, or from the lab if that node died.
   if (tally === undefined || tally.answer !== undefined || (event.node !== tally.via && event.node !== 'lab'))
     return [];
   tally.answer = event;

@@ -19,7 +19,8 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
   // A register read stops at a majority, so a replica that missed a since-purged tombstone may never be repaired.
   const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy;
-  // A ring change must carry the tombstone along. Only a replica that lost it with its disk may then miss the delete.
+  // True if the node may legitimately lack the tombstone. Ring changes must transfer tombstones, so in a run with ring
+  // changes the only excuse is a disk wipe after the delete.
   const mayHaveMissed = (node: string, { request }: Deletion): boolean => {
     const deleted = run.events.findIndex((event) => event.kind === 'RequestReceived' && event.request === request);
     const wiped = run.events.findLastIndex((event) => event.kind === 'DiskWiped' && event.subject === node);

@@ -14,7 +14,7 @@ type SessionState = ReadonlyMap<string, { readonly counter: number; readonly by:
 
 interface Clients {
   readonly known: Map<string, SessionState>;
-  /** The versions that the client had seen when it called the get. */
+  /** For each pending request: its client, and the versions that the client had seen when it sent the request. */
   readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
 }
 
@@ -82,7 +82,7 @@ function olderThan(
 ): readonly Violation[] {
   const { at, node, key, request, context, siblings } = response;
   const covered = new Map(context.map(({ actor, counter }) => [actor, counter]));
-  // Registers are compared by their newest version, which also works with truncated clocks.
+  // In `cp` mode, compare with the returned version instead of the context, which may have been truncated.
   const [shown] = siblings ?? [];
   const isUnknown = (dot: Dot): boolean =>
     isRegister && shown !== undefined ? isLater(dot, shown.dot) : (covered.get(dot.actor) ?? 0) < dot.counter;

@@ -4,7 +4,9 @@ import type { Operation } from './history';
 import { searchLinearization } from './search';
 import { asIndeterminate, type HistoryWindow, isWrite, windowBefore } from './window';
 
-/** Search limits for one attempt. An undecided attempt removes nothing. */
+/**
+ * Step limits for searching one window and for one shrinking attempt. An attempt that hits its limit removes nothing.
+ */
 const WINDOW_STEPS = 500_000;
 const SHRINK_STEPS = 20_000;
 

@@ -20,7 +20,7 @@ export type Output =
 
 export interface Operation {
   readonly key: string;
-  /** In any time unit. An operation that returned before another was called must be ordered first. */
+  /** The call time, in any unit. An operation that returned before another was called must be ordered first. */
   readonly calledAt: number;
   /** Undefined if the outcome is unknown: the operation may take effect at any later time, or never. */
   readonly returnedAt: number | undefined;

@@ -1,6 +1,6 @@
 // Searches for a linearization of one register's history. Uses the algorithm of Wing and Gong (1993) with Lowe's
-// memoisation (“Testing for linearizability”, 2017, section 3), as Porcupine does. Two optimisations preserve
-// completeness:
+// memoisation (“Testing for linearizability”, 2017, section 3), as Porcupine does. To "place" an operation is to
+// append it to the linearization. Two optimisations prune the search without missing any linearization:
 // - A read-only operation (a get or a failed compare-and-set) is placed as soon as it is valid.
 // - An open write (unknown outcome) is placed only where the next operation observes it.
 
@@ -18,7 +18,7 @@ type Choice = { readonly closed: number } | { readonly effect: Effect };
 
 /** One level of the backtracking stack: the write placed here and the remaining choices for the next one. */
 interface Frame {
-  /** Undefined at the beginning, before any write. */
+  /** The write placed in this frame; undefined in the first frame, which precedes all writes. */
   readonly chosen: Choice | undefined;
   /** The completed operations placed in this frame, in order. */
   readonly lifted: readonly number[];
@@ -52,12 +52,12 @@ export class LinearizationSearch {
     this.#pushSearchStep(undefined, undefined);
   }
 
-  /** The furthest operation reached so far. The history is linearizable until just before it returns. */
+  /** The operation at which the search is stuck. The history is linearizable until just before it returns. */
   get blocked(): Operation | undefined {
     return this.#lastBlocked;
   }
 
-  /** After an `undecided` result, another call resumes the search. */
+  /** Searches for about `steps` more steps. After an `undecided` result, another call resumes the search. */
   run(steps: number): SearchResult {
     this.#stepsLeft += steps;
     while (this.#timeline.size > 0) {
@@ -113,7 +113,7 @@ export class LinearizationSearch {
       this.#stepsLeft--;
       const operation = operationAt(entry);
       if (isValidRead(this.#operationAt(operation), value)) this.#place(operation, lifted);
-      // Placing an operation removes its return, which may expose more calls later in the list.
+      // Placing a read also removes its return entry, so the scan can continue to calls that came after that return.
       entry = this.#timeline.nextEntry(entry);
     }
   }
@@ -130,7 +130,7 @@ export class LinearizationSearch {
       const closed = operationAt(entry);
       const { input, output } = this.#operationAt(closed);
       if (input.kind === 'put') {
-        // An open write is placed only if the next operation observes it, and a put observes nothing.
+        // A put cannot directly follow an open write that nothing has read (`unseen`): it would hide that write.
         if (!unseen) choices.push({ closed });
       } else if (output?.kind === 'found') {
         if (output.values.length <= 1) wanted.add(output.values[0]);
@@ -193,8 +193,8 @@ class OperationSet {
   }
 
   /**
-   * Returns a unique key for the set. Leading full words and trailing empty words are omitted, so it is short if
-   * operations are numbered in call order.
+   * Returns a memoisation key for the set. It omits leading all-ones words and trailing all-zero words, which keeps it
+   * short when operations are numbered in call order.
    */
   key(): string {
     let from = 0;
@@ -217,8 +217,8 @@ interface Effect {
 }
 
 /**
- * Open writes are those with an unknown outcome. Writes with the same effect differ only in call time, and the
- * earliest is always the best one to place next. The search therefore needs only one counter per effect.
+ * The writes whose outcome is unknown ("open" writes), grouped by effect. Writes with the same effect differ only in
+ * call time, and the earliest is always the best one to place next, so one counter per effect is enough.
  */
 class OpenWrites {
   readonly #effects: readonly Effect[];
@@ -231,7 +231,7 @@ class OpenWrites {
     for (const { input, calledAt, returnedAt } of operations) {
       if (returnedAt !== undefined || input.kind === 'get') continue;
       const compares = input.kind === 'put' ? undefined : { expected: input.expected };
-      if (compares !== undefined && compares.expected === input.value) continue; // this compare-and-set would change nothing
+      if (compares !== undefined && compares.expected === input.value) continue; // changes nothing
       const name = JSON.stringify([compares ?? 'put', input.value]);
       const effect = getOrInsert(effects, name, () => ({ compares, value: input.value, calledAt: [], used: 0 }));
       effect.calledAt.push(calledAt);
@@ -245,9 +245,9 @@ class OpenWrites {
   }
 
   /**
-   * Returns the open writes, grouped by effect, that were called by `until` and can be placed next. Each changes `from`
-   * to a `wanted` value or to a value that an unplaced compare-and-set expects. If `anything` is set, any change
-   * qualifies, which can explain a failed compare-and-set.
+   * Returns the groups of open writes that are worth placing next, when the register holds `from`. A write must have
+   * been called by `until`, and must write a `wanted` value or one that an open compare-and-set expects. If `anything`
+   * is set, any new value will do, because it could explain a failed compare-and-set.
    */
   candidates(from: RegisterValue, wanted: ReadonlySet<RegisterValue>, anything: boolean, until: number): Effect[] {
     const hasUnusedWrite = ({ calledAt, used }: Effect): boolean =>

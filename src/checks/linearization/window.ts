@@ -2,7 +2,7 @@
 // linearizable, neither is the whole history.
 import type { Operation, RegisterValue } from './history';
 
-/** Maps each operation of a window to its original. */
+/** Maps each operation in a window, which may have been relaxed, to the original operation in the full history. */
 export type HistoryWindow = ReadonlyMap<Operation, Operation>;
 
 export const isWrite = ({ input, output }: Operation): boolean =>
@@ -19,7 +19,8 @@ export function windowBefore(operations: readonly Operation[], last: Operation, 
   const inside = operations.filter(({ calledAt }) => calledAt >= from && calledAt <= until);
   const earlier = operations.filter((operation) => operation.calledAt < from && isWrite(operation));
   const entries = [...relevantWrites(earlier, inside, from), ...inside].flatMap((original) => {
-    // The write that an earlier compare-and-set observed may be outside the window, so its condition is dropped.
+    // Treat a compare-and-set from before the window as a put, because the write that it observed may have been cut
+    // off.
     const operation = original.calledAt < from ? asPut(original) : original;
     const known = (operation.returnedAt ?? until) > until ? asIndeterminate(operation) : [operation];
     return known.map((weakened) => [weakened, original] as const);

@@ -1,5 +1,6 @@
 // Checks long histories. To reject a history, the plain search must try every order of all earlier operations. Most
-// violations are local, so whenever the search stalls, this looks for one in a short window that ends at the stall.
+// violations are local, so whenever the search stalls, this module searches only the last few operations before that
+// point.
 import type { Operation } from './history';
 import { LinearizationSearch, type SearchResult, searchLinearization } from './search';
 import { windowBefore } from './window';
@@ -8,8 +9,8 @@ const STEPS_PER_ROUND = 5000;
 const FIRST_WINDOW = 4;
 
 /**
- * The search and its windows each get `stepLimit` steps. REQUIRES: one key's operations, in call order, starting from
- * an empty register.
+ * Searches for a linearization. The full search gets `stepLimit` steps, and the window searches share as many again.
+ * REQUIRES: one key's operations, in call order, starting from an empty register.
  */
 export function searchWithWindows(operations: readonly Operation[], stepLimit: number): SearchResult {
   const search = new LinearizationSearch(operations);

@@ -1,7 +1,10 @@
 // Test helpers: a short notation for histories, and a brute-force linearizability checker.
 import type { Input, Operation, Output, RegisterValue } from '../linearization/history';
 
-/** `put a`, `put -` (a delete), `get a`, `get -`, `get a b` (siblings), `cas a b ok`, `cas a b no`; open without a return time. */
+/**
+ * Parses `put a`, `put -` (a delete), `get a`, `get -`, `get a b` (siblings), `cas a b ok` or `cas a b no`. Without
+ * `returnedAt`, the outcome is unknown.
+ */
 export function operation(text: string, calledAt: number, returnedAt?: number): Operation {
   const [op, ...words] = text.split(' ');
   const values = words.map((word) => (word === '-' ? undefined : word));

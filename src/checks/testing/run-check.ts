@@ -20,7 +20,7 @@ export const violationsIn = ({ events }: TraceBuilder, check: Check): readonly V
 export const violationMessages = (trace: TraceBuilder, check: Check): readonly string[] =>
   violationsIn(trace, check).map(({ sentence }) => sentence);
 
-/** Request r1 puts `a` through n1, and the named nodes store it. */
+/** Builds a trace in which request r1 writes `a` to key `k` through n1, and the nodes in `holders` store it. */
 export const written = (holders: string, settings: Partial<Settings> = {}): TraceBuilder => {
   const trace = put(opened(settings).at(1), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
   for (const holder of nodes(holders)) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));

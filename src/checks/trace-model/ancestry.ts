@@ -1,5 +1,5 @@
-// The causal history of one key's versions. It is queried for every stored replica, so the merged contexts of each
-// actor's versions are precomputed for each counter.
+// The causal history of one key's versions. Checks query it for every stored replica, so it precomputes, for each actor
+// and counter, the merged contexts of that actor's versions so far.
 import { countUpTo, getOrInsert } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../trace/events/event';
@@ -25,7 +25,10 @@ interface ActorVersions {
 export class Ancestry {
   readonly #byActor = new Map<string, ActorVersions>();
 
-  /** Ignores a version whose counter does not exceed its actor's last. Another check reports that (rule 15). */
+  /**
+   * Adds a version, unless its counter is not above its actor's previous one. The `counters-unique` check reports that
+   * case (rule 15).
+   */
   add(version: CreatedVersion): void {
     const { actor, counter } = version.dot;
     const line = getOrInsert(this.#byActor, actor, () => ({ counters: [], versions: [], joined: [] }));

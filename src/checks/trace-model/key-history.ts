@@ -87,8 +87,8 @@ const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`
 
 type StoredEvent = EventOf<'VersionStored'>;
 
-// A torn commit can persist a write that has no creation event. Assume that it descends from everything in its
-// replica's clock, except versions that appear as its siblings on any replica.
+// Adds recovered versions that have no creation event, which happens if a node crashes in mid-commit. Each is assumed
+// to descend from everything in its replica's clock, except versions that are its siblings on some replica.
 function recordUntracedVersions(
   { ancestry }: KeyHistory,
   stored: StoredEvent,
@@ -112,8 +112,8 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
   event.siblings.some((one) => versionId(one.dot) === versionId(dot));
 
 /**
- * Returns a predicate for versions that are among the siblings, were purged, or are superseded by either. It ignores
- * the replica's clock, which would still cover a sibling that was wrongly dropped.
+ * Returns a predicate that accepts a version if it is one of the siblings, is a purged tombstone, or is superseded by
+ * one of those. The replica's clock is not used, because it would still cover a sibling that was wrongly dropped.
  */
 function coverageBySiblings(
   { ancestry, reaped }: KeyHistory,

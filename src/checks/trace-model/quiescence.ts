@@ -9,8 +9,8 @@ import type { LabEvent, Settings } from '../../trace/events/event';
 const CYCLES = 1.5;
 
 /**
- * Returns why replicas may still differ at the end, or undefined if they must agree. `changedAt` is the time of a
- * recent change to one of them.
+ * Returns why replicas may still differ at the end, or undefined if they must agree. `changedAt` is when one of the
+ * `keys` last changed; repair needs time after that too.
  */
 export function unsettledReason(
   events: readonly LabEvent[],
@@ -42,7 +42,10 @@ function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[
   return key === undefined ? undefined : `no client has requested ${key} since the ring changed`;
 }
 
-/** Returns the largest number of (range, peer) pairs that any node has compared. Short runs underestimate the cycle. */
+/**
+ * Returns the number of anti-entropy rounds in a full cycle: the most (range, peer) pairs that any node has compared.
+ * Short runs underestimate it.
+ */
 function longestCycleLength(events: readonly LabEvent[]): number {
   const pairs = new Map<string, Set<string>>();
   for (const event of events) {
@@ -52,7 +55,10 @@ function longestCycleLength(events: readonly LabEvent[]): number {
   return Math.max(1, ...[...pairs.values()].map(({ size }) => size));
 }
 
-/** Returns the slowest node's mean time between rounds. It exceeds the interval if there is much to repair. */
+/**
+ * Returns the slowest node's mean time between anti-entropy rounds. It exceeds the configured interval if there is much
+ * to repair.
+ */
 function paceMs(events: readonly LabEvent[], { antiEntropyIntervalMs }: Settings, since: number): number {
   const rounds = new Map<string, { readonly first: number; last: number; count: number }>();
   for (const { kind, node, at } of events) {

@@ -59,7 +59,7 @@ export class ReplicaTracker {
         this.#diskOf(node).own.set(event.key, { clock: event.clock, siblings: event.siblings, since: event.at });
         break;
       case 'RecordUnreadable':
-        if (event.what === 'copy') this.#diskOf(node).own.delete(event.key); // treated as absent until a peer repairs it (rule 37)
+        if (event.what === 'copy') this.#diskOf(node).own.delete(event.key); // absent until a peer repairs it (rule 37)
         break;
       case 'TombstoneReaped':
         this.#purge(node, event.key, event.dots);

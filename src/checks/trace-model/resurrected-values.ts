@@ -1,5 +1,5 @@
-// Finds deleted values that reappear after their tombstone was purged, which `grace-only` permits (rule 28). A node emits
-// `KeyResurrected` once per purge, so this also derives further resurrected versions from the rest of the trace.
+// Finds deleted values that reappear after their tombstone was purged, which `grace-only` permits (rule 28). A node
+// emits `KeyResurrected` only once per purge, so later resurrections are derived from the versions that nodes store.
 import { getOrInsert } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
@@ -18,7 +18,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
   const { settings } = opened;
   const histories = keyHistories(events);
   const resurrections: Resurrection[] = [];
-  /** By node and key: for each purged tombstone, tests whether it had deleted a version. */
+  /** By node and key: one predicate per purged tombstone, which accepts the versions that the tombstone deleted. */
   const purged = new Map<string, ((dot: Dot) => boolean)[]>();
   for (const event of events) {
     if (event.kind === 'KeyResurrected') {
@@ -31,7 +31,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
       const tests = purged.get(`${event.node} ${event.key}`);
       if (tests === undefined) continue;
       const old = event.siblings.filter(({ dot }) => tests.some((wasDeleted) => wasDeleted(dot)));
-      // Sibling tombstones reappear together with the value.
+      // It is a resurrection only if a live value came back; old tombstones that came back with it are listed too.
       if (old.some(({ value }) => value !== undefined))
         resurrections.push({ at: event.at, key: event.key, dots: old.map(({ dot }) => dot) });
       // Once a register has moved past the tombstone, it must never regress.

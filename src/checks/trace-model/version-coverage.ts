@@ -10,8 +10,8 @@ type Siblings = readonly Pick<SiblingSummary, 'dot'>[];
 export class VersionCoverage {
   readonly #run: Run;
   /**
-   * Last-write-wins timestamps by key and version. For a version created before the trace, or whose events were lost in
-   * a crash, only WriteOverruled events reveal the timestamp. If a timestamp is unknown, the version counts as covered.
+   * The last-write-wins timestamp of each version, by key and dot. It comes from the version's creation event or, if
+   * the trace lacks that, from a WriteOverruled event. A version whose timestamp is unknown counts as covered.
    */
   readonly #writtenMs = new Map<string, number>();
 
@@ -35,7 +35,10 @@ export class VersionCoverage {
     return hasSeen(replica, dot, this.#run.settings);
   }
 
-  /** The trace has no clock for a hint, so this uses the hint's siblings and their write contexts. */
+  /**
+   * Like `inReplica`, for a hint. The trace has no clock for a hint, so this uses its siblings and their write
+   * contexts.
+   */
   inHint(key: string, siblings: Siblings, dot: Dot): boolean {
     if (this.#isLastWriteWins) return siblings.some((one) => this.#isNoOlder(key, one.dot, dot));
     const ancestry = this.#run.histories.get(key)?.ancestry;

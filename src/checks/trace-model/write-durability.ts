@@ -3,7 +3,7 @@ import type { RequestId } from '../../base/ids';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
 
-/** Returns the number of disk losses that can destroy each write that has its own quorum. */
+/** For each write that sets its own quorum, returns how many disks are guaranteed to hold it. */
 function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
   const copies = new Map<RequestId, number>();
   const keysWithExpiredHints = new Set(run.events.flatMap((event) => (event.kind === 'HintExpired' ? event.key : [])));
@@ -17,8 +17,9 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
 }
 
 /**
- * Returns a copy of the run without acknowledgements for writes that lost at least their own W disks. The copy counts
- * no disk losses, so all other writes must survive. Returns undefined if no write sets W or no disk was lost.
+ * Returns a copy of the run in which only the writes that must have survived are acknowledged: those whose own W
+ * exceeds the number of lost disks. The copy has `diskLosses` set to 0, so that the checks apply in full. Returns
+ * undefined if no write sets W or no disk was lost.
  */
 export function withoutExcusedWrites(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;

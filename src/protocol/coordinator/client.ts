@@ -26,7 +26,8 @@ import { coordinateWrite } from './write';
 export function onClientRequest(core: Core, request: ClientRequest): void {
   const { key, op } = request;
   const rejected = { request: request.request, key, mayBeAt: [], origin: undefined };
-  // Strict quorums ignore `all`: in `cp` any R replicas include the newest version, and `ca` reads all replicas anyway.
+  // Strict quorums ignore the `all` option: in `cp` mode any R replicas include the newest version, and `ca` mode reads
+  // all replicas anyway.
   const all = request.op === 'get' && request.all === true && !isStrict(core.settings);
   const given = quorumField(op, request.quorum);
   if (!isMetricsOnly(request.request))
@@ -81,16 +82,17 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
 }
 
 /**
- * Chooses the coordinator of a write. Peer-to-peer: this node if it is a home replica and can store the write, else the
- * first healthy home replica, preferably in this datacenter, else the first healthy fallback.
- * Primary-secondary: the primary, if it is healthy.
+ * Chooses the coordinator of a write. In primary-secondary replication it is the primary, if healthy. In peer-to-peer
+ * replication the order of preference is: this node, if it is a home replica that can store the write; a healthy home
+ * replica, preferably in this datacenter; a healthy fallback.
  */
 function coordinatorOf(core: Core, plan: RequestPlan, quorum: RequestQuorum | undefined): NodeId | undefined {
   const [first] = plan.preference;
   if (core.settings.replication === 'primary-secondary') {
     return first !== undefined && isHealthy(core, first) ? first : undefined;
   }
-  const canCoordinate = !isAmnesiac(core) && (!isDiskFull(core) || core.settings.consistency === 'ca'); // `ca` needs every replica, so forwarding cannot help
+  // In `ca` mode a full disk is no reason to forward the write: it needs every replica, including this one.
+  const canCoordinate = !isAmnesiac(core) && (!isDiskFull(core) || core.settings.consistency === 'ca');
   if (plan.preference.includes(core.self) && canCoordinate) return core.self;
   const candidates = plan.targets.filter(({ node }) => mayCoordinate(core, node, quorum));
   const others = candidates.filter(({ node }) => node !== core.self);

@@ -25,8 +25,8 @@ export interface ReplicaSlot {
 }
 
 /**
- * `quorum` is the only phase of `ap` and `ca`. `cp` first reads the newest version from a majority (`learn`), then
- * writes it or its successor to a majority.
+ * `ap` and `ca` requests have a single phase, 'quorum'. A `cp` request first reads the newest version from a majority
+ * ('learn'), then writes that version or a new one to a majority ('store').
  */
 export type Phase = 'quorum' | 'learn' | 'store';
 
@@ -41,8 +41,8 @@ export interface CoordinatedRequest {
   readonly conditions: readonly KeyCondition[] | undefined;
   readonly preference: readonly NodeId[];
   /**
-   * The request needs `needed` responses from each list. During a ring change, strict quorums have two lists: old and
-   * new.
+   * The replica lists that must each supply `needed` responses. There is normally one; during a ring change, strict
+   * quorums need both the old and the new owners.
    */
   readonly quorums: readonly (readonly NodeId[])[];
   /** Nodes that will own the key after the pending ring change. */
@@ -62,7 +62,7 @@ export interface CoordinatedRequest {
   readonly all: boolean;
   /** The forwarding node, which receives the result; undefined if the client contacted this node. */
   readonly origin: NodeId | undefined;
-  /** Called with the newest version when the learn phase completes. */
+  /** Called with the newest version when the read phase ('learn') of a `cp` request completes. */
   onLearned: ((newest: VersionSet) => void) | undefined;
   answered: boolean;
   outcome: 'ok' | 'failed' | 'unknown';
@@ -84,9 +84,9 @@ export const isWaiting = ({ state }: ReplicaSlot): boolean => state === 'waiting
 export const homeReplicaOfTarget = ({ node, standsInFor }: Target): NodeId => standsInFor ?? node;
 
 /**
- * Counts the home replicas that have a slot matching `counts`; with two quorum lists, returns the lower count. A home
- * replica and its fallback count once, because their data ends up on the same disk. The count stays below `needed`
- * while a condition of the per-request quorum is unmet.
+ * Counts the home replicas whose slot satisfies the `counts` predicate; with two quorum lists, returns the lower count.
+ * A home replica and its fallback count once, because their data ends up on the same disk. The result stays below
+ * `needed` while a condition of the per-request quorum is unmet.
  */
 export function countTowardsQuorum(
   { quorums, slots, needed, conditions }: CoordinatedRequest,
@@ -176,7 +176,7 @@ const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => n
 const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
-// A per-request quorum can fail while nodes that cannot help are still pending, such as a fallback under PW. Those
-// nodes may have only just been contacted, so they are not reported as timed out.
+// Returns the replicas to report as timed out. With a per-request quorum this excludes pending nodes: the request can
+// fail right after contacting a node that cannot help it, such as a fallback under PW.
 const unresponsiveSlots = ({ slots, conditions }: CoordinatedRequest): ReplicaSlot[] =>
   slots.filter((slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined));

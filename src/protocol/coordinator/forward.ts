@@ -59,7 +59,7 @@ export function onCoordinateWrite(
   { request, key, value, context, quorum }: CoordinateWrite,
 ): void {
   if (isDiskFull(core) && !core.seenForwards.has(request)) {
-    rememberForward(core, request); // so that a duplicate message cannot run the rejected write later
+    rememberForward(core, request); // a duplicate of this message must not run the write that we reject here
     send(core, from, { kind: 'RefuseWrite', request });
     return;
   }
@@ -100,7 +100,8 @@ export function onAcceptTimeout(core: Core, write: ForwardedWrite, unresponsive:
   if (write.accepted || write.response !== undefined || write.forwardedTo.at(-1) !== unresponsive) return;
   const { request } = write.clientWrite;
   const next = nextCoordinator(core, write);
-  // Never re-forward if the write must take effect at most once, or if only the primary may coordinate it.
+  // Do not re-forward in `cp` or `ca` mode, where a write must take effect at most once, or if only the primary may
+  // coordinate it.
   const mayReforward = core.settings.consistency === 'ap' && core.settings.replication === 'peer-to-peer';
   const instead = mayReforward ? next : undefined;
   if (!mayReforward && next !== undefined) probe('forward-not-retried');
@@ -141,8 +142,8 @@ const nodesThatMayHaveStored = ({ forwardedTo, rejectedBy }: ForwardedWrite): re
   forwardedTo.filter((node) => !rejectedBy.includes(node));
 
 /**
- * Handles a coordinator's full-disk rejection. Re-forwards if no node can have stored the write or duplicates are
- * allowed.
+ * Handles a coordinator that rejected the write because its disk is full. Tries another coordinator if no earlier one
+ * can have stored the write, or in `ap` mode, where a duplicate is harmless.
  */
 export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeId): void {
   if (write.response !== undefined || write.forwardedTo.at(-1) !== from || write.rejectedBy.includes(from)) return;
@@ -164,7 +165,10 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
   respond(core, write, emptyReply(request, from, qualifyFailure({ outcome: 'failed', reason: because }, mayBeAt)));
 }
 
-/** The first report answers the client; the final one closes the request. A timed-out coordinator may still report. */
+/**
+ * Handles a coordinator's report on a forwarded write. The first report is passed to the client, and the final one
+ * closes the request. A coordinator that timed out may still report.
+ */
 export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): void {
   const write = core.forwarded.get(report.request);
   if (write === undefined) {

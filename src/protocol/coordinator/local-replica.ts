@@ -33,13 +33,13 @@ import { EMPTY_SET, summariseSiblings, type VersionCreation, type VersionSet } f
 
 export interface LocalReplica {
   readonly stored: VersionSet;
-  /** The counter floor, which new counters must exceed (counter-floor.ts). */
+  /** New counters must exceed this value, so that no counter dropped from a clock is reused (counter-floor.ts). */
   readonly floor: number;
   /** Returns why a fallback cannot store the write, or undefined if it can. */
   rejectionReason(): Reason | undefined;
   /** Chooses the actor for the new version. Call it only once. */
   actorFor(context: Clock): string;
-  /** Stores the new version. Outputs emitted by `release` are held until it is durable. */
+  /** Stores the new version. Messages and events that `release` emits are held back until the version is durable. */
   store(created: VersionCreation, release: () => void): void;
 }
 
@@ -124,7 +124,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
   };
   lock.read([hintKey(owner, key), actorKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      // Discarding gives the node a new actor ID, so the numbering of the key's fallback actor can start again.
+      // Discarding the unreadable hint gives the node a new actor ID, so it is safe to restart at epoch 0.
       discardUnreadable(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }

@@ -14,7 +14,7 @@ const MAX_TRACED_CONFLICTS = 20;
 const MAX_PREVIEW_LENGTH = 60;
 const MAX_ERROR_LENGTH = 300;
 
-/** Returns undefined if there are no siblings or they cannot be merged. */
+/** Merges the request's siblings into one value. Returns undefined if there are no siblings or the merge fails. */
 export function mergeForResponse(core: Core, { request, key, result }: CoordinatedRequest): MergedResponse | undefined {
   const merge = result === undefined ? undefined : core.versioning.mergeSiblings(result);
   if (result === undefined || merge === undefined) return undefined;

@@ -11,8 +11,8 @@ export type Outcome = 'ok' | 'failed' | 'unknown';
 export interface ReplicaState {
   readonly node: NodeId;
   /**
-   * `primary` is a home replica. `gainer` is a new owner during a ring change, which counts only towards strict
-   * quorums.
+   * `primary` is a home replica. `gainer` is a node that a pending ring change will make a home replica; its response
+   * counts only towards strict quorums.
    */
   readonly role: 'primary' | 'fallback' | 'gainer';
   /** For a fallback: the home replica that it replaces. */

@@ -29,7 +29,7 @@ export function planFor(core: Core, key: string): RequestPlan {
   );
 }
 
-/** Limits the fan-out of an `all` read to the start of the extended preference list. */
+/** The maximum number of nodes that an `all` read contacts, taken from the start of the extended preference list. */
 const MAX_READ_ALL_TARGETS = 64;
 
 /**
@@ -49,11 +49,11 @@ export function planForAll({ ring, settings }: Core, key: string): RequestPlan {
   };
 }
 
-/** Applies the conditions of a per-request quorum to the plan's replicas. */
+/** Returns each condition of a per-request quorum together with the replicas in the plan that can satisfy it. */
 export const conditionsFor = (core: Core, plan: RequestPlan, { conditions }: RequestQuorum): KeyCondition[] =>
   conditions.map((condition) => {
     const { option, dc } = condition;
-    // The quorum list of an `all` read includes fallbacks, so PR uses the preference list instead.
+    // PR counts only home replicas. The quorum list of an `all` read includes fallbacks, so use the preference list.
     const lists = plan.all && countsOnlyHomeReplicas(option) ? [plan.preference] : plan.quorums;
     const eligible = lists.map((list) => list.filter((node) => dc === undefined || datacenterOf(core, node) === dc));
     return { ...condition, eligible };
@@ -70,7 +70,7 @@ export function unreachableQuorumReason(
   return unmet.length === 0 ? undefined : reasonFor('unavailable-quorum', unmet);
 }
 
-/** False if the node is in another datacenter and the write's quorum must not depend on a remote one (rule 44). */
+/** True unless the request is a `local_quorum` write and the node is in another datacenter (rule 44). */
 export const mayCoordinate = (core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean =>
   quorum === undefined ||
   isLocal(core, node) ||

@@ -5,7 +5,7 @@ import type { UnmetCondition } from '../../base/reasons';
 import { countsOnlyHomeReplicas, type QuorumCondition } from '../quorum-levels';
 import type { Target } from '../ring/preference';
 
-/** A condition applied to one key. */
+/** A quorum condition, together with the replicas of one key that can satisfy it. */
 export interface KeyCondition extends QuorumCondition {
   /** The replicas that can satisfy the condition, for each of the request's quorum lists. */
   readonly eligible: readonly (readonly NodeId[])[];

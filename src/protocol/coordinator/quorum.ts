@@ -88,7 +88,7 @@ export function openRequest(
   return open;
 }
 
-/** Adds a slot for a replica, and starts a timeout if the replica is remote. */
+/** Starts tracking a replica's response (its slot), and sets a timeout if the replica is remote. */
 export function openSlot(core: Core, request: CoordinatedRequest, { node, standsInFor }: Target): ReplicaSlot {
   const slot: ReplicaSlot = {
     node,
@@ -325,7 +325,7 @@ export function closeRequest(core: Core, request: CoordinatedRequest): void {
 
 function reportOutcome(core: Core, open: CoordinatedRequest, closed: boolean): void {
   const { request, outcome, reason, merged, context, origin } = open;
-  // A metrics-only request is not traced, so it needs neither a closing reply nor the replica list.
+  // An untraced (metrics-only) request needs only its outcome, so skip the closing reply and the replica list.
   if (closed && origin === undefined && isMetricsOnly(request)) return;
   const replicas = isMetricsOnly(request) ? [] : replicaStates(open);
   const siblings = open.result?.siblings;

@@ -29,8 +29,8 @@ import {
 } from './quorum';
 
 /**
- * Starts the learn phase: reads from every target and calls `then` with the newest version once a majority has
- * responded.
+ * Starts the read phase ('learn') of a `cp` request: reads from every target, and calls `then` with the newest version
+ * once a majority has responded.
  */
 export function beginLearnPhase(
   core: Core,
@@ -110,7 +110,7 @@ function writeBackTo(core: Core, request: CoordinatedRequest, slot: ReplicaSlot)
   });
 }
 
-/** Starts the phase in which replicas store `set`. The caller opens its slots. */
+/** Starts the phase in which replicas store `set`. The caller must then call `openSlot` for each replica. */
 export function beginStorePhase(
   core: Core,
   request: CoordinatedRequest,

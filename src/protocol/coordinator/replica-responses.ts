@@ -29,7 +29,7 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     return;
   }
   if (kind === 'ReturnReplica' && isUnfilled(core, from)) {
-    onRefuseRead(core, from, id); // the replica has not yet detected its own data loss
+    onRefuseRead(core, from, id); // the replica lacks data for its ranges but does not know it yet
     return;
   }
   recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});
@@ -77,7 +77,8 @@ export function onRequestTimeout(core: Core, id: RequestId): void {
   }
   const request = core.coordinated.get(id);
   if (request === undefined) return;
-  // If this node forwarded the write and then coordinated it itself, ignore the timer from the forwarding.
+  // A node that forwarded a write and then coordinated it itself has two timers. Ignore the earlier one, which was set
+  // for the forwarding.
   if (core.now - request.openedAt < usFromMs(core.settings.requestTimeoutMs)) {
     probe('timer-of-forwarding');
     return;

@@ -15,7 +15,7 @@ export type RequestEvent =
       readonly request: RequestId;
       readonly op: Operation;
       readonly key: string;
-      /** Signed decimal, as Cassandra's `token()` prints it. */
+      /** The key's position on the ring, as a signed decimal like the output of Cassandra's `token()`. */
       readonly token: string;
       readonly value: ValueSummary | undefined;
       readonly context: Clock | undefined;
@@ -127,7 +127,7 @@ export type RequestEvent =
       readonly needed: number;
       /** The versions on which the response is based. */
       readonly siblings: readonly SiblingSummary[] | undefined;
-      /** `merge`: the value returned to the client instead of the siblings. */
+      /** With `conflicts: 'merge'`: the merged value returned to the client instead of the siblings. */
       readonly merged?: { readonly value: ValueSummary | undefined };
       readonly context: Clock;
     }

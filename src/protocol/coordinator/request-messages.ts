@@ -55,7 +55,7 @@ export interface ReportWrite {
   readonly replicas: readonly ReplicaState[];
   /** True in the final report, when no replica is pending. */
   readonly closed: boolean;
-  /** The progress towards the per-request quorum, if the client specified one. */
+  /** The number of replicas counted towards the per-request quorum, if the client specified one. */
   readonly answered?: number | undefined;
 }
 

@@ -41,7 +41,7 @@ interface OpenWrite {
   readonly others: readonly Target[];
 }
 
-/** The coordinator always stores the write itself, as a home replica or as a fallback. */
+/** Coordinates a write on this node, which always stores the write itself, as a home replica or as a fallback. */
 export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: RequestPlan): void {
   const { request, op, key, origin, quorum } = clientWrite;
   const needed = quorumSizeFor(core.settings, op, quorum);
@@ -166,8 +166,8 @@ function rejectWrite(
   closeRequest(core, open);
 }
 
-// Handles a write forwarded here although this node's own plan does not include it. The node acts as a fallback and
-// stores a hint for the first home replica in its datacenter.
+// Makes this node a fallback for the first home replica in its datacenter. Needed when a write was forwarded here
+// although, in this node's own view, it is not one of the key's targets.
 function selfAsFallback(core: Core, plan: RequestPlan): Target {
   probe('unexpected-fallback-coordinator');
   return { node: core.self, standsInFor: plan.preference.find((node) => isLocal(core, node)) ?? plan.preference[0] };

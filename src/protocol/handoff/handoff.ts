@@ -26,7 +26,10 @@ export function tickHints(core: Core): void {
   for (const owner of core.hints.owners()) if (isHealthy(core, owner)) deliverHintsTo(core, owner);
 }
 
-/** Does nothing on a full disk, where delivered hints could not be deleted and would be resent forever. */
+/**
+ * Sends the owner its hints. Does nothing on a full disk, where delivered hints could not be deleted and would be
+ * resent forever.
+ */
 export function deliverHintsTo(core: Core, owner: NodeId): void {
   if (isDiskFull(core)) return;
   for (let free = MAX_CONCURRENT_DELIVERIES - core.hints.inFlightTo(owner); free > 0; free--) {
@@ -61,7 +64,10 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   endReplication(core, hint);
 }
 
-/** Deletes the hint that the owner acknowledged, unless it gained versions after delivery; then it is sent again. */
+/**
+ * Deletes the hint that the owner acknowledged. If the hint has gained versions since it was sent, it is kept and sent
+ * again.
+ */
 export function onAcknowledgeHint(core: Core, from: NodeId, { key, clock }: AcknowledgeHint): void {
   if (isDiskFull(core)) return; // the hint is resent when there is space to delete it
   if (core.hints.get(from, key) !== undefined) deleteDeliveredHint(core, from, key, clock);

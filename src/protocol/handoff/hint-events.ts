@@ -57,8 +57,8 @@ export interface RecoveredHint {
   readonly owner: NodeId;
   readonly storedAtMs: number;
   /**
-   * The hint's versions, which may include an untraced write that became durable just before a crash. Only the first
-   * 2,000 hints report them.
+   * The hint's versions, which may include a write that became durable just before a crash and has no event. Omitted
+   * after the first 2,000 hints, to limit the event's size.
    */
   readonly siblings: readonly SiblingSummary[] | undefined;
 }

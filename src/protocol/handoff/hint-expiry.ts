@@ -78,7 +78,8 @@ function expireHint(core: Core, { owner, key, storedAt }: HeldHint, replication:
   const deleteIfReplicated = (lock: LockedKey): void =>
     lock.read([hintKey(owner, key)], (result) => {
       const stored = decodeHintResult(core, key, result);
-      if (stored === undefined || !descends(replication.clock, stored.set.clock)) return; // the hint is gone, or has gained newer versions
+      // Stop if the hint is gone, or has gained versions that the home replicas have not stored.
+      if (stored === undefined || !descends(replication.clock, stored.set.clock)) return;
       const ageMs = Math.floor((core.now - storedAt) / 1000);
       const heldBy = [...replication.heldBy];
       probe('hint-expired');
@@ -89,7 +90,7 @@ function expireHint(core: Core, { owner, key, storedAt }: HeldHint, replication:
   withKeyLock(core, key, deleteIfReplicated, () => {}); // if the queue is full, a later interval retries
 }
 
-/** Ends an expiry attempt once the replica timeout has passed. */
+/** Ends the attempt to copy an overdue hint to its home replicas, once the replica timeout has passed. */
 export function endReplication(core: Core, hint: HeldHint): void {
   const { replication } = hint;
   if (replication === undefined || core.now - replication.since < usFromMs(core.settings.replicaTimeoutMs)) return;

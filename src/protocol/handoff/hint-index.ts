@@ -14,7 +14,7 @@ export interface HeldHint {
   inFlight: boolean;
   /** Set while an overdue hint is being copied to the home replicas so that it can expire. */
   replication: HintReplication | undefined;
-  /** True once HintKept has been emitted for this hint. */
+  /** True once the HintKept event has reported that this hint is overdue but cannot expire yet. */
   hasEmittedKept: boolean;
 }
 
@@ -139,8 +139,8 @@ export class HintIndex {
   }
 
   /**
-   * Returns up to `limit` hints stored before `time`: oldest first, then round-robin, so that hints that cannot expire
-   * do not block others.
+   * Returns up to `limit` hints stored before `time`, oldest first. Repeated calls rotate through them, so that hints
+   * that cannot expire do not block the others.
    */
   takeOlderThan(time: number, limit: number): readonly HeldHint[] {
     for (let hint = this.#ages[this.#oldest]; hint !== undefined && hint.storedAt < time; ) {

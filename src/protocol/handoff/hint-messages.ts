@@ -13,6 +13,8 @@ export interface DeliverHint {
 export interface AcknowledgeHint {
   readonly kind: 'AcknowledgeHint';
   readonly key: string;
-  /** The owner's untruncated clock after storing the hint. The fallback keeps a hint that this does not cover. */
+  /**
+   * The owner's untruncated clock after storing the hint. The fallback deletes its hint only if this clock covers it.
+   */
   readonly clock: Clock;
 }

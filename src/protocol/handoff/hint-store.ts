@@ -22,7 +22,10 @@ export function traceHintRejected(core: Core, owner: NodeId, key: string): void 
   trace(core, { kind: 'HintRefused', key, owner, because: 'full', held, limit: core.settings.hintLimit });
 }
 
-/** Indexes a hint that replaces `held`, and returns its record and trace event for the caller to write together. */
+/**
+ * Updates the hint index for `set`, which replaces the hint's `held` versions. Returns the encoded record and the trace
+ * event, which the caller must write and emit.
+ */
 export function hintToStore(
   core: Core,
   owner: NodeId,
@@ -62,12 +65,12 @@ export function dropUnreadableHint(core: Core, { owner, key, storedAt }: HeldHin
     const emitHintLost = (): void => trace(core, { kind: 'HintLost', key, owner, held: core.hints.held });
     deleteHint(lock, owner, emitHintLost);
   };
-  withKeyLock(core, key, deleteIfUnchanged, () => {}); // the next delivery attempt retries this
+  withKeyLock(core, key, deleteIfUnchanged, () => {}); // if the key's queue is full, the next delivery retries
 }
 
 /**
- * Deletes a hint and, if it is the key's last, the fallback actor record. Outputs of `emit` are held until the deletion
- * is durable.
+ * Deletes a hint. With the key's last hint it also deletes the key's fallback actor record (local-replica.ts). Events
+ * from `emit` are held back until the deletion is durable.
  */
 export function deleteHint(lock: LockedKey, owner: NodeId, emit: () => void): void {
   const { core, key } = lock;

@@ -1,11 +1,11 @@
 // Unblocks a ring change that waits for a dead node whose own removal or replacement is queued behind it (rule 33).
 //
-// If possible, the claimant suspends the change and runs the removal first. Returning to the old ring is safe only if
-// the change began in the claimant's own term: an earlier claimant may have completed it, and some nodes may have
-// served requests from the new ring alone.
+// If possible, the claimant suspends the change: it returns to the old ring, runs the removal, and then restarts the
+// change. That is safe only if the change began in the claimant's own term. An earlier claimant may already have
+// completed it, and some nodes may have served requests from the new ring alone.
 //
-// Otherwise the change completes without the dead node, which is listed as `unfilled`. In `cp` that counts as a lost
-// disk, so the node serves no reads if it returns.
+// Otherwise the change completes without the dead node, which is listed as `unfilled`: an owner that never received its
+// ranges. In `cp` mode that counts as a lost disk, so the node serves no reads if it returns.
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
@@ -19,7 +19,7 @@ import { isDown } from './health';
 
 const hasLiveMajority = (core: Core, { nodes }: Ring): boolean => hasQuorum(core, nodes, (node) => !isDown(core, node));
 
-/** True if the change in progress can never commit another epoch, because too few of its new members are up. */
+/** True if the ring change in progress cannot finish, because the new ring has no majority of live members. */
 export const lacksMajority = (core: Core): boolean =>
   core.nextRing !== undefined && !hasLiveMajority(core, core.nextRing);
 
@@ -54,11 +54,15 @@ function canFinish(core: Core, change: RingChange): boolean {
   const { settings, ring, ringState } = core;
   const next = sharedRing(settings, [...ringState.configuration.changes, change]);
   const newOwners = [...movesBetween(ring, next, settings.n).gains.keys()];
-  // Without a live majority the change must be suspended. With one, it can complete by skipping a dead new owner.
+  // If the blocked change has no live majority, it must be suspended in any case. Otherwise suspend it only if this
+  // removal would not itself wait for a dead new owner.
   return hasLiveMajority(core, next) && (lacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
 }
 
-/** Returns the new `unfilled` list if the change may complete without the `pending` new owners, else undefined. */
+/**
+ * Decides whether the change may complete without the `pending` new owners, which must all be down and queued for
+ * removal. If so, returns the updated list of owners that never received their ranges (`unfilled`).
+ */
 export function unfilledNodesAfterSkip(
   core: Core,
   queue: readonly RingChange[],

@@ -1,14 +1,15 @@
-// Claimant election. When the claimant is down, the first live member asks a majority to promise to reject lower terms.
-// It takes the newest configuration they know and writes the next epoch in its own term. This is phase 1 of Paxos
-// (Lamport, "Paxos Made Simple", 2001); persisting the epoch on a majority is phase 2.
+// Elects the claimant, the one node that may change the ring. When the claimant is down, the first live member asks a
+// majority to promise to reject lower terms. It takes the newest configuration they know and writes the next epoch in
+// its own term. This is phase 1 of Paxos (Lamport, "Paxos Made Simple", 2001); persisting the epoch on a majority is
+// phase 2.
 //
-// A node that lost its disk has forgotten its promises. It cannot vote until it wins a new term from a majority of the
-// others, which makes every forgotten term obsolete. It cannot reuse a term that it won earlier, because a promise is
-// made to one incarnation.
+// A node that lost its disk has forgotten its promises and becomes a non-voter. It votes again only after winning a new
+// term from a majority of the others, which makes every forgotten promise obsolete. It cannot reuse a term that it won
+// earlier, because a promise is made to one incarnation.
 //
-// If a majority has lost or restored its disks, no such majority exists. Promises from all members then suffice,
-// because they cover all surviving state and leave no node that accepts a lower term. Nodes that the user has abandoned
-// are not asked, because they never vote again. This allows recovery when a majority has failed permanently.
+// If most nodes are non-voters, no majority of voters exists. A unanimous election then suffices: it sees all surviving
+// state and leaves no node that accepts a lower term. Nodes that the user has abandoned (declared permanently lost) are
+// left out of it, so the cluster can recover even if a majority never returns.
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -24,7 +25,10 @@ import type { Claim } from './ring-state';
 
 /** The longest mean wait between two elections of one candidate, in gossip intervals. */
 const MAX_BACKOFF_INTERVALS = 16;
-/** How many `suspectAfterMs` periods a stalled claimant waits for another member to take over. */
+/**
+ * How many `suspectAfterMs` periods a blocked claimant waits for another member to take over before it starts an
+ * election itself.
+ */
 const STALLED_PERIODS = 3;
 
 /** Starts or continues an election if this node should be the candidate. Called every gossip interval. */
@@ -39,7 +43,8 @@ export function tickElection(core: Core): void {
   else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
 }
 
-// Competing candidates wait for a random time, which must grow beyond a round trip or they outbid each other forever.
+// Returns the mean number of gossip intervals to wait before the next election. It grows exponentially, because
+// competing candidates pre-empt each other forever unless the wait exceeds a round trip.
 function backoffIntervals({ ringState: { claimCount } }: Core): number {
   if (claimCount > 1) probe('election-backed-off');
   return Math.min(2 ** Math.max(1, claimCount), MAX_BACKOFF_INTERVALS);
@@ -49,7 +54,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringState } = core;
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
-  if (!voting) return true; // a non-voter runs at once, before further disk losses leave too few voters
+  if (!voting) return true; // regain the vote at once, before more disk losses leave too few voters
   if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
@@ -63,8 +68,8 @@ function shouldBeCandidate(core: Core): boolean {
   return [...ring.nodes, ...otherMembers(core)].find((node) => canLead(core, node)) === self;
 }
 
-// True if this node cannot adopt a newer ring because of its promise to a candidate that is down or not in that ring.
-// The node cannot defer to the first live member, because the two rings may disagree on which member that is.
+// True if this node cannot adopt a newer ring because it has promised to follow a candidate that is down or not in that
+// ring. It must then start an election itself, because the two rings may disagree on who the first live member is.
 function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo, stalledMs } = core.ringState;
   if (stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true; // see `isStalledClaimant`
@@ -72,8 +77,9 @@ function isBlockedByFailedCandidate(core: Core): boolean {
   return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
 }
 
-// True if the claimant has work but has promised a higher term to a failed candidate. The first live member takes over
-// only if it made that promise too, so the claimant must eventually start an election itself.
+// True if this node is the claimant and has pending changes, but cannot write them because it promised a higher term to
+// a candidate that has since failed. Another member takes over only if it made the same promise, so the claimant may
+// have to start an election itself.
 function isStalledClaimant(core: Core): boolean {
   const { configuration, promised, promisedTo } = core.ringState;
   if (configuration.claimant !== core.self || promised <= configuration.term || promisedTo === core.self) return false;
@@ -109,8 +115,8 @@ function beginClaim(core: Core): void {
   );
 }
 
-// Also contacts members known only from a promise's configuration, because the new ring's majority may need a joining
-// node.
+// Requests a promise from every member that has not given one. That includes members known only from a peer's newer
+// configuration, because the new ring's majority may need a joining node.
 function requestPromises(core: Core, claim: Claim): void {
   const { settings, self } = core;
   const { term, incarnation, promises } = claim;
@@ -145,7 +151,7 @@ export function onClaimRing(core: Core, from: NodeId, { term, incarnation }: Cla
     });
   };
   if (term <= ringState.promised) {
-    if (ringState.saves === 0) respond(); // otherwise the promise may not be durable yet; the candidate retries
+    if (ringState.saves === 0) respond(); // stay silent until the promise is durable; the candidate retries
     return;
   }
   if (isDiskFull(core)) return; // the promise could not be persisted
@@ -169,7 +175,7 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   if (voteless && !granted) {
     if (claim === undefined || term < claim.term) return;
     ringState.highestTerm = Math.max(ringState.highestTerm, term);
-    claim.isOutbid = true; // a majority may still promise before the next gossip interval
+    claim.isOutbid = true; // give up at the next tick, unless a majority promises first
     return;
   }
   if (claim === undefined) {
@@ -178,7 +184,8 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   }
   if (!granted) {
     if (term < claim.term) return;
-    // A voter that has promised this claim rejects the old configuration. That is not a lost election, so keep waiting.
+    // This rejection concerns our old configuration, not our candidacy: the voter has already promised us the new term.
+    // Keep waiting.
     if (promise.rejectsRing === true) {
       probe('election-outlasted-rejection');
       return;
@@ -193,15 +200,14 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   becomeClaimantIfElected(core, claim);
 }
 
-// Discards promises from outdated incarnations, which may have been lost with a disk. A node that lost its disk cannot
-// vote or write epochs until a majority knows its new incarnation, so every majority of promises reports that
-// incarnation.
+// Discards promises from a peer's earlier incarnation, because the peer may have forgotten them in a disk loss. Such a
+// peer cannot vote again until a majority knows its new incarnation, so any majority of promises reveals it.
 function dropStalePromises({ ringState }: Core, { promises }: Claim): void {
   const known = [ringState.incarnations, ...[...promises.values()].map(({ incarnations }) => incarnations)];
   for (const [node, { incarnation }] of promises) {
     if (!known.some((incarnations) => (incarnations[node] ?? 0) > incarnation)) continue;
     probe('promise-forgotten');
-    promises.delete(node); // the promise is requested again
+    promises.delete(node); // `requestPromises` asks this node again
   }
 }
 
@@ -226,7 +232,8 @@ function becomeClaimantIfElected(core: Core, claim: Claim): void {
   writeEpoch(core, { ...newest, term, epoch: newest.epoch + 1, claimant: self });
 }
 
-// A voter counts itself, while a non-voter needs a majority of the others. Promises from all members always suffice.
+// True if the promises win the election among `nodes`. That takes a majority of votes, not counting this node if it is
+// a non-voter, or a promise from every node that is not abandoned.
 function hasMajority(core: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
   const { self, ringState } = core;
   if (nodes.every((node) => promises.has(node) || isAbandoned(core, node))) return true;

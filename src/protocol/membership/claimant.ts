@@ -50,7 +50,10 @@ import { pendingProposals } from './ring-state';
 /** The maximum number of members to which the configuration is resent per gossip interval. */
 const MAX_RESENDS_PER_ROUND = 64;
 
-/** Limits the map of changes awaiting rejection. A full map is cleared, and each change is then verified again. */
+/**
+ * The size limit of `pendingRejections`. When it is reached, the map is cleared and each invalid change waits for
+ * another epoch.
+ */
 const MAX_PENDING_REJECTIONS = 64;
 
 export const isClaimant = ({ self, ringState: { configuration, promised, voting } }: Core): boolean =>
@@ -59,7 +62,7 @@ export const isClaimant = ({ self, ringState: { configuration, promised, voting 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function advanceRing(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < abandonedTerm(core)) return; // the claimant must first win a higher term
+  if (core.ringState.configuration.term < abandonedTerm(core)) return; // an abandoned node may have used a higher term
   const next = isRingCommitted(core) ? nextConfiguration(core) : withoutStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -105,7 +108,8 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
   return queue.length === now.queue.length && !isUnsure ? undefined : { ...now, epoch, queue };
 }
 
-// A change that leaves no live majority can never commit, so it is suspended. That needs only the current majority.
+// Returns a configuration that suspends the change in progress if its new ring has no live majority and so can never
+// commit. Suspending it needs only a majority of the old ring.
 function withoutStalledChange(core: Core): RingConfiguration | undefined {
   if (!lacksMajority(core)) return undefined;
   const { configuration: now } = core.ringState;
@@ -122,7 +126,10 @@ const isAmended = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment
 const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendment): Partial<RingConfiguration> =>
   'abandon' in amendment ? { abandoned: [...abandoned, amendment.abandon] } : { expired: amendment.expire };
 
-/** Asks the claimant for an amendment that the configuration lacks. The caller retries until it is included. */
+/**
+ * Asks the claimant to mark a node as abandoned, or removals as expired, unless the configuration already does. The
+ * caller retries until it does.
+ */
 export function requestAmendment(core: Core, amendment: Amendment): void {
   const { configuration } = core.ringState;
   if (isAmended(configuration, amendment)) return;
@@ -130,14 +137,15 @@ export function requestAmendment(core: Core, amendment: Amendment): void {
   else send(core, configuration.claimant, { kind: 'AmendRing', amendment });
 }
 
-/** The claimant writes the amendment in its next epoch. */
+/** Stores a requested amendment, which the claimant includes in its next epoch. */
 export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 'amendment'>): void {
   if (!isAmended(ringState.configuration, amendment)) ringState.amendment = amendment;
 }
 
-// Adds valid proposals to the queue. An invalid one is rejected only when `mayReject` allows it; until then `isUnsure`
-// forces a no-op epoch. A change waits if it depends on one that may still be pending on another node. For example, a
-// removal that would leave fewer than N nodes waits for a join.
+// Returns the queue with the valid proposals appended. An invalid proposal is rejected only once `mayReject` allows it;
+// until then `isUnsure` is set, which makes the claimant write an epoch even if nothing changed. A proposal also waits
+// if another one, possibly still on its way, could make it valid: a removal that would leave fewer than N nodes waits
+// for a join.
 function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]; readonly isUnsure: boolean } {
   const { settings, ringState } = core;
   const { configuration: now } = ringState;
@@ -161,8 +169,8 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
   return { queue, isUnsure };
 }
 
-// A claimant may have been replaced without knowing it. It therefore rejects a proposal only after committing an epoch
-// written after that proposal arrived, which proves that its view is current.
+// True if the claimant has committed an epoch since it first saw this invalid proposal. Only that proves that its view
+// is current, because a claimant may have been replaced without knowing it.
 function mayReject({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
   const name = JSON.stringify(change);
   const since = pendingRejections.get(name);
@@ -182,7 +190,7 @@ function pendingNewOwners(core: Core): NodeId[] {
   });
 }
 
-// A claimant that leaves the ring passes its role to a healthy member.
+// Returns the claimant for the ring after `changes`: this node or, if it is leaving, a healthy member.
 function claimantAfter(core: Core, changes: readonly RingChange[]): NodeId {
   const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
   if (members.includes(core.self)) return core.self;
@@ -253,7 +261,8 @@ function reasonForWaiting(core: Core): Reason | undefined {
   return missing.length === 0 ? undefined : reasonFor('awaiting-transfer', missing);
 }
 
-// Reports a silent seed, the only node that a joining node knows until it tries other contacts (proposal-delivery.ts).
+// Returns a reason if this node is joining and its seed (the only member it knows at first) does not respond. The node
+// later tries other contacts (proposal-delivery.ts).
 function unresponsiveSeedReason({ self, now, lastHeardAt, ringState, settings }: Core): Reason | undefined {
   const { seed, configuration, isMember: isIn } = ringState;
   if (seed === undefined || isIn || !isInitialRing(configuration)) return undefined;
@@ -282,7 +291,7 @@ export function onProposeRingChange(core: Core, from: NodeId, { change }: Propos
   propose(core, change, () => {});
 }
 
-/** Stores a proposal for delivery to the claimant. Outputs of `emit` are held until it is durable. */
+/** Stores a proposal for delivery to the claimant. Events from `emit` are held back until it is durable. */
 export function propose(core: Core, change: RingChange, emit: () => void): void {
   if (!addProposal(core, change)) return;
   if (isDiskFull(core)) {

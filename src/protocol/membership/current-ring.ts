@@ -23,14 +23,17 @@ import { encodeRingState, MAX_PROPOSALS, withProposal } from './ring-state';
 
 export const hasTooManyProposals = ({ ringState }: Core): boolean => ringState.proposals.length >= MAX_PROPOSALS;
 
-/** Returns false if the change is already proposed or the proposal list is full. */
+/** Adds a change to this node's proposals. Returns false if it is already there or the list is full. */
 export function addProposal({ ringState }: Core, change: RingChange): boolean {
   const before = ringState.proposals;
   ringState.proposals = withProposal(before, change);
   return ringState.proposals !== before;
 }
 
-/** Persists the ring state. Outputs of `release` are held until it is durable, then `then` runs. */
+/**
+ * Persists the ring state. Messages and events that `release` emits are held back until it is durable; `then` runs
+ * after that.
+ */
 export function saveRing(core: Core, release: () => void, then: () => void): void {
   const { ringState } = core;
   const configuration = ringState.writing ?? ringState.configuration;
@@ -56,7 +59,7 @@ export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 /** Returns all other members of the current ring and of the ring after the change in progress. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
 
-/** Cached per configuration, because all nodes in a thread share the object and query it. */
+/** Caches the results of `electorates`, because all nodes in a thread query the same configuration object. */
 const knownElectorates = new WeakMap<RingConfiguration, readonly (readonly NodeId[])[]>();
 
 /**
@@ -73,11 +76,14 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
   return found;
 }
 
-/** Returns the highest term in which abandoned nodes may have written a configuration, or 0 if there are none. */
+/**
+ * Returns the highest election term that a node abandoned by the user may have used, or 0 if none is abandoned. A
+ * claimant must win a higher term.
+ */
 export const abandonedTerm = ({ ringState }: Core): number =>
   ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
 
-/** True if `supports` holds for a majority of the nodes, or for all that are not abandoned. */
+/** True if `supports` holds for a majority of the nodes, or for all nodes except those that the user has abandoned. */
 export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
   nodes.filter(supports).length > nodes.length / 2 || nodes.every((node) => supports(node) || isAbandoned(core, node));
 
@@ -98,7 +104,10 @@ export function isRingCommitted(core: Core): boolean {
 export const isOutdated = ({ ringState }: Core, ring: RequestRing | undefined): boolean =>
   ring !== undefined && supersedesRequestRing(ringState.configuration, ring);
 
-/** Like `isOutdated`, but also true for a ring older than one this node may have known before losing data. */
+/**
+ * Like `isOutdated`, but after data loss it also compares with the cluster's newest ring at start-up (`fence`), which
+ * this node may have known and forgotten.
+ */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
   if (isOutdated(core, ring)) return true;
   if (ring === undefined || !isBehind(ring, core.ringState.fence)) return false;

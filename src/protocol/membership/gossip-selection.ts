@@ -14,14 +14,18 @@ export function selectGossipTargets(core: Core): readonly NodeId[] {
   return [...random.sample(reachable, settings.fanout), ...random.sample(down, 1)].map(({ node }) => node);
 }
 
-// Picks the nodes that watch this one, plus `fanout` random partners if there are recent updates, else one partner.
+// Picks the nodes that monitor this node's heartbeat, plus random partners: `fanout` of them if there are recent status
+// changes to spread, else one.
 function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, settings }: Core): readonly NodeId[] {
   const others = members.gossipPartners(random, gossipUpdates.hasRecent(now) ? settings.fanout : 1);
   const down = members.watchedRows(now).filter(({ status }) => status === 'down');
   return [...new Set([...members.watchersOf(self), ...others, ...random.sample(down, 1).map(({ node }) => node)])];
 }
 
-/** Builds a gossip message: all rows (small cluster) or status updates (large cluster), and always the row `about`. */
+/**
+ * Builds a gossip message with the whole membership table or, in a large cluster, only status changes. The row `about`
+ * is always included.
+ */
 export function buildGossip(core: Core, about?: MembershipRow): Gossip {
   const { self, incarnation, heartbeat, members, ringState } = core;
   const table: GossipRow[] = [{ node: self, incarnation, heartbeat, down: false }];

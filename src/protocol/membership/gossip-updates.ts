@@ -5,7 +5,7 @@ import { addTime, type LabTime } from '../../base/ids';
 import type { RandomStream } from '../../base/random';
 import type { MembershipRow } from './membership-row';
 
-/** Limits per message on recent rows and on rotated rows. */
+/** The maximum rows per message: those with a recent status change, and older ones that are repeated in rotation. */
 const MAX_RECENT_ROWS = 192;
 const MAX_ROTATED_ROWS = 64;
 

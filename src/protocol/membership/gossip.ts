@@ -52,8 +52,8 @@ export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): voi
   send(core, from, buildGossip(core, core.members.isLarge ? sender : undefined));
 }
 
-// In a large cluster only a node's watchers track its heartbeats. A row about a third node is a status change and is
-// always stored.
+// Returns the local row that a gossiped row updates. A large cluster keeps no row for most members: one is created for
+// a status change, but not for the sender's own heartbeat.
 function rowToUpdate({ members, now }: Core, { node, down }: GossipRow, from: NodeId): MembershipRow | undefined {
   return down || node !== from ? members.getOrCreate(node, now) : members.get(node);
 }

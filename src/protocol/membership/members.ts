@@ -12,7 +12,7 @@ const EMPTY_MEMBERSHIP: Membership = { nodes: [], circle: [], places: new Map(),
 
 export class Members {
   readonly #self: NodeId;
-  /** The number of nodes that watch each member of a large cluster. */
+  /** The number of nodes that monitor each member's heartbeat in a large cluster. */
   readonly #watchers: number;
   readonly #rows = new Map<NodeId, MembershipRow>();
   #membership = EMPTY_MEMBERSHIP;
@@ -92,7 +92,8 @@ export class Members {
   }
 
   /**
-   * Large clusters: returns a node's watchers, which are its next successors on the circle that are not marked down.
+   * Large clusters: returns the nodes that monitor this node's heartbeat. They are the next members in name-hash order
+   * (`circle`) that are not marked down.
    */
   watchersOf(node: NodeId): readonly NodeId[] {
     const { circle, places } = this.#membership;
@@ -118,12 +119,13 @@ export class Members {
     return found;
   }
 
-  /** Call when a peer is marked down or comes back up. */
+  /** Clears the cached list of watched peers. Call it when a peer is marked down or comes back up. */
   invalidateWatched(): void {
     this.#watched = undefined;
   }
 
-  // Finds the predecessors to watch. A newly watched peer gets a fresh timeout, and suspected peers stay watched.
+  // Finds the peers that this node must monitor: its predecessors in name-hash order, plus any peer that it still
+  // suspects. A newly monitored peer starts with a fresh timeout.
   #findWatched(now: LabTime): readonly MembershipRow[] {
     const { circle, places } = this.#membership;
     const place = places.get(this.#self);

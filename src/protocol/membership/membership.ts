@@ -13,8 +13,8 @@ export interface Membership {
   readonly circle: readonly NodeId[];
   readonly places: ReadonlyMap<NodeId, number>;
   /**
-   * The offsets on the circle from a node to its gossip partners in a large cluster. Using few offsets limits the links
-   * in use. All nodes use the same offsets, so every node hears from equally many others.
+   * In a large cluster, a node's gossip partners are at these offsets from it in `circle`. Having few offsets limits
+   * the number of links in use. All nodes share them, so every node receives gossip from the same number of peers.
    */
   readonly strides: readonly number[];
 }
@@ -23,7 +23,7 @@ const STRIDES = 16;
 
 const known = new WeakMap<Ring, { readonly next: Ring | undefined; readonly membership: Membership }>();
 
-/** `next` is the new ring of a pending change. */
+/** Returns the combined membership of `ring` and `next`, the new ring of a pending change. The result is cached. */
 export function membershipOf(ring: Ring, next: Ring | undefined): Membership {
   const last = known.get(ring);
   if (last !== undefined && last.next === next) return last.membership;

@@ -1,6 +1,6 @@
-// Gets proposed ring changes to the claimant, even if the node that first received them never returns (rule 32). A
-// joining node falls back from its contact to the other members. For removals, every member is told what the user
-// requested, and one member proposes the removal if it does not appear in the ring.
+// Delivers proposed ring changes to the claimant, even if the node that first received them never returns (rule 32). A
+// joining node tries other members if its seed is silent. Every member is notified of requested removals, and one of
+// them proposes a removal again if it does not appear in the ring.
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -51,7 +51,8 @@ function likelySuccessor(core: Core): NodeId | undefined {
     : undefined;
 }
 
-// Resends the join even if this node's configuration has queued it, because that configuration may never be committed.
+// If a joining node has heard nothing for a while, resends its join to other members. It does so even if its own
+// configuration has queued the join, because that configuration may never be committed.
 function tryOtherContacts(core: Core): void {
   const { self, ringState } = core;
   if (isMember(core) || core.now - core.lastHeardAt < usFromMs(fallbackAfterMs(core))) return;
@@ -62,7 +63,10 @@ function tryOtherContacts(core: Core): void {
     send(core, node, { kind: 'ProposeRingChange', change });
 }
 
-/** Asks the future members for the ring if every node that this node knows is leaving and may already be gone. */
+/**
+ * If every member that this node knows is leaving, they may all be gone already. After a delay, asks the nodes that
+ * will remain for the current ring.
+ */
 export function requestRingIfOutdated(core: Core): void {
   const { self, members, ringState, settings } = core;
   const { finalMembers } = ringState;
@@ -106,8 +110,8 @@ export function tickRingRequests(core: Core): void {
   }
 }
 
-// Returns the healthy, staying members that may re-propose a change; none if this node is not a backup or has no
-// quorum.
+// Returns the healthy, remaining members that may propose a lost change again; the first one does. Returns none if this
+// node is not among the first `MAX_BACKUPS` members or sees no healthy quorum.
 function backupReceiversFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];

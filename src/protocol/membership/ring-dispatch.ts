@@ -92,7 +92,7 @@ export function onTransferMessage(core: Core, from: NodeId, message: TransferMes
   }
 }
 
-/** Called at the end of a step in which a new ring became durable. */
+/** Starts streaming newly owned ranges and handing off unowned keys. Called once a new ring is durable. */
 export function beginTransfers(core: Core): void {
   core.ringState.isNew = false;
   beginRangeTransfer(core);
@@ -121,7 +121,7 @@ export function startRing(core: Core): void {
   sendProposals(core);
 }
 
-/** Called every gossip interval. */
+/** Runs periodic ring maintenance: proposals, elections, range transfers and leaving. Called every gossip interval. */
 export function tickRing(core: Core): void {
   if (isExpired(core.ringState.configuration, core.self)) {
     probe('expired-node-ignored');
@@ -151,7 +151,10 @@ function requestRingFromContact(core: Core): void {
   if (contact !== undefined) send(core, contact, { kind: 'AskRing' });
 }
 
-/** If the sender is a removed node marked as expired, drops its data and notifies it. Returns true if dropped. */
+/**
+ * Rejects a message from an expired node (one that was removed so long ago that its data is unsafe) and replies with
+ * the current ring. Returns true if the message must be ignored.
+ */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
   const { configuration: ring } = core.ringState;
   if (!isExpired(ring, from) || ELECTION_MESSAGES.has(kind)) return false;
@@ -172,8 +175,8 @@ const isLeaving = (core: Core): boolean =>
   !isMember(core) && core.ringState.configuration.changes.some((change) => leavingNodeOf(change) === core.self);
 
 /**
- * True while this node has ring change or transfer work. Elections and work blocked by a full disk do not count,
- * because they may never finish.
+ * True while this node has unfinished work on a ring change or data transfer. Elections, and work blocked by a full
+ * disk, do not count, because they may never finish.
  */
 export const isRingBusy = (core: Core): boolean => !isDiskFull(core) && hasRingWork(core);
 

@@ -25,7 +25,10 @@ export interface RefuseRingChange {
   readonly reason: Reason;
 }
 
-/** An addition to the `abandoned` or `expired` field of the configuration. */
+/**
+ * A request to mark a node as permanently lost (`abandon`), or to refuse data from the nodes removed by the first
+ * `expire` ring changes.
+ */
 export type Amendment = { readonly abandon: NodeId } | { readonly expire: number };
 
 /** Asks the claimant to amend the configuration. */

@@ -21,7 +21,10 @@ export interface Claim {
   readonly incarnation: number;
   /** The promises received so far. */
   readonly promises: Map<NodeId, ElectionPromise>;
-  /** True if a non-voter has promised a higher term, so that this election cannot be unanimous. */
+  /**
+   * True if a non-voter has already promised a higher term. This election can then be won only by a majority, not
+   * unanimously.
+   */
   isOutbid: boolean;
 }
 
@@ -57,7 +60,7 @@ export interface NodeRingState {
    * False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins a term of its own.
    */
   voting: boolean;
-  /** True if the user has abandoned this node (see `RingBootSpec`). It then neither votes nor starts elections. */
+  /** True if the user has declared this node permanently lost. It then neither votes nor starts elections. */
   readonly isAbandoned: boolean;
   /**
    * Changes proposed through this node, persisted until they complete or are rejected. Bounded. They stay here even
@@ -79,9 +82,9 @@ export interface NodeRingState {
   requests: readonly (RingRequest & { missingMs: number })[];
   /** The members once all requested changes are complete. */
   finalMembers: readonly NodeId[];
-  /** How long the current configuration has contained none of `finalMembers`. */
+  /** For how long none of `finalMembers` has been in this node's configuration, which suggests that it is outdated. */
   outdatedMs: number;
-  /** Claimant: amendments for the next epoch. Their senders repeat them, so they are not persisted. */
+  /** Claimant: the amendment to include in the next epoch. It is not persisted, because its sender repeats it. */
   amendment: Amendment | undefined;
 
   /** True if this node is in the current ring or in the new ring of a pending change. */
@@ -90,22 +93,28 @@ export interface NodeRingState {
   isNew: boolean;
   /** The voters that have acknowledged the configuration to this node. */
   readonly followers: Set<NodeId>;
-  /** Nodes that acknowledged as non-voters (lost or full disk). They get no resend and count towards no majority. */
+  /**
+   * Nodes that acknowledged the configuration but cannot vote (lost or full disk). They need no resend and do not count
+   * towards a majority.
+   */
   readonly voteless: Set<NodeId>;
-  /** Claimant: the new owners that have received their ranges, with the incarnation that reported it. */
+  /** Claimant: the new owners that have received their ranges, each with its incarnation at the time. */
   readonly received: Map<NodeId, number>;
   /** Invalid ring changes that the claimant has yet to reject, with the ring version at which it first saw each. */
   readonly pendingRejections: Map<string, RingVersion>;
   claim: Claim | undefined;
   /** The number of elections that this node has started since it last adopted a configuration. */
   claimCount: number;
-  /** Claimant: for how long a promise to a failed candidate has kept it from running ring changes. */
+  /**
+   * Claimant: how long it has been unable to change the ring because it promised a higher term to a candidate that then
+   * failed.
+   */
   stalledMs: number;
   /** The last newer configuration that this node rejected because it has promised a higher term. */
   rejectedRing: RingConfiguration | undefined;
   /** The highest competing term seen. The next election must exceed it. */
   highestTerm: number;
-  /** Identifies the reason in the most recent RingChangeWaits event. */
+  /** The reason given in the last RingChangeWaits event, kept so that the same reason is not reported twice. */
   lastTracedReason: string | undefined;
 }
 
@@ -113,7 +122,10 @@ export interface RingRequest {
   readonly change: RingChange;
   /** The leaving node, if the user has abandoned it, accepting the loss of its data and its vote. */
   readonly abandons?: NodeId | undefined;
-  /** Set with `abandons`: the highest term that any node has used, which the remaining members may not have seen. */
+  /**
+   * Set with `abandons`: the highest election term that any node has used. The remaining members may never have seen
+   * it.
+   */
   readonly highestTerm?: number;
 }
 
@@ -167,7 +179,7 @@ export function storedRingOf(record: Uint8Array | undefined): {
   return { ring: isInitialRing(configuration) ? undefined : configuration, proposals };
 }
 
-/** `hasLostDisk` is true if the node's disk was wiped or replaced by an import. */
+/** Restores the ring state at start-up. `hasLostDisk` is true if the node's disk was wiped or replaced by an import. */
 export function recoverRingState(
   settings: Settings,
   record: Uint8Array | undefined,

@@ -9,7 +9,10 @@ import { applyHeartbeat, gossip, refuteSuspicion, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
-/** Once a suspicion has lasted this many `suspectAfterMs` periods, stale and repeated confirmations count too. */
+/**
+ * Once a suspicion has lasted this many `suspectAfterMs` periods, a confirmation is accepted even if it is a repeat or
+ * carries an old heartbeat.
+ */
 const LONG_SUSPICION_PERIODS = 3;
 
 /** Called for every incoming message, which proves that this node is not isolated. */
@@ -40,7 +43,8 @@ export function detectFailures(core: Core): void {
 const isSilent = (core: Core, row: MembershipRow): boolean =>
   core.now - row.lastHeartbeatAt >= usFromMs(core.settings.suspectAfterMs);
 
-// A missing heartbeat is only meaningful if this node has been connected for at least `suspectAfterMs`.
+// True if this node has itself been connected for `suspectAfterMs`. Until then, a peer's missing heartbeat proves
+// nothing.
 const hasReliableView = (core: Core): boolean =>
   !core.isIsolated && core.now - core.hearingSince >= usFromMs(core.settings.suspectAfterMs);
 
@@ -52,7 +56,7 @@ function witnessesFor({ self, members }: Core, suspect: NodeId): readonly NodeId
   return all.filter((node) => node !== self && members.isUp(node));
 }
 
-// The request also goes to the suspect, so that it can refute immediately.
+// Asks peers to confirm a suspicion. The request also goes to the suspect, so that it can refute it immediately.
 function requestConfirmations(core: Core, row: MembershipRow): void {
   const request: AskSuspicion = {
     kind: 'AskSuspicion',
@@ -100,9 +104,9 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     return;
   }
   const isLong = core.now - row.statusSince >= LONG_SUSPICION_PERIODS * usFromMs(core.settings.suspectAfterMs);
-  // The request carried the suspect's latest heartbeat known here. A response with an older heartbeat belongs to an
-  // earlier suspicion, or comes from a node that marked the suspect down and has ignored its heartbeats since. The
-  // latter must count eventually, or a dead node would stay suspected forever.
+  // A response with an older heartbeat than ours is stale: it answers an earlier suspicion, or its sender marked the
+  // suspect down and has ignored its heartbeats since. Count it only once the suspicion has lasted long; if it never
+  // counted, a dead node could stay suspected forever.
   if (isNewer(row, response)) {
     if (!isLong) return;
     probe('stale-confirmation-counted');
@@ -110,7 +114,8 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
   const needed = Math.max(1, Math.min(core.settings.confirmations, witnessesFor(core, row.node).length));
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
-    // A repeat can now suffice: another witness may have failed since, or this node's isolation may have ended.
+    // A repeated confirmation adds nothing to the count, but the existing count may be enough by now: a peer that could
+    // confirm may have failed, or this node's isolation may have ended.
     const isEnoughNow = isLong && row.confirmers.size >= needed && hasReliableView(core);
     if (!isEnoughNow) return;
   }

@@ -15,7 +15,10 @@ export const mustRebuild = ({ consistency, n }: Settings): boolean => consistenc
 /** True if this node has lost data and has not finished rebuilding. */
 export const isAmnesiac = (core: Core): boolean => core.rebuilding !== undefined || isUnfilled(core, core.self);
 
-/** True if a `cp` node became an owner without receiving its ranges. It stays amnesiac until it is removed. */
+/**
+ * True if, in `cp` mode, a ring change made the node an owner although it never received its ranges. It serves no reads
+ * until it is removed.
+ */
 export const isUnfilled = ({ settings, ringState }: Core, node: NodeId): boolean =>
   ringState.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
 

@@ -9,7 +9,7 @@ import { murmur3Token } from '../ring/murmur3';
 import { type KeyRange, rangesOf } from '../ring/ranges';
 import type { RangePeerPair, Round } from './anti-entropy-state';
 
-/** The fraction of the normal interval used for one cycle after a repair. */
+/** For one cycle after a repair, the interval between rounds shrinks to this fraction. */
 const FAST_INTERVAL_FRACTION = 0.1;
 
 /** Schedules the first round. The delay is derived from the node's name, so that nodes are staggered. */
@@ -27,8 +27,8 @@ function scheduleTick(core: Core, afterUs: number): void {
 }
 
 /**
- * Schedules the next round relative to the start of this one. `compared`: the round completed. `found`: it repaired
- * something.
+ * Schedules the next round, timed from the start of this one. `compared` is true if this round completed, and `found`
+ * if it repaired something.
  */
 export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, compared: boolean, found: boolean): void {
   const { antiEntropy: state } = core;
@@ -84,7 +84,10 @@ const ownRanges = ({ ring, settings, self }: Core): readonly KeyRange[] => range
 const cycleLength = (ranges: readonly KeyRange[]): number =>
   ranges.length * ((ranges[0]?.homeReplicas.length ?? 1) - 1);
 
-/** Orders pairs so that each range is visited once before any repeats. A wiped node thus recovers in the first pass. */
+/**
+ * Returns the (range, peer) pair at position `place` of the cycle. Every range comes up once before any repeats, so a
+ * wiped node recovers in the first pass.
+ */
 function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
   const range = ranges[place % ranges.length] as KeyRange;
   const distance = 1 + Math.floor(place / ranges.length);

@@ -49,7 +49,10 @@ export function onListBucket(core: Core, from: NodeId, request: ListBucket): voi
 
 type KeyDigests = readonly { readonly key: string; readonly digest: Uint8Array }[];
 
-/** `theirs` is the initiator's list. The result is from the initiator's point of view. */
+/**
+ * Compares the initiator's key digests (`theirs`) with this node's. In the result, 'me' means the initiator and 'peer'
+ * this node.
+ */
 function findDifferingKeys(theirs: KeyDigests, own: KeyDigests): readonly DifferingKey[] {
   const ownDigests = new Map(own.map(({ key, digest }) => [key, digest]));
   const initiatorKeys = new Set(theirs.map(({ key }) => key));
@@ -63,7 +66,7 @@ function findDifferingKeys(theirs: KeyDigests, own: KeyDigests): readonly Differ
   return differing;
 }
 
-// Returns undefined if this node's ring lacks the range or gives it different boundaries.
+// Returns this node's Merkle tree for the range, or undefined if its ring lacks the range or gives it other boundaries.
 function treeIfLayoutMatches(
   core: Core,
   { range: name, layout }: CompareMerkle | ListBucket,

@@ -23,7 +23,7 @@ export interface Round extends RangePeerPair {
   step: number;
   /** The request awaiting a response; undefined during local work. */
   pendingRequest: RoundRequest | undefined;
-  /** How often the pending request has been sent. */
+  /** How many times the pending request has been sent. */
   attempts: number;
   /** The Merkle tree nodes being compared. */
   nodes: readonly MerkleNode[];
@@ -32,7 +32,7 @@ export interface Round extends RangePeerPair {
   after: string;
   /** The key after which the next listing starts; undefined at the end of the bucket. */
   upTo: string | undefined;
-  /** Keys of the last list whose versions are still to be exchanged. */
+  /** The differing keys from the latest bucket listing whose versions have yet to be exchanged. */
   differing: readonly DifferingKey[];
   hashes: number;
   keys: number;
@@ -46,7 +46,7 @@ export interface AntiEntropyState {
   round: Round | undefined;
   /** Rounds begun since this node started. */
   rounds: number;
-  /** The ring from which `ranges` was computed. `next` is the position in the cycle. */
+  /** The ring from which `ranges` was computed, so that they can be recomputed when it changes. */
   ring: Ring | undefined;
   ranges: readonly KeyRange[];
   next: number;

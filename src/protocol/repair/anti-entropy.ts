@@ -25,7 +25,7 @@ export const MAX_KEYS_PER_LISTING = 256;
 /** The maximum number of keys in one ExchangeCopies message. */
 const MAX_KEYS_PER_EXCHANGE = 32;
 
-/** How often a request is sent before the round is abandoned. */
+/** How many times a request is sent before the round is abandoned. */
 const MAX_ATTEMPTS = 3;
 
 /** Begins a round with the next (range, peer) pair whose peer is healthy. If there is none, waits for the next tick. */

@@ -67,7 +67,9 @@ export class MerkleIndex {
     return this.#changed.has(key) || this.#entries.has(key);
   }
 
-  /** Returns the sorted keys after `after`, up to the storage key `upTo` if given. Scans the whole index. */
+  /**
+   * Returns, in order, the keys after `after` whose storage key is at most `upTo` (if given). Scans the whole index.
+   */
   keysBetween(after: string, upTo: string | undefined): readonly string[] {
     this.#applyChanges();
     const [start, end] = [utf8(dataKey(after)), upTo === undefined ? undefined : utf8(upTo)];

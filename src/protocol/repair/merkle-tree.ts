@@ -68,7 +68,10 @@ export class MerkleTree {
     return this.#keys;
   }
 
-  /** Retains the `digest` array of a new key and overwrites it on later puts. REQUIRES: keys do not share an array. */
+  /**
+   * Adds or updates a key. The tree keeps a new key's `digest` array and overwrites it on later puts. REQUIRES: keys do
+   * not share an array.
+   */
   put(bucket: number, key: string, digest: Uint8Array): void {
     let at = this.#buckets.get(bucket);
     if (at === undefined) {
@@ -81,7 +84,7 @@ export class MerkleTree {
     if (known === undefined) {
       at.digests.set(key, digest);
       this.#keys++;
-    } else known.set(digest); // copy, because keeping each new array would cost as much as hashing
+    } else known.set(digest); // copy in place: keeping every new array costs as much as hashing
     this.#invalidate(bucket);
   }
 

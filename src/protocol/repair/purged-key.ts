@@ -5,6 +5,8 @@ import type { VersionSet } from '../versions/version-set';
 export interface PurgedKey {
   readonly tombstone: VersionSet;
   readonly at: LabTime;
-  /** The ring changes completed before the purge. The count is not stored, so after a restart it is an upper bound. */
+  /**
+   * The number of ring changes completed before the purge. It is not stored, so after a restart it is an upper bound.
+   */
   readonly changes: number;
 }

@@ -40,21 +40,30 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
   return preventsResurrection(core.settings) ? writes : [];
 }
 
-/** Returns the index of the first ring change whose removed node may still return with the deleted value, or -1. */
+/**
+ * Returns the index of the first unexpired removal before the purge, or -1. That removed node may still return with the
+ * deleted value.
+ */
 function firstRemovalBefore({ settings, ringState }: Core, purge: PurgedKey): number {
   const { changes, expired = 0 } = ringState.configuration;
   if (!preventsResurrection(settings)) return -1;
   return changes.findIndex((change, i) => i >= expired && i < purge.changes && change.kind !== 'add');
 }
 
-/** If the list is full and its oldest entry is still needed, returns how many ring changes must expire first. */
+/**
+ * If purging is blocked because the list of purged keys is full and a removed node still needs its oldest entry,
+ * returns the value that the ring's `expired` count must reach to unblock it.
+ */
 export function expiryNeededToPurge(core: Core): number | undefined {
   if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
   const [oldest] = core.purgedKeys.values();
   return oldest !== undefined && firstRemovalBefore(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
-/** Returns the purge records that new owners must inherit, because the current change removes their last holder. */
+/**
+ * Returns the purge records to send to new owners: those for which the pending ring change would leave no owner that
+ * saw the purge.
+ */
 export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
   const { settings, ringState, nextRing } = core;
   const { changes } = ringState.configuration;
@@ -71,7 +80,7 @@ export function purgesToPassOn(core: Core): (readonly [key: string, purge: Purge
   });
 }
 
-/** Adds the entries of a previous owner. Returns the records to write. */
+/** Adds the purge records received from a previous owner. Returns the storage writes that persist them. */
 export function inheritPurges(core: Core, purges: readonly (readonly [string, PurgedKey])[]): readonly WriteEntry[] {
   if (purges.length > 0) probe('purges-inherited');
   return purges.flatMap(([key, purge]) => recordPurge(core, key, purge));
@@ -111,8 +120,8 @@ export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): Ve
   preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined;
 
 /**
- * Removes the versions that a purged tombstone had deleted, and merges in its clock. If no version remains, restores
- * the tombstone, unless `existing` holds other versions of the key that have replaced the tombstone.
+ * Removes from `set` the versions that a purged tombstone had deleted, and merges in the tombstone's clock. If nothing
+ * remains, the result is the tombstone itself, unless the replica already holds newer versions (`existing`).
  */
 export function withoutDeletedSiblings(
   core: Core,
@@ -128,9 +137,9 @@ export function withoutDeletedSiblings(
   return { ...set, clock: mergeClocks(set.clock, tombstone.clock), siblings };
 }
 
-// Tests by merging, because a tombstone's truncated clock may not cover every version that it replaced (rule 14). Under
-// last-write-wins, clock skew can give a later write an earlier timestamp, so a version that the tombstone does not
-// cover is kept.
+// True if the tombstone supersedes the sibling. This merges the two instead of comparing clocks, because a truncated
+// clock may not cover every version that it replaced (rule 14). Under last-write-wins, a version that the tombstone
+// does not cover is kept, because clock skew can give a later write an earlier timestamp.
 function isDeletedBy({ versioning, settings }: Core, tombstone: VersionSet, sibling: Sibling): boolean {
   if (settings.conflicts === 'last-write-wins' && !covers(tombstone.clock, sibling.dot)) return false;
   const { siblings } = versioning.merge(tombstone, { clock: [{ ...sibling.dot, timeMs: 0 }], siblings: [sibling] });

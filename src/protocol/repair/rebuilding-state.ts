@@ -22,7 +22,10 @@ export interface RebuildState {
   readonly name: string;
   /** The earliest time at which data may be requested. */
   startsAt: number;
-  /** A fingerprint of the node's ranges and their owners. The rebuild restarts only if a new epoch changes it. */
+  /**
+   * A fingerprint of the node's ranges and their owners. A new ring restarts the rebuild only if this fingerprint
+   * changes.
+   */
   readonly ranges: string;
   readonly streams: ReadonlyMap<NodeId, RebuildStream>;
   keys: number;

@@ -1,10 +1,10 @@
 // Rebuilds a `cp` node that has lost data (amnesia.ts) from the other home replicas.
 //
-// A completed write is on at least Q = min(R, W) nodes, so any N − Q + 1 other intact replicas together have every
-// version that this node acknowledged. All other replicas together, intact or not, also have them if at most Q − 1
-// nodes lose their disks. The rebuild first waits until every request that may have counted a lost acknowledgement has
-// ended. (Viewstamped Replication Revisited, 2012, section 4.3, recovers a replica from a majority for the same
-// reason.)
+// A completed write is on at least Q = min(R, W) nodes, so reading any N − Q + 1 other intact replicas finds every
+// version that this node acknowledged. If too few are intact, reading all other replicas also suffices, provided that
+// at most Q − 1 nodes have lost their disks. Before it starts, the rebuild waits for the end of every request that may
+// have counted an acknowledgement from the lost disk. (Viewstamped Replication Revisited, 2012, section 4.3, recovers a
+// replica from a majority for the same reason.)
 
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
@@ -109,9 +109,9 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
 function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
   if (isBehind(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
-  // The change may have completed elsewhere, and this node may have acknowledged writes under the new ring alone. Those
-  // writes also reached a previous owner, unless the range has several new owners. Once this node learns the new ring,
-  // it rebuilds for that ring.
+  // This node may have forgotten that the change completed, and that it acknowledged writes under the new ring alone. A
+  // previous owner has those writes too, unless a range has enough new owners to form a quorum. In that case, wait for
+  // the new ring and rebuild for it.
   const hasAllSources = [...rangeTransfer.streams.values()].every(({ state }) => state === 'complete');
   return !hasAllSources || movesBetween(ring, nextRing, settings.n).maxNewOwners >= Math.min(settings.r, settings.w);
 }
@@ -131,7 +131,10 @@ function hasEnoughSources(
   return ended.length === others.length || intact.length >= n - Math.min(r, w) + 1;
 }
 
-/** The stateless source side of a rebuild: sends one batch, if the requester's ring has the same members. */
+/**
+ * Sends a rebuilding node its next batch of keys, if both nodes' rings have the same members. The sender keeps no
+ * state.
+ */
 export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, changes, after }: StreamCopies): void {
   const hasSameRing = (): boolean => changes === core.ringState.configuration.changes.length;
   if (!hasSameRing()) {
@@ -142,7 +145,7 @@ export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, cha
   const isWanted = (key: string): boolean =>
     core.ring.preference(core.ring.tokenOf(key), core.settings.n).includes(from);
   scanReplicas(core, after, isWanted, (batch) => {
-    if (!hasSameRing()) return; // the batch was filtered by the old ring; the requester retries
+    if (!hasSameRing()) return; // the ring changed during the scan; the requester retries
     const { records, next, damage } = batch;
     if (damage !== undefined) probe('rebuilt-from-unreadable');
     const { counterFloor } = core;

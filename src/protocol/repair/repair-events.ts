@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import type { Dot } from '../versions/clock';
 import type { ComparedNode, DifferingKey } from './comparison';
 
-/** Anti-entropy events (rule 30) come from the initiator of the round. For tombstones, see rule 28. */
+/** Events for anti-entropy (rule 30), emitted by the node that starts the round, and for tombstones (rule 28). */
 export type RepairEvent =
   | {
       readonly kind: 'AntiEntropyStarted';

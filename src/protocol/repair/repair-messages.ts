@@ -81,7 +81,10 @@ export interface ReplicaEntry {
   readonly set: VersionSet | undefined;
 }
 
-/** The responder's durable versions of each key for which they differ from the versions that the initiator sent. */
+/**
+ * The reply to ExchangeCopies: the responder's stored versions, for each key on which they differ from what the
+ * initiator sent.
+ */
 export interface ReturnCopies extends RoundStep {
   readonly kind: 'ReturnCopies';
   readonly entries: readonly ReplicaEntry[];
@@ -111,7 +114,7 @@ export interface SendCopies {
   readonly next: string | undefined;
   /** True if the sender has also lost data. */
   readonly isIncomplete: boolean;
-  /** The sender's counter floor (counter-floor.ts). */
+  /** The highest counter that the sender has dropped from a clock. New writes must exceed it (counter-floor.ts). */
   readonly counterFloor: number;
 }
 
@@ -122,7 +125,7 @@ export interface SendCopies {
 export interface ConfirmTombstone {
   readonly kind: 'ConfirmTombstone';
   readonly key: string;
-  /** The leader's sequence number for the purge. */
+  /** Identifies the purge: a sequence number assigned by the replica that leads it. */
   readonly number: number;
   /** A fingerprint of the ring and the key's range. A mismatch aborts the purge. */
   readonly layout: string;

@@ -17,7 +17,9 @@ const byTime = (a: ScheduledPurge, b: ScheduledPurge): number => a.at - b.at || 
 
 export class TombstoneIndex {
   readonly #waiting = new Map<string, TombstoneEntry>();
-  /** An entry is stale unless `#waiting` still refers to it. */
+  /**
+   * The scheduled attempts, earliest first. An entry that `#waiting` no longer refers to is outdated and is skipped.
+   */
   #queue = new TinyQueue<ScheduledPurge>([], byTime);
   #notBefore = 0;
 
@@ -61,7 +63,7 @@ export class TombstoneIndex {
     this.#enqueue(waiting.turn);
   }
 
-  // Rebuilds the queue once stale entries outnumber the valid ones.
+  // Queues a purge attempt. Rebuilds the queue once outdated entries outnumber the valid ones.
   #enqueue(turn: ScheduledPurge): void {
     this.#queue.push(turn);
     if (this.#queue.length <= 2 * this.#waiting.size + 64) return;

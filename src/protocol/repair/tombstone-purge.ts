@@ -56,8 +56,8 @@ export function purgeTombstones(core: Core): void {
   }
 }
 
-// A tombstone that is moving to a new owner stays until its handoff, because that owner may have missed the delete.
-// So may the new owners of a suspended change, which keep what they have streamed but receive no writes.
+// Purges a tombstone without asking other replicas (`grace-only`). The purge is postponed while the key is moving to a
+// new owner, or while a ring change is suspended, because the new owner may have missed the delete.
 function purgeUnconfirmed(core: Core, key: string): void {
   if (mustHandOff(core, key) || core.ringState.configuration.hasSuspended) {
     probe('purge-awaits-handoff');
@@ -72,8 +72,8 @@ function purgeUnconfirmed(core: Core, key: string): void {
 const postponePurge = (core: Core, key: string): void =>
   core.tombstones.postpone(key, core.now + usFromMs(core.settings.suspectAfterMs));
 
-// Only the first home replica leads, so purges of a key never overlap. Another replica that still has the tombstone
-// after a delay sends it to the leader.
+// Starts a `confirmed` purge. Only the first home replica leads one, so purges of a key never overlap. Any other
+// replica that still has the tombstone after a delay sends it to that leader.
 function tryConfirmedPurge(core: Core, key: string): void {
   const token = core.ring.tokenOf(key);
   const homeReplicas = core.ring.preference(token, core.settings.n);
@@ -164,8 +164,9 @@ export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layo
 const holdsHintFor = ({ hints }: Core, key: string): boolean => hints.ownersOf(key).length > 0;
 
 /**
- * Returns a fingerprint of the key's range and the membership, which the number of completed changes identifies. It
- * includes `expired`, so that a purge record is evicted only when all members ignore the expired nodes.
+ * Returns a fingerprint of the key's range and of the membership; all nodes in a purge must have the same one. It
+ * includes the `expired` count, so that no purge record is evicted until every member rejects data from the expired
+ * nodes.
  */
 function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string {
   const { changes, expired = 0 } = ringState.configuration;
@@ -202,7 +203,10 @@ function isLastResponse(purge: Purge, from: NodeId): boolean {
   return purge.awaiting.size === 0;
 }
 
-/** A tombstone that is already gone counts as purged. REQUIRES: the sender has confirmations from all home replicas. */
+/**
+ * Purges the tombstone at the leader's request. One that is already gone counts as purged. REQUIRES: the sender has
+ * confirmations from all home replicas.
+ */
 export function onReapTombstone(core: Core, from: NodeId, { key, number, layout, set }: ReapTombstone): void {
   const respond = (gone: boolean): void => send(core, from, { kind: 'AcknowledgeReap', key, number, gone });
   if (!isDiskFull(core) && isSameRange(core, key, layout) && isHomeReplica(core, key))

@@ -17,10 +17,10 @@ import { dataKey, encodeText, IDENTITY_KEY, REBUILDING_KEY } from '../records';
 import type { UnreadableRecord } from '../versions/version-events';
 import { beginRebuilding, mustRebuild } from './amnesia';
 
-/** Limits the set of reported damage. When it is full it is cleared, so damage may be reported again. */
+/** The maximum number of reported disk errors to remember. At the limit all are forgotten and may be reported again. */
 const MAX_KNOWN_DAMAGE = 256;
 
-/** Limits the set of unreadable keys (oldest evicted first). The set exists because a cache may still serve them. */
+/** The maximum size of `core.unreadableKeys`. The oldest key is evicted first. */
 const MAX_UNREADABLE_KEYS = 4096;
 
 /**
@@ -54,14 +54,14 @@ export function treatAsAbsent(core: Core, key: string, result: StorageResult): v
     lock.read([dataKey(key)], (again) => {
       if (again.kind !== 'Read') discardUnreadable(lock, 'copy', again);
     });
-  withKeyLock(core, key, discardIfStillUnreadable, () => {}); // queued work on the key will hit the same error
+  withKeyLock(core, key, discardIfStillUnreadable, () => {}); // if the queue is full, its work hits the same error
 }
 
 type Scanned = Extract<StorageResult, { readonly kind: 'Scanned' }>;
 
 /**
- * Unwraps a scan result. If the scan skipped damaged blocks, indexed keys that it did not return are treated as
- * unreadable.
+ * Returns a scan's result after reporting any damaged blocks that it skipped. Keys that the Merkle index lists but the
+ * scan did not return are treated as unreadable.
  */
 export function handleScanResult(core: Core, after: string, result: StorageResult): Scanned {
   assert(result.kind === 'Scanned', 'a scan must skip damaged blocks instead of failing');
@@ -85,8 +85,8 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
   }
 }
 
-// In `cp` mode, each newly found damaged block triggers one full rebuild, because it may have held acknowledged writes.
-// The rebuilt records then take precedence over that block. Returns the record to write.
+// Remembers newly found damage. In `cp` mode it also starts a full rebuild, because the damaged block may have held
+// acknowledged writes, and returns the record that marks the rebuild on disk.
 function recordDataLoss(core: Core, damage: readonly Reason[]): readonly WriteEntry[] {
   const { knownDamage, settings } = core;
   const found = damage.map(hashedText).filter((name) => !knownDamage.has(name));

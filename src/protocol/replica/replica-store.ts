@@ -9,8 +9,8 @@ import { trackIfUnowned } from '../transfer/unowned-keys';
 import type { VersionSet } from '../versions/version-set';
 
 /**
- * Stores the local replica of a key, or deletes it if `set` is undefined. Outputs of `release` are held until the write
- * is durable. `also` is written in the same atomic batch.
+ * Stores the local replica of a key, or deletes it if `set` is undefined. The entries in `also` join the same atomic
+ * batch. Messages and events that `release` emits are held back until the write is durable.
  */
 export function writeReplica(
   lock: LockedKey,

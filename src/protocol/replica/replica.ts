@@ -55,7 +55,8 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
   });
 }
 
-// Call just before responding or writing, so that a ring change during the disk read still rejects the coordinator.
+// Rejects a request that uses an outdated ring, and returns true if it did. Call it just before responding or writing,
+// because the ring may change during the disk read.
 function rejectIfOutdated(outdated: boolean, core: Core, from: NodeId, request: RequestId): boolean {
   if (!outdated) return false;
   send(core, from, { kind: 'RefuseOutdated', request, ring: core.ringState.configuration });
@@ -63,8 +64,8 @@ function rejectIfOutdated(outdated: boolean, core: Core, from: NodeId, request: 
 }
 
 /**
- * Callbacks of `mergeIntoReplica`. `release` receives the untruncated clock, and its outputs are held until the merge
- * is durable. `onDurable` runs after that. If the merge changes nothing, neither waits for a write.
+ * Callbacks of `mergeIntoReplica`. `release` receives the untruncated clock, and the messages that it sends are held
+ * back until the merge is durable. `onDurable` runs after that. If the merge changes nothing, both run at once.
  */
 export interface MergeCallbacks {
   readonly release?: (seen: VersionSet['clock']) => void;
@@ -72,8 +73,8 @@ export interface MergeCallbacks {
   /** Called just before the write. Returning true cancels the merge and skips the other callbacks. */
   readonly shouldCancel?: () => boolean;
   /**
-   * Called instead of `release` and `onDurable` if the key's lock queue or the disk is full. With a full disk it receives
-   * the stored versions. If omitted, the sender retries or times out.
+   * Called instead of `release` and `onDurable` if the key's lock queue or the disk is full. With a full disk it
+   * receives the versions already stored. Without this callback, the sender gets no reply and retries or times out.
    */
   readonly onNotStored?: (own: VersionSet | undefined) => void;
 }
@@ -165,7 +166,9 @@ export function mergeIntoHint(
   withKeyLock(core, key, mergeUnderLock, refused);
 }
 
-/** Reads and merges the local replica and all hints for a key. Yields undefined if there are none. */
+/**
+ * Reads the local replica and all hints for a key, and passes their merge to `then`, or undefined if there are none.
+ */
 export function readReplicaAndHints(core: Core, key: string, then: (set: VersionSet | undefined) => void): void {
   const keys = [dataKey(key)];
   for (const owner of core.hints.ownersOf(key)) keys.push(hintKey(owner, key));

@@ -42,10 +42,14 @@ export interface RingConfiguration extends RingVersion {
   /** Nodes whose data the user has accepted as lost, so that no transfer or rebuild waits for them. */
   readonly abandoned?: readonly NodeId[];
   /**
-   * How many of the oldest changes have expired. Nodes that they removed may no longer hand off data (purged-keys.ts).
+   * The number of oldest changes that count as expired: data from the nodes that they removed is no longer accepted
+   * (purged-keys.ts).
    */
   readonly expired?: number;
-  /** Set from the suspension of a change until no change is left. Its new owners may hold data that they do not own. */
+  /**
+   * Set when a change is suspended, and cleared once the queue is empty. Meanwhile, nodes may hold data that they
+   * streamed for that change but do not own.
+   */
   readonly hasSuspended?: true | undefined;
 }
 
@@ -119,7 +123,7 @@ export const joiningNodeOf = (change: RingChange): NodeSettings | undefined =>
 export const leavingNodeOf = (change: RingChange): NodeId | undefined =>
   change.kind === 'add' ? undefined : change.node;
 
-/** Node names are never reused, so they identify a change. */
+/** True if both describe the same change. Comparing node names is enough, because names are never reused. */
 export const sameChange = (a: RingChange, b: RingChange): boolean =>
   a.kind === b.kind && leavingNodeOf(a) === leavingNodeOf(b) && joiningNodeOf(a)?.id === joiningNodeOf(b)?.id;
 
@@ -143,8 +147,8 @@ export const knownChanges = ({ changes, joint, queue }: RingConfiguration): read
 ];
 
 /**
- * Completion is permanent: a change completes only after a majority has stored its joint configuration, so every later
- * configuration includes it.
+ * True if the change has completed. That is never undone: a change completes only after a majority has stored it as in
+ * progress, so every later configuration includes it.
  */
 export const isChangeComplete = ({ changes }: RingConfiguration, change: RingChange): boolean =>
   changes.some((done) => sameChange(done, change));
@@ -215,7 +219,8 @@ const usedNodeNames = (settings: Settings, known: readonly RingChange[]): readon
 export const queueIsFull = (ring: RingConfiguration): boolean => ring.queue.length >= MAX_QUEUED_CHANGES;
 
 /**
- * Limits the slots of a `modulo` ring that may change, because computing the data movement for more is too expensive.
+ * The maximum total capacity (one slot per unit) of a `modulo` ring after a change. With more slots, computing the data
+ * movement is too expensive.
  */
 const MAX_MODULO_SLOTS = 1024;
 

@@ -1,7 +1,7 @@
 // Placement `equal-partitions`, Dynamo's strategy 3: Q fixed, equal ranges whose owners change (DeCandia et al., SOSP
-// 2007, section 6.2). Every node computes the same assignment by replaying all joins and changes. A joining unit of
-// capacity takes partitions from the most loaded units, in an order seeded by its name, and a leaving unit gives its
-// partitions to the least loaded. Only the partitions of the joining or leaving node move (rule 5).
+// 2007, section 6.2). Every node computes the same assignment by replaying all joins and changes. A node with capacity
+// c counts as c equal "units". A joining unit takes partitions from the units that have the most, and a leaving unit
+// gives its partitions to those that have the fewest. Only the partitions of the joining or leaving node move (rule 5).
 import type { NodeId } from '../../base/ids';
 import { randomStream } from '../../base/random';
 import type { NodeSettings } from '../settings';
@@ -9,8 +9,8 @@ import type { RingChange } from './configuration';
 import { equalRanges, type Placement } from './placement';
 
 /**
- * REQUIRES: at least one partition per unit of capacity, so that every node owns some. Settings and ring changes are
- * validated for this.
+ * Splits the ring into equal partitions and assigns them to nodes. REQUIRES: at least one partition per unit of
+ * capacity, so that every node owns some. Validation of settings and ring changes ensures this.
  */
 export const equalPartitionsPlacement = (
   nodes: readonly NodeSettings[],
@@ -21,7 +21,9 @@ export const equalPartitionsPlacement = (
   placeOf: (token) => token,
 });
 
-/** One unit of a node's capacity. `name` seeds the order in which it takes partitions. */
+/**
+ * One unit of a node's capacity: a node with capacity 3 has three. `name` seeds the order in which it takes partitions.
+ */
 interface Unit {
   node: NodeId;
   readonly name: string;
@@ -33,7 +35,10 @@ interface Assignment {
   readonly units: Unit[];
   /** For each partition, the index of the unit that owns it. */
   readonly owners: number[];
-  /** One shuffled partition order shared by all units, so that their fixed strides create no pattern on the ring. */
+  /**
+   * The partition numbers in a fixed random order. Capacity units step through this list when taking partitions, so
+   * that their choices form no regular pattern on the ring.
+   */
   readonly shuffled: readonly number[];
 }
 
@@ -42,7 +47,7 @@ interface Order {
   readonly stride: number;
 }
 
-/** The owner of each partition; every unit of capacity has ⌊Q/units⌋ or ⌈Q/units⌉ of them. */
+/** Returns the owner of each partition. Every unit of capacity gets an equal share, rounded up or down. */
 function assignPartitions(
   nodes: readonly NodeSettings[],
   changes: readonly RingChange[],
@@ -68,13 +73,13 @@ function addUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from:
   }
 }
 
-/** Removes all of the node's units except the first `keep`. */
+/** Reduces a node's capacity to `keep` units, and gives the other units' partitions away. */
 function removeUnits(assignment: Assignment, node: NodeId, keep: number): void {
   const indexes = [...assignment.units.keys()].filter((i) => assignment.units[i]?.node === node);
   for (const index of indexes.slice(keep)) removeUnit(assignment, index);
 }
 
-// The new node inherits the old node's units, then adds or removes units to match its own capacity.
+// Replaces a node. The new node inherits the old one's partitions, then gains or loses some to match its own capacity.
 function replaceUnits(assignment: Assignment, old: NodeId, { id, capacity }: NodeSettings): void {
   removeUnits(assignment, old, capacity);
   const kept = assignment.units.filter(({ node, load }) => node === old && load !== undefined);
@@ -82,7 +87,10 @@ function replaceUnits(assignment: Assignment, old: NodeId, { id, capacity }: Nod
   addUnits(assignment, id, id, kept.length, capacity);
 }
 
-/** Adds a unit. It takes partitions first from units that own more than ⌈fair share⌉, then more than ⌊fair share⌋. */
+/**
+ * Adds one unit of capacity and gives it a fair share of partitions. They come first from units that own more than that
+ * share rounded up, then from those that own more than it rounded down.
+ */
 function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
   const { start, stride } = partitionOrderFor(name, owners.length);
   const newUnit = units.length;
@@ -106,7 +114,8 @@ function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: st
 }
 
 /**
- * Gives each of a unit's partitions to the least loaded unit, the earliest on a tie. REQUIRES: another unit remains.
+ * Removes one unit of capacity. Each of its partitions goes to the unit that has the fewest (the earliest on a tie).
+ * REQUIRES: another unit remains.
  */
 function removeUnit({ units, owners, shuffled }: Assignment, leavingUnit: number): void {
   const gone = units[leavingUnit] as Unit;

@@ -1,7 +1,7 @@
 // Placement `modulo`, which consistent hashing was invented to replace: slot = unsigned token mod slots, with one slot
-// per unit of capacity. Adjacent tokens have different owners, so ring positions are ordered by remainder, then
-// quotient, to form ranges. Adding a node changes nearly all remainders (Karger et al., "Consistent Hashing and Random
-// Trees", STOC 1997, section 4).
+// per unit of capacity. To give each slot one contiguous range on the ring, tokens are repositioned: sorted by
+// remainder, then by quotient. Adding a node changes nearly all remainders (Karger et al., "Consistent Hashing and
+// Random Trees", STOC 1997, section 4).
 import type { NodeSettings } from '../settings';
 import { capacityUnits, equalRangeStart, equalRanges, type Placement } from './placement';
 

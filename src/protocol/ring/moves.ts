@@ -26,7 +26,7 @@ export interface Moves {
 
 const known = new WeakMap<Ring, WeakMap<Ring, Moves>>();
 
-/** `n` is the replication factor. The result is cached per pair of rings. */
+/** Returns the data movement from one ring to another, for replication factor `n`. Cached per pair of rings. */
 export function movesBetween(before: Ring, after: Ring, n: number): Moves {
   const ofBefore = known.get(before) ?? new WeakMap<Ring, Moves>();
   known.set(before, ofBefore);

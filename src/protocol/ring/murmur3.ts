@@ -69,7 +69,7 @@ const wordAt = (bytes: Uint8Array, at: number): number =>
   ((bytes[at + 2] as number) << 16) |
   ((bytes[at + 3] as number) << 24);
 
-// Combines up to eight tail bytes. Each is sign-extended, shifted and XORed in, as in Cassandra.
+// Loads up to eight bytes of the input's tail into `k`. Each byte is sign-extended, as in Cassandra.
 function loadTailBytes(bytes: Uint8Array, from: number, to: number): void {
   setWord(k, 0, 0);
   for (let at = from; at < to; at++) {

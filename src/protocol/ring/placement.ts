@@ -28,7 +28,7 @@ export const sortTokens = (tokens: readonly RingToken[]): readonly RingToken[] =
 const ALL_TOKENS = 1n << 64n;
 const LOWEST_TOKEN = -(1n << 63n);
 
-/** The first token of range `index`, when the whole space is cut into `count` equal ranges. Sizes differ by one token at most. */
+/** Returns the first token of range `index`, when the token space is cut into `count` equal ranges (± one token). */
 export const equalRangeStart = (index: number, count: number): bigint =>
   LOWEST_TOKEN + (BigInt(index) * ALL_TOKENS) / BigInt(count);
 

@@ -17,8 +17,8 @@ export interface RequestPlan {
   /** Healthy new owners in a pending ring change. They also receive every write. */
   readonly newOwners: readonly NodeId[];
   /**
-   * The request needs a quorum in each list: the home replicas and, for strict quorums during a ring change, those of
-   * the new ring.
+   * The replica lists that must each supply a quorum: the home replicas and, for strict quorums during a ring change,
+   * also the home replicas in the new ring.
    */
   readonly quorums: readonly (readonly NodeId[])[];
   /** Unhealthy home replicas, each with its fallback if one is available. */
@@ -28,8 +28,9 @@ export interface RequestPlan {
 }
 
 /**
- * Uses fallbacks only if `sloppy`, each in the datacenter of the replica that it replaces (rule 42). `next` is the
- * preference list after a pending ring change. REQUIRES: `extendedPreference` lists every node once.
+ * Chooses the nodes that a request contacts. Fallbacks are used only if `sloppy` is set, each from the datacenter of
+ * the replica that it replaces (rule 42). `next` is the preference list after a pending ring change. REQUIRES:
+ * `extendedPreference` lists every node once.
  */
 export function planTargets(
   extendedPreference: readonly NodeId[],
@@ -55,7 +56,10 @@ export function planTargets(
   return { preference, targets, newOwners, quorums, skipped };
 }
 
-/** Caches all-healthy plans. The key is the preference list object, which a ring shares across a whole range. */
+/**
+ * Caches the plans in which all home replicas are healthy, by preference list. All keys in a range share one list
+ * object.
+ */
 const allHealthyPlans = new WeakMap<readonly NodeId[], RequestPlan>();
 
 /** Returns the plan for when all home replicas are healthy and no ring change is pending. */

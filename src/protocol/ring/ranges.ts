@@ -13,8 +13,8 @@ export interface KeyRange {
   /** A hash of the boundaries, which distinguishes ranges with the same name in different rings. */
   readonly layout: string;
   /**
-   * Returns a token's zero-based bucket, from its position in the concatenated arcs. REQUIRES: the token is in the
-   * range.
+   * Returns the zero-based Merkle bucket of a token. The range's arcs are laid end to end and cut into `buckets` equal
+   * parts. REQUIRES: the token is in the range.
    */
   bucketOf(token: bigint, buckets: number): number;
 }
@@ -27,7 +27,9 @@ export interface Ranges {
 
 const known = new WeakMap<Ring, Ranges>();
 
-/** Cached and shared by all nodes in a thread. REQUIRES: a ring is always passed with the same `n`. */
+/**
+ * Returns the ring's key ranges, cached for all nodes in a thread. REQUIRES: a ring is always passed with the same `n`.
+ */
 export function rangesOf(ring: Ring, n: number): Ranges {
   let ranges = known.get(ring);
   if (ranges === undefined) {
@@ -64,7 +66,7 @@ function computeRanges(ring: Ring, n: number): Ranges {
 }
 
 class ArcsOfRange implements KeyRange {
-  /** The offset of each arc within the range, in tokens. */
+  /** For each arc, the number of tokens in the range's earlier arcs. */
   readonly #offsets = new Map<number, bigint>();
   #size = 0n;
   #layout: string | undefined;

@@ -134,7 +134,8 @@ function distinctNodesFrom(owners: readonly NodeId[], start: number, nodeCount: 
   return [...order];
 }
 
-// Stops after `n` nodes instead of building the extended list, because a ring change evaluates this at every token.
+// Returns the `n` home replicas without building the whole extended preference list. This must be fast, because a ring
+// change calls it for every token.
 function findHomeReplicas(
   owners: readonly NodeId[],
   start: number,

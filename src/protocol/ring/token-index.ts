@@ -2,7 +2,10 @@
 // tokens, which is then binary-searched. Tokens are stored as 32-bit halves, because BigInt comparisons are slower.
 import type { RingToken } from './placement';
 
-/** Limits the table to what fits in the CPU cache. Below this limit, there is about one segment per token. */
+/**
+ * The maximum number of top bits used to select a segment, so that the segment table fits in the CPU cache. Smaller
+ * rings get about one segment per token.
+ */
 const MAX_PREFIX_BITS = 18;
 
 export class TokenIndex {
@@ -49,7 +52,8 @@ export class TokenIndex {
     return from === this.#upper.length ? 0 : from;
   }
 
-  // Flips the sign bit, so that unsigned comparison gives the signed order.
+  // Returns the upper 32 bits of the token in `#scratch`, with the sign bit flipped so that they sort as unsigned
+  // numbers.
   #upperHalf(): number {
     return (this.#scratch.getInt32(0) ^ 0x80000000) >>> 0;
   }

@@ -1,4 +1,5 @@
-// A test harness for n4 after its removal from a four-node ring. The test supplies its storage results.
+// A test harness for node n4, which has been removed from a four-node ring. The test supplies the results of its disk
+// reads.
 import { labTime, type NodeId, nodeId, usFromMs } from '../../base/ids';
 import type { Input, StorageResult } from '../inputs';
 import { encodeRingState } from '../membership/ring-state';

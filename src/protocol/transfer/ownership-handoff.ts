@@ -77,7 +77,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
   });
 }
 
-// Merges a hint for a removed node into the local replica, because this node owns the key.
+// Handles a hint whose owner was removed, when this node now owns the key: merges the hint into the local replica.
 function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): void {
   const { configuration: ring } = core.ringState;
   const { key } = unowned;
@@ -129,8 +129,8 @@ export function onAcknowledgeHandOff(core: Core, from: NodeId, message: Acknowle
   recordAcknowledgement(core, from, message);
 }
 
-// An acknowledgement counts only if it came from the owner's latest known incarnation, because a restarted owner may
-// have lost its disk. A restart that gossip has not yet revealed cannot be detected.
+// True if the owner has acknowledged these versions in its latest known incarnation. An earlier one does not count,
+// because a restarted owner may have lost its disk. A restart that gossip has not yet revealed cannot be detected.
 function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId, set: VersionSet): boolean {
   const acknowledgement = acknowledged.get(owner);
   const incarnation = core.members.get(owner)?.incarnation ?? 0;
@@ -181,8 +181,8 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
   }
 }
 
-// Deleting the key loses this node's counter for it. The node takes a new actor ID, so that it reuses no counter if it
-// owns the key again (rule 15).
+// Takes a new actor ID before deleting a key that this node has written. The deletion loses the node's counter, which
+// it could otherwise reuse if it owns the key again (rule 15).
 function renewIdentity(lock: LockedKey, set: VersionSet, then: () => void): void {
   const { core } = lock;
   if (counterOf(set.clock, core.identity) === 0) {

@@ -24,7 +24,7 @@ export interface RangeTransfer {
   /** Identifies the ring change by the version at which it began. */
   readonly since: string;
   readonly gain: Gain;
-  /** When the transfer began. It must restart if this node has lost data since then (amnesia.ts). */
+  /** When the transfer began. The transfer must restart if this node has lost data since then (amnesia.ts). */
   readonly begunAt: LabTime;
   readonly streams: ReadonlyMap<NodeId, RangeStream>;
   /** True once this node has enough data for the ring change to complete. */

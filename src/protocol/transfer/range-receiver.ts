@@ -28,7 +28,10 @@ interface StoredTransfer {
 }
 
 interface StoredStream extends Pick<RangeStream, 'source' | 'after' | 'keys' | 'bytes' | 'ended'> {
-  /** Must not depend on the wording of error messages, because the trace includes the size of every stored record. */
+  /**
+   * The source's disk error, if any. The text must not change when error messages are reworded, because the trace
+   * includes the size of every stored record.
+   */
   readonly damage: string | undefined;
 }
 
@@ -59,8 +62,8 @@ export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
   core.rangeTransfer = { since, gain, begunAt: core.now, streams: new Map(streams), received: false };
 }
 
-// A `cp` node that has lost data may also have lost acknowledged writes in its new ranges. It must restart the
-// transfer, after the same delay as the rebuild.
+// False if this `cp` node has lost data since the transfer began, so that data it has received may be gone. The
+// transfer then restarts, after the same delay as the rebuild.
 const isCurrent = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
   rebuilding === undefined || begunAt >= rebuilding.startsAt;
 
@@ -186,10 +189,10 @@ function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
 }
 
 /**
- * True if the completed streams are certain to include every acknowledged write. In `ap` and `ca`, a dead node that is
- * being removed is not awaited, so data that only it held is lost. In `cp` the streams must overlap every write quorum,
- * unless the user has abandoned the missing source. A source with disk damage counts only when no other source is left.
- * (In `cp` with N > 1 such a source rebuilds first; see amnesia.ts.)
+ * True if the completed streams include every acknowledged write that can still be recovered. `ap` and `ca` do not wait
+ * for a dead node that is being removed, so data that only it held is lost. In `cp` mode the streams must overlap every
+ * write quorum, unless the user has abandoned the missing source. A source with disk damage counts only when no other
+ * source is left. (In `cp` mode with N > 1, such a source rebuilds first; see amnesia.ts.)
  */
 function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: readonly RangeStream[]): boolean {
   const { settings, ringState } = core;
@@ -221,7 +224,9 @@ const overlapsEveryQuorum = ({ n, r, w }: Settings, sources: number): boolean =>
 const isDeadAndLeaving = (core: Core, node: NodeId): boolean =>
   isDown(core, node) && knownChanges(core.ringState.configuration).some((change) => leavingNodeOf(change) === node);
 
-/** `cp`: returns the sources that are dead and being removed, and without which some range cannot be transferred. */
+/**
+ * In `cp` mode, returns the dead, leaving nodes that block the transfer because some range has too few other sources.
+ */
 function indispensableSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
   const { settings, ringState } = core;
   if (settings.consistency !== 'cp') return [];

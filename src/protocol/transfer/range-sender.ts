@@ -1,6 +1,6 @@
-// The stateless sender side of a range transfer. It sends a batch only while it has the same ring change as the
-// receiver. At that point the sender rejects coordinators that use the previous ring (rule 18), so the new owner cannot
-// miss a write.
+// The sender side of a range transfer, which keeps no state. It sends a batch only while it has adopted the same ring
+// change as the receiver. From then on it rejects writes from coordinators that use the previous ring (rule 18), so no
+// write can arrive after the scan and miss the new owner.
 
 import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
@@ -50,8 +50,8 @@ interface ReplicaBatch {
 }
 
 /**
- * Scans one batch after `after` and yields the keys that match `isWanted`. Damaged blocks are skipped and marked for
- * local repair.
+ * Scans one batch of keys that sort after `after`, and passes those that match `isWanted` to `then`. Damaged blocks are
+ * skipped and marked for local repair.
  */
 export function scanReplicas(
   core: Core,

@@ -29,9 +29,9 @@ export interface SendRange {
   readonly unreadable: boolean;
   /** The error message if part of the scanned interval was unreadable. */
   readonly damage: Reason | undefined;
-  /** In the last batch: purge records that would otherwise be lost with their last owner. */
+  /** In the last batch: the records of purged tombstones that none of the new ring's owners would otherwise have. */
   readonly purges?: readonly (readonly [key: string, purge: PurgedKey])[];
-  /** The sender's counter floor (counter-floor.ts). */
+  /** The highest counter that the sender has dropped from a clock. New writes must exceed it (counter-floor.ts). */
   readonly counterFloor: number;
 }
 

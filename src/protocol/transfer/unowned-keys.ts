@@ -27,7 +27,7 @@ export function mustHandOff(core: Core, key: string): boolean {
   return hasRingEverChanged(core) && !ring.preference(ring.tokenOf(key), core.settings.n).includes(core.self);
 }
 
-/** Called for each stored key. If the ring has never changed, every stored key is owned. */
+/** Queues a newly stored key for handoff if this node does not own it, which can happen only after a ring change. */
 export function trackIfUnowned(core: Core, key: string): void {
   if (hasRingEverChanged(core) && !ownsKey(core, key)) trackUnowned(core, key, undefined);
 }

@@ -11,7 +11,7 @@ export interface ClockPair {
   readonly timeMs: number;
 }
 
-/** Sorted by actor, each actor once, counters ≥ 1. */
+/** A vector clock. Entries are sorted by actor, each actor appears once, and counters are at least 1. */
 export type Clock = readonly ClockPair[];
 
 /** Identifies one write by its actor and counter. */

@@ -1,6 +1,6 @@
-// Prevents counter reuse (rules 14, 15, 28). A node forgets its own counter for a key when the key's clock is truncated
-// or its tombstone is purged. One record per node stores the highest such counter, and new counters start above it.
-// Counters may then be skipped, but no per-key state is needed.
+// The counter floor prevents counter reuse (rules 14, 15, 28). A node forgets its own counter for a key when the key's
+// clock is truncated or its tombstone is purged. The floor is the highest counter forgotten for any key, and new
+// counters start above it. Counters may then be skipped, but no per-key state is needed.
 import type { Core } from '../core';
 import type { WriteEntry } from '../outputs';
 import { encodeNumber, FLOOR_KEY } from '../records';
@@ -18,8 +18,8 @@ export function raiseFloor(core: Core, before: Clock, after: Clock): readonly Wr
 }
 
 /**
- * In `cp` mode, adopts the floor of a node that sends keys here, so that new writes are newer than any purged tombstone
- * that reappears (rule 28). Returns the record to write.
+ * In `cp` mode, raises this node's counter floor to that of a node that sends it keys, so that new writes are newer
+ * than any purged tombstone that reappears (rule 28). Returns the record to write.
  */
 export function adoptFloor(core: Core, theirs: number): readonly WriteEntry[] {
   if (core.settings.consistency !== 'cp' || theirs <= core.counterFloor) return [];

@@ -34,8 +34,8 @@ export function mergeLww(a: VersionSet, b: VersionSet): VersionSet {
 }
 
 /**
- * Returns the versions that a merge discards by timestamp alone. Excludes those that the other side's clock covers,
- * which were already replaced or reported.
+ * Returns the writes that merging `a` and `b` discards by timestamp alone. Versions that the other side's clock covers
+ * are left out, because they were already overwritten or reported as discarded.
  */
 export function overruledBetween(a: VersionSet, b: VersionSet): OverruledWrites | undefined {
   const winner = latestVersion([...a.siblings, ...b.siblings]);

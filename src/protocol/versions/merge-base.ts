@@ -1,8 +1,8 @@
 // Finds the best common ancestors of two versions as git does (Documentation/git-merge-base.txt): the common ancestors
 // that are not ancestors of another one. Ancestry comes from the write contexts.
 //
-// Only a few superseded versions are kept (superseded.ts). Using an older ancestor in place of an evicted one would
-// count increments twice, so every common dot must be accounted for.
+// Only a few superseded versions are kept (superseded.ts), so the best ancestor may have been evicted. Merging against
+// an older one would count increments twice, so the search fails if any shared history is missing.
 import { type Clock, counterOf, covers, type Dot, mergeClocks, sameDot } from './clock';
 import { type Lineage, type Sibling, sortVersions } from './version-set';
 
@@ -18,7 +18,10 @@ export interface VersionWithLineage extends Sibling {
   readonly lineage: Lineage;
 }
 
-/** Returns a version's history. If that includes one duplicate of a re-forwarded write, the other is included too. */
+/**
+ * Returns a version's causal history. A re-forwarded write can exist as two versions; if the history has one of them,
+ * the other is added.
+ */
 export function ancestryOf({ dot, lineage }: VersionWithLineage, kept: readonly VersionWithLineage[]): Ancestry {
   const seen: Ancestry = { clock: lineage.past, dots: [dot] };
   const duplicates = kept.filter((one) =>
@@ -52,7 +55,8 @@ export function mergeBases(
 const includesDot = ({ clock, dots }: Ancestry, dot: Dot): boolean =>
   covers(clock, dot) || dots.some((one) => sameDot(one, dot));
 
-// True if every counter that both clocks cover belongs to an ancestor of `best` or to a retained common version.
+// True if no shared history is missing: every write that both clocks have seen is an ancestor of `best` or is stored in
+// `common`.
 function accountsForAll(
   a: Clock,
   b: Clock,

@@ -29,9 +29,14 @@ export type SiblingMerge = {
   | { readonly outcome: 'failed'; readonly error: MergeError }
 );
 
-/** Limits the cost of a merge, which compares every sibling with every retained version on each response. */
+/**
+ * The maximum number of siblings to merge. Every response compares each sibling with each retained ancestor, so the
+ * cost must be bounded.
+ */
 const MAX_MERGED_SIBLINGS = 32;
-/** A safety limit on recursion. The number of retained versions keeps real merges far below it. */
+/**
+ * A safety limit on the recursion of `virtualBase`. Real merges stay far below it, because few ancestors are retained.
+ */
 const MAX_DEPTH = 64;
 
 /** A stored version or an intermediate merge result. */
@@ -40,7 +45,10 @@ interface Merge {
   readonly ancestry: Ancestry;
 }
 
-/** Strings and absent values are merged as JSON. Bytes are opaque. */
+/**
+ * A value as the merge sees it. Strings and absent values are merged as JSON, bytes are opaque, and 'undecided' marks a
+ * conflict.
+ */
 type Content =
   | { readonly kind: 'json'; readonly part: OptionalJson }
   | { readonly kind: 'bytes'; readonly value: Value }
@@ -58,9 +66,10 @@ type Combine = (base: Content, ours: Content, theirs: Content) => CombineResult;
 const ABSENT: Content = { kind: 'json', part: undefined };
 
 /**
- * Returns undefined if there are fewer than two siblings. A context with `clockLimit` entries may have been truncated
- * (rule 14), so its ancestry counts as unknown. `customMerge` replaces the built-in merge. It gets two siblings at a
- * time: each pair has its own ancestor, and an older ancestor would count increments twice.
+ * Merges the siblings into one value; returns undefined if there are fewer than two. A context with `clockLimit`
+ * entries may have been truncated (rule 14), so its ancestry counts as unknown. `customMerge` replaces the built-in
+ * merge. It gets two siblings at a time, because each pair has its own common ancestor, and using an older one would
+ * count increments twice.
  */
 export function mergeSiblings(
   { siblings, superseded = [] }: VersionSet,
@@ -94,7 +103,7 @@ const dotsOf = (versions: Iterable<VersionWithLineage>): readonly Dot[] => [...v
 
 const hasLineage = (one: Sibling): one is VersionWithLineage => one.lineage !== undefined;
 
-// Keeps one version per write, so that the increment of a re-forwarded write counts once.
+// Drops the duplicate versions that a re-forwarded write can create, so that its change is merged only once.
 const withoutDuplicateWrites = (versions: readonly VersionWithLineage[]): readonly VersionWithLineage[] =>
   versions.filter((one, i) => !versions.slice(0, i).some((earlier) => isDuplicateWrite(earlier, one)));
 
@@ -171,7 +180,7 @@ function contentOf(value: Value | undefined): Content {
   }
 }
 
-// Returns a comparison key, or undefined for conflicted content, which equals nothing.
+// Returns a string that is equal for equal contents, or undefined for content with a conflict, which equals nothing.
 function identityOf(content: Content): string | undefined {
   if (content.kind === 'undecided') return undefined;
   if (content.kind === 'bytes') return `bytes ${digestOf(content.value)}`;

@@ -14,7 +14,7 @@ import {
 } from './version-set';
 
 const MAX_SUPERSEDED = 16;
-/** The size limit of a retained value, which limits a key's ancestors to 64 KiB. */
+/** Larger values are not retained as ancestors. This keeps a key's ancestors within 64 KiB. */
 const MAX_ANCESTOR_BYTES = 4096;
 
 export function createVersionWithAncestors(stored: VersionSet, write: Write): VersionCreation {

@@ -15,12 +15,15 @@ export interface PathConflict {
 }
 
 export interface ThreeWayResult {
-  /** The merged value, with the UNDECIDED marker at conflicting paths. */
+  /** The merged value, with the `UNDECIDED` placeholder wherever the two sides conflict. */
   readonly value: OptionalJson;
   readonly disagreements: readonly PathConflict[];
 }
 
-/** Marks a conflict, including one inside a virtual ancestor. Compared by identity, so it equals no real value. */
+/**
+ * The placeholder for a conflicting part, in a merge result or a merged ancestor. It is compared by reference, so it
+ * equals no real value.
+ */
 const UNDECIDED: Json = Object.freeze({ undecided: true });
 
 export function mergeThreeWay(base: OptionalJson, ours: OptionalJson, theirs: OptionalJson): ThreeWayResult {
@@ -38,10 +41,11 @@ function mergePart(
   if (areEqualValues(base, ours)) return theirs;
   if (areEqualValues(base, theirs)) return ours;
   if (typeof base === 'number' && typeof ours === 'number' && typeof theirs === 'number') {
-    const sum = ours + theirs - base; // applies both increments; swapping the sides gives the same rounding
+    const sum = ours + theirs - base; // adds both sides' increments; rounds the same in either order
     if (Number.isFinite(sum)) return sum;
   }
-  // Recurse even if both sides are equal, because they may contain equal increments.
+  // Recurse even if both sides are equal: each may have incremented a number by the same amount, and both increments
+  // count.
   if (isObject(ours) && isObject(theirs) && (base === undefined || isObject(base))) {
     return mergeObjects(base ?? {}, ours, theirs, path, disagreements);
   }
@@ -116,8 +120,8 @@ function mergeById(
 }
 
 /**
- * True if both sides dropped an object without an ID and one side added a new object. Both may have edited the same
- * object, and a set merge would turn those edits into two objects.
+ * True if an object without an ID is missing from both sides, and one side has a new object. Both sides may then have
+ * edited that object, and merging the arrays as sets would keep the two edits as separate objects.
  */
 function mayHideAnEdit(base: Items, ours: Items, theirs: Items): boolean {
   const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));

@@ -111,8 +111,8 @@ export type VersionEvent =
       readonly key: string;
       readonly to: NodeId;
       /**
-       * What the replica held before the repair. Undefined if a custom function chose a node that is no stale home
-       * replica.
+       * What the replica held before the repair. Undefined if a custom function sent the repair to a node that did not
+       * need it.
        */
       readonly had: 'nothing' | 'older' | undefined;
     }
@@ -120,7 +120,8 @@ export type VersionEvent =
       readonly kind: 'RecordUnreadable';
       readonly key: string;
       /**
-       * `copy`: the key's replica. `hint`: a hint for the key. `copy-behind`: an unknown record that sorts after it.
+       * What was unreadable: the key's replica ('copy'), a hint for the key ('hint'), or some unidentified record that
+       * sorts after the key ('copy-behind').
        */
       readonly what: UnreadableRecord;
       readonly reason: string;

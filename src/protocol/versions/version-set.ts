@@ -39,7 +39,7 @@ export interface Lineage {
 }
 
 export interface VersionSet {
-  /** Everything this replica knows of the key; covers every sibling's dot. */
+  /** Covers every write of the key that this replica has seen, including the dots of all siblings. */
   readonly clock: Clock;
   /** The concurrent versions, sorted by dot and digest. None is covered by another's context. */
   readonly siblings: readonly Sibling[];
@@ -76,9 +76,12 @@ export interface Write {
   readonly context: Clock;
   /** The value to write; undefined for a delete. */
   readonly value: Value | undefined;
-  /** REQUIRES: `stored` or the context has seen every earlier write of this actor. */
+  /**
+   * The actor that makes the write. REQUIRES: the stored clock or the context covers all of its earlier writes of the
+   * key.
+   */
   readonly actor: string;
-  /** The node's counter floor, which the new counter must exceed. */
+  /** The new counter must exceed this value, so that a forgotten counter is not reused (counter-floor.ts). */
   readonly above?: number;
   readonly request?: RequestId;
   /** The lab time of the write. */

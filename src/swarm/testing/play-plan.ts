@@ -1,5 +1,5 @@
-// Runs a swarm plan through a conductor with either executor, skipping commands that are invalid at their time. Writes
-// are blind, because the executors return contexts at different points.
+// Runs a swarm plan through a conductor, in process or in Web Workers, skipping commands that are invalid when they are
+// due. Writes carry no context, because the two executors return contexts at different times.
 import { labTime } from '../../base/ids';
 import type { CallArguments, ConductorPort } from '../../lab/conductor-client/conductor-port';
 import { isMembershipError, isQuorumError, type Plan } from '../plan';
