@@ -230,7 +230,7 @@ test('an assignment is built, submitted by three students and exported to both g
 
 const RELEASED_LINK = new URL(readFileSync(fixturePath('released/00dde93/homework/link.txt'), 'utf8').trim()).hash;
 
-test('editing the address does not reveal hints that the assignment hides', async ({ page }) => {
+test('editing the URL does not reveal hints that the assignment hides', async ({ page }) => {
   await page.goto(`/${RELEASED_LINK}`);
   await enrol(page, 'Ann', 'a1');
   const addressOf = async (name: string) => (await page.getByRole('link', { name }).getAttribute('href')) ?? '';
@@ -249,7 +249,7 @@ test('editing the address does not reveal hints that the assignment hides', asyn
 test.describe(() => {
   test.use({ allowedErrors: /Blocked form submission/, ownPage: true });
 
-  test('an assignment works in the documented iframe sandbox; a stricter one shows an error', async ({
+  test('an assignment works in an iframe with the documented sandbox flags, and shows an error with fewer', async ({
     page,
     baseURL,
   }) => {

@@ -12,7 +12,7 @@ const branchDisks = (page: Page): Promise<number> =>
 const traceUntil = (page: Page, at: number): Promise<readonly string[]> =>
   inPage(page, (lab, to) => lab.events({ to }).map((event) => JSON.stringify(event)), at);
 
-test('a branch shares its parent’s trace up to the fork, has its own workers and disks, and does not affect the parent', async ({
+test('a branch shares its parent’s trace up to the fork, then runs independently on its own disks', async ({
   page,
 }) => {
   await openPage(page);
@@ -71,9 +71,7 @@ test('a branch shares its parent’s trace up to the fork, has its own workers a
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
 });
 
-test('the same commands with other settings give a different result; names render as text; a fifth branch is rejected', async ({
-  page,
-}) => {
+test('a rerun with W = 1 changes a put’s outcome and can be renamed; a fifth branch is rejected', async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
   await inPage(page, async (lab) => {
     await lab.partition([['n1']]);
@@ -143,7 +141,7 @@ test('two runs appear side by side at one lab time, with a link to their first d
   await expect(clock).toHaveText(new RegExp(String(Math.floor(parting / 1000) % 1000).padStart(3, '0')));
   expect(parting).toBeLessThan(now);
   await page.getByRole('slider', { name: 'Playhead' }).press('Home');
-  await expect(operations(page)).toHaveCount(2); // the shared playhead shows each run's first operation
+  await expect(operations(page)).toHaveCount(2); // the playhead is shared, and both runs have had one operation by then
   await cp.getByRole('button', { name: 'First difference' }).click();
   await expect(operations(page)).toHaveCount(2);
 

@@ -3,7 +3,7 @@ import { seriousViolations } from './support/accessibility';
 import { client, clientTab, inPage, lasso, openPage, openQuiet, operations, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('two clients create siblings by mouse (get, partition, put), and the resolved value stays resolved', async ({
+test('two clients create siblings across a partition by mouse, and resolving them leaves one value', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -68,7 +68,7 @@ test('a get keeps the typed value, and “use its value” replaces it with the 
   await expect(value).toHaveValue('["pen"]');
 });
 
-test('a client shows the context it had at the playhead, and can choose to put without it', async ({ page }) => {
+test('the client panel shows the causal context at the viewed time, and can put without it', async ({ page }) => {
   await openQuiet(page);
   const put = client(page).getByRole('button', { name: 'Put', exact: true });
   await put.click();

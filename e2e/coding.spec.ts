@@ -12,14 +12,16 @@ async function check(page: Page, source: string): Promise<void> {
   await page.getByRole('button', { name: 'Check', exact: true }).click();
 }
 
-test('a wrong solution opens a run that loses a write; a correct solution is saved and exported', async ({ page }) => {
+test('a wrong coding solution opens a run that loses a write; a correct one is saved and exported', async ({
+  page,
+}) => {
   await page.goto('/#lessons');
   await page.getByRole('link', { name: COMPARE_CLOCKS.title }).click();
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', 'y[node]'));
   const card = result(page);
   const run = page.getByRole('region', { name: 'Run with your function' });
   await expect(card).toContainText(/Lost write\..*Expected"\w+"Returned"\w+"/);
-  // Grading ran in process. The displayed run uses workers and must reach the same merge call.
+  // Grading used the in-process executor. The run on screen uses workers and must reach the same merge call.
   const [a, b, , returned] = (await card.getByRole('definition').allTextContents()).map((text) =>
     text.replaceAll(' ', ''),
   );

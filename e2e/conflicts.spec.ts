@@ -3,7 +3,9 @@ import { client, inPage, openQuiet, operations } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
-test('a partition is made by keyboard; one resolve right after healing removes all siblings', async ({ page }) => {
+test('a partition is made by keyboard, and resolving the conflict just after healing removes all siblings', async ({
+  page,
+}) => {
   await openQuiet(page);
   const press = (...keys: readonly string[]) =>
     keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());
@@ -39,7 +41,7 @@ test('a partition is made by keyboard; one resolve right after healing removes a
     .toBe(1);
 });
 
-test('the merge editor tests the function while typing, reports an infinite loop, and applies the function to a run', async ({
+test('the merge editor tests a function as it is typed, reports an infinite loop, and applies it to a run', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -71,7 +73,9 @@ test('the merge editor tests the function while typing, reports an infinite loop
   await expect.poll(mergeEvents).toContain('4');
 });
 
-test('announces hint storage and delivery, and entering and leaving history', async ({ page }) => {
+test('screen readers are told when a hint is stored or delivered, and when the past is viewed or left', async ({
+  page,
+}) => {
   await openQuiet(page);
   const announcer = page.getByTestId('announcer');
   const owner = await inPage(page, async (lab) => {
@@ -91,7 +95,7 @@ test('announces hint storage and delivery, and entering and leaving history', as
   await expect(announcer).toContainText('delivered');
 });
 
-test('the command palette matches common synonyms', async ({ page }) => {
+test('the command palette finds actions by common synonyms', async ({ page }) => {
   await openQuiet(page);
   await page.keyboard.press('Control+k');
   for (const word of ['put', 'delete', 'resolve', 'conflict', 'hint', 'partition', 'import']) {

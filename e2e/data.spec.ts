@@ -7,9 +7,9 @@ import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
 
-test('a table with markup and formulas is imported, displayed and exported as text', { tag: '@main' }, async ({
-  page,
-}) => {
+test('an imported table that contains HTML and spreadsheet formulas is shown and exported as plain text', {
+  tag: '@main',
+}, async ({ page }) => {
   await openQuiet(page);
   await dropFile(
     page,
@@ -49,7 +49,7 @@ test('a table with markup and formulas is imported, displayed and exported as te
   expect(await page.title()).toContain('Ringside');
 });
 
-test('an imported history is checked, and contradictory operations are highlighted', async ({ page }) => {
+test('an imported Jepsen history is checked, and contradictory operations are highlighted', async ({ page }) => {
   await openQuiet(page);
   const op = (type: string, f: string, value: string) => `{:type :${type}, :process 0, :f :${f}, :value ${value}}\n`;
   const [one, two] = [JSON.stringify(MARKUP), '"2"'];
@@ -62,7 +62,7 @@ test('an imported history is checked, and contradictory operations are highlight
   await expect(view.getByRole('listitem').last()).toContainText(`read ${one} ✓`);
 });
 
-test('the import dialog states what it detected, and the user can override it', async ({ page }) => {
+test('the import dialog states the file format that it detected, and the user can override it', async ({ page }) => {
   await openQuiet(page);
   const dialog = page.getByRole('dialog');
   const open = async (name: string): Promise<void> => {

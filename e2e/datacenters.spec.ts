@@ -12,7 +12,7 @@ async function runCommand(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog').getByRole('option', { name }).first().click();
 }
 
-test('local_quorum survives an isolated datacenter, and each_quorum does not', async ({ page }) => {
+test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
   await openQuiet(page, TWO_REGIONS);
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
   const w = client(page).getByRole('combobox', { name: 'W', exact: true });
@@ -38,7 +38,9 @@ test('local_quorum survives an isolated datacenter, and each_quorum does not', a
   await expect(liveNodes(page)).toHaveCount(7);
 });
 
-test('a preset creates datacenters, which the What if, Add a node and Rerun dialogs respect', async ({ page }) => {
+test('the “What if”, “Add a node” and “Rerun” dialogs respect the datacenters created by a preset', async ({
+  page,
+}) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');
   await click(page, 'Three regions');
@@ -61,7 +63,7 @@ test('a preset creates datacenters, which the What if, Add a node and Rerun dial
   await expect(page.getByText('rerun with W = 2').first()).toBeVisible();
 });
 
-test('the load form explains a rejected quorum and sends a valid one', async ({ page }) => {
+test('the load generator form explains an invalid quorum and accepts a valid one', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
   await openInspectorTab(page, 'Load');
   const form = page.getByRole('form', { name: 'Load' });

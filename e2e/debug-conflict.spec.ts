@@ -14,7 +14,9 @@ async function openDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Debug a conflict' });
 }
 
-test('a merge’s verdict depends on its model and signature; a counterexample opens as a run', async ({ page }) => {
+test('a merge function’s verdict depends on the chosen model and signature; a counterexample opens as a run', async ({
+  page,
+}) => {
   const dialog = await openDialog(page);
   const verdict = dialog.getByRole('status', { name: 'Verdict' });
   const check = async (expected: string) => {
@@ -48,7 +50,9 @@ test('a merge’s verdict depends on its model and signature; a counterexample o
     .toContain('12');
 });
 
-test('the conflict debugger reads CouchDB leaves, Riak siblings and a dropped conflict file', async ({ page }) => {
+test('the conflict debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({
+  page,
+}) => {
   const dialog = await openDialog(page);
   const graph = dialog.getByRole('figure', { name: 'Version graph' });
   await dialog.getByRole('textbox', { name: 'Base' }).fill(readCase('couch-open-revs.json'));

@@ -6,7 +6,7 @@ import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
 
-test('a database blocked by an older connection crashes its node with a reason; the node starts once the connection closes', async ({
+test('a node crashes with a reason while an old connection blocks its database, and starts once that closes', async ({
   page,
 }) => {
   await openPage(page);
@@ -39,11 +39,14 @@ test('a database blocked by an older connection crashes its node with a reason; 
   expect(await inPage(page, async (lab) => (await lab.get('k', { via: 'n2' })).siblings)).toEqual(['v']);
 });
 
-/** Shortens the 60 s database open timeout to 2 s. Shortening other timeouts would make them fire on a busy machine. */
+/**
+ * Shortens the 60 s database open timeout to 2 s. Other timeouts are left alone, because shorter ones could fire on a
+ * busy machine.
+ */
 const SHORTEN_OPEN_TIMEOUT =
   '{ const wait = self.setTimeout; self.setTimeout = (run, ms) => wait(run, ms === 60_000 ? 2000 : ms); }';
 
-test('reports databases that never open and offers a Simulation', async ({ page }) => {
+test('the page reports databases that never open and offers to run as a Simulation', async ({ page }) => {
   const broken = await serveWithWorkerPrelude(
     `IDBFactory.prototype.databases = () => new Promise(() => {}); ${SHORTEN_OPEN_TIMEOUT}`,
   );
@@ -57,7 +60,7 @@ test('reports databases that never open and offers a Simulation', async ({ page 
   }
 });
 
-test('rule 37: a node with a corrupt log gets an empty disk, is repaired from other replicas, and can export the damaged disk', async ({
+test('a node with a corrupt log is rebuilt from other replicas and can export the damaged disk (rule 37)', async ({
   page,
 }) => {
   await openPage(page);

@@ -29,7 +29,7 @@ const inEmbed = <Result>(embed: FrameLocator, work: (lab: Lab) => Result): Promi
 const expectTransport = (embed: FrameLocator, transport: string) =>
   expect.poll(() => inEmbed(embed, (lab) => lab?.status().transport)).toBe(transport);
 
-test('five embeds share a cross-origin page while storage is blocked', async ({ baseURL }, info) => {
+test('five embeds work on one cross-origin page while browser storage is blocked', async ({ baseURL }, info) => {
   const context = await launchWithoutStorage(info.outputPath('profile'));
   const errors: unknown[] = [];
   context.on('weberror', (error) => errors.push(error.error()));
@@ -127,14 +127,14 @@ test('five embeds share a cross-origin page while storage is blocked', async ({ 
   await context.close();
 });
 
-test('code from Share → Embed runs in a reveal.js slide and pauses on other slides', async ({ page }) => {
+test('the embed code from the Share dialog runs in a reveal.js slide and pauses on other slides', async ({ page }) => {
   await page.goto('/#exercise=bring-it-home');
   await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('radio', { name: 'Embed' }).click();
   await page.getByRole('radio', { name: 'Dark' }).click();
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
-  // With this transition, other slides stay in the viewport and are only transparent.
+  // This slide transition keeps other slides in the viewport and only makes them transparent.
   await page.goto(
     site.publish(`<link rel="stylesheet" href="/reveal.css"><div class="reveal"><div class="slides">
       <section>${code}</section><section>Questions</section></div></div>
@@ -148,7 +148,8 @@ test('code from Share → Embed runs in a reveal.js slide and pauses on other sl
   await expectTransport(embed, 'paused');
   await page.keyboard.press('ArrowLeft');
   await expectTransport(embed, 'playing');
-  // Playwright's clicks in a cross-origin frame ignore the scale that reveal.js applies to the slide.
+  // Compute the click position here, because Playwright's clicks in a cross-origin frame ignore reveal.js's slide
+  // scaling.
   const node = embed.locator('[data-ring] [data-node=n2]');
   const [frame, box] = [await boxOf(embed.owner()), await boxOf(node)];
   const scale = frame.width / 800;

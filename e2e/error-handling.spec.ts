@@ -1,4 +1,4 @@
-// Error reporting and recovery: unavailable storage, foreign messages, invalid API arguments and crashed workers.
+// Error reporting and recovery: unavailable storage, stray channel messages, invalid API arguments and crashed workers.
 import type { Page, Worker } from '@playwright/test';
 import type { Lab } from '../src/lab/api/lab-api';
 import { create } from '../src/lab/node-lab';
@@ -19,7 +19,7 @@ import { expect, test } from './support/test';
 
 const WITHOUT_STORAGE = {
   'no IndexedDB': 'for (let o = globalThis; o; o = Object.getPrototypeOf(o)) delete o.indexedDB;',
-  'IndexedDB refused':
+  'IndexedDB blocked':
     "IDBFactory.prototype.open = IDBFactory.prototype.deleteDatabase = () => { throw new DOMException('The operation is insecure.', 'SecurityError'); };",
 } as const;
 
@@ -96,7 +96,7 @@ test('markup, non-Latin text and long names render as text and are never execute
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeInViewport();
 });
 
-/** Runs unchanged in Node and in the page. */
+/** The same scenario runs in Node and in the page, so that their trace hashes can be compared. */
 async function runScenario(lab: Lab): Promise<string> {
   await lab.put('k', 'v');
   await lab.kill('n2');
@@ -105,7 +105,7 @@ async function runScenario(lab: Lab): Promise<string> {
   return lab.traceHash();
 }
 
-test('foreign messages on a node’s channel are ignored, counted and reported without affecting the cluster', async ({
+test('stray messages on a node’s BroadcastChannel are ignored and reported, and do not affect the cluster', async ({
   page,
 }) => {
   await page.goto('/');
@@ -306,7 +306,8 @@ test('pausing a node in the debugger beyond the failure detector timeout causes 
     session.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
   await sendToDebugger('Debugger.enable');
   await sendToDebugger('Debugger.pause');
-  await expect(page.getByRole('alert')).toContainText('n3 has not responded'); // shown after 10 s; the suspicion timeout is 5 s
+  // The stall alert appears after 10 s, well past the 5 s suspicion timeout.
+  await expect(page.getByRole('alert')).toContainText('n3 has not responded');
   const stoppedAt = await inPage(page, (lab) => lab.now());
   await sendToDebugger('Debugger.resume');
   await expect(page.getByRole('alert')).toBeHidden();

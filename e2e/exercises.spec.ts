@@ -22,7 +22,7 @@ test.describe('on a phone', () => {
       await expect(operations(page).first()).toContainText(answer);
     };
     await press('Put', /^put.*ok.*phone/);
-    await expect(card(page)).not.toContainText('Not solved yet.'); // the put made the earlier feedback obsolete
+    await expect(card(page)).not.toContainText('Not solved yet.'); // the put clears the earlier feedback
     await page.reload();
     await expect(card(page)).toContainText('1 command · target 3');
     await page.goto('/#lessons');
@@ -59,7 +59,9 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   await expect(card(page)).toContainText('Solved. The clocks of n4 and n6 were slow.');
 });
 
-test('checking an exercise waits until the chosen settings apply and a pending request finishes', async ({ page }) => {
+test('the Check button of an exercise waits for the chosen settings to apply and for a pending request', async ({
+  page,
+}) => {
   await page.goto('/#exercise=even-load');
   await expect(card(page)).toBeVisible();
   await expect(client(page)).toBeHidden(); // this exercise needs no requests

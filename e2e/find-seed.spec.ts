@@ -2,7 +2,7 @@
 import { client, inPage, openQuiet, operations } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('finds a stale read for R = W = 1, shrinks it to at most six commands, and opens the run at that read', async ({
+test('seed search finds a stale read for R = W = 1, shrinks it to at most six commands, and opens the run', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -20,9 +20,7 @@ test('finds a stale read for R = W = 1, shrinks it to at most six commands, and 
   await expect(client(page)).toBeVisible();
 });
 
-test('a search for an anomaly that the settings rule out can be cancelled, and a new search started', async ({
-  page,
-}) => {
+test('a seed search for an impossible anomaly can be cancelled, and a new search started', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
   await page.keyboard.press('Control+k');
   await page.getByRole('option', { name: 'Find a seed' }).click();

@@ -17,7 +17,7 @@ test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
 
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
 
-test('a first visit explains Ringside and shows at most 35 controls, and panels that the user opens stay open', async ({
+test('a first visit shows a welcome card and at most 35 controls; panels opened later survive a reload', async ({
   page,
 }) => {
   await openPage(page);
@@ -47,7 +47,9 @@ test('a first visit explains Ringside and shows at most 35 controls, and panels 
   await expect(welcome).toBeHidden();
 });
 
-test('the welcome card suggests cutting a link that the first put needs, then closes on Put', async ({ page }) => {
+test('the welcome card suggests cutting a link that the first put will use, and closes when Put is pressed', async ({
+  page,
+}) => {
   await openQuiet(page);
   const welcome = page.getByRole('complementary', { name: 'Welcome' });
   await expect(welcome).toContainText('Click the link between n1 and n3');
@@ -58,7 +60,7 @@ test('the welcome card suggests cutting a link that the first put needs, then cl
   await expect(welcome).toBeHidden();
 });
 
-test('Tab and Enter reach Put and Kill within five keys each', async ({ page }) => {
+test('the Put and Kill buttons are each reachable within five presses of Tab and Enter', async ({ page }) => {
   await openQuiet(page);
   for (let i = 0; i < 4; i++) await page.keyboard.press('Tab');
   await expect(page.locator(':focus')).toHaveText('Kill n1');

@@ -9,7 +9,10 @@ test.use({ ownPage: true });
 
 const PLENTY_BYTES = 500_000_000;
 const TIGHT_BYTES = 6_000_000;
-/** Sets a quota below current usage, because the browser's background cleanup can free a little space at any time. */
+/**
+ * A quota far below current usage, so that storage stays full although the browser's background cleanup can free a
+ * little space at any time.
+ */
 const EXHAUSTED_QUOTA_BYTES = 50_000;
 
 /** Writes new keys until every node's disk is full. Returns the acknowledged keys. */
@@ -33,7 +36,7 @@ const fillUp = async (lab: Lab): Promise<readonly string[]> => {
   return acknowledged;
 };
 
-test('rule 34: nodes with full storage serve reads, reject writes until space is available, and lose no data', async ({
+test('nodes with full storage serve reads, reject writes until space is available, and lose no data (rule 34)', async ({
   page,
   baseURL,
 }) => {

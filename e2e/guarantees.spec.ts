@@ -2,7 +2,7 @@
 import { clickOnRing, inPage, openQuiet, ringLink } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('a guarantee is pending while replicas differ, is violated when all replicas are lost, and links to the violation', async ({
+test('a guarantee shows “pending” while replicas differ, and “violated” with a link once all are wiped', async ({
   page,
 }) => {
   await openQuiet(page, { hintedHandoff: false });
@@ -47,7 +47,9 @@ test('a guarantee is pending while replicas differ, is violated when all replica
   await expect(chip('nothing acknowledged is lost')).toContainText('violated');
 });
 
-test('the guarantees shown depend on the settings, and are hidden when the ring needs the space', async ({ page }) => {
+test('the guarantee indicators depend on the settings, and are hidden when the ring needs the space', async ({
+  page,
+}) => {
   await openQuiet(page, { consistency: 'cp' });
   const chips = page.getByRole('region', { name: 'Guarantees' }).getByRole('button');
   await expect(chips).toHaveCount(4);

@@ -16,7 +16,7 @@ async function openLab(page: Page, executor: ExecutorName, seed: number): Promis
 const inPage = <Result>(page: Page, work: (lab: Lab) => Promise<Result>): Promise<Result> =>
   page.evaluate(`(${work.toString()})(window.ringside)`) as Promise<Result>;
 
-test('starts five nodes in dedicated workers, with one database per node and one for the lab, and serves requests', {
+test('the lab starts five nodes, each with its own worker and database, and serves requests', {
   tag: '@main',
 }, async ({ page, browser }) => {
   const opened = Date.now();
@@ -49,8 +49,8 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
   await openLab(page, 'workers', 3);
   const story = await inPage(page, async (lab) => {
     await lab.cut('n1', 'n3');
-    // Find a key that yields exactly one deliverable hint: its preference list must lack at least one end of the cut
-    // link, and its third node must be neither end.
+    // Find a key for which killing the third replica yields exactly one deliverable hint. The cut n1–n3 link must not
+    // interfere: n1 and n3 must not both be replicas, and neither may be the third.
     let key = '';
     let started = await lab.put('key 0', 'before');
     for (let i = 0; key === ''; i++) {
@@ -120,7 +120,7 @@ test('writes on both sides of a partition become siblings after healing, and a p
   expect(story.holders).toEqual([1, 1, 1]);
 });
 
-test('the same script and seed give the same trace in Node, in the page and on workers; another seed gives a different trace', async ({
+test('a script and seed give the same trace in Node, in the page and on workers; another seed does not', async ({
   page,
 }) => {
   const inNode = async (seed: number): Promise<string> => runAllFaultsScenario(await create({}, { seed }));

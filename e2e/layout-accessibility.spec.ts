@@ -55,7 +55,8 @@ async function setUpCrowdedCluster(page: Page): Promise<void> {
 async function expectNoOverlaps(page: Page, where: string): Promise<void> {
   await expect.poll(() => overlappingTexts(page), { message: `${where}: texts` }).toEqual([]);
   expect(await overlappingParts(page), `${where}: parts`).toEqual([]);
-  await expect.poll(() => coveredNodes(page), { message: `${where}: covered nodes` }).toEqual([]); // the ring resizes later than its panel
+  // Poll, because the ring resizes after its panel does.
+  await expect.poll(() => coveredNodes(page), { message: `${where}: covered nodes` }).toEqual([]);
   expect(await horizontalOverflow(page), `${where}: px wider than the window`).toBe(0);
 }
 
@@ -87,7 +88,8 @@ for (const nodes of [3, 5, 12, 32]) {
         }
         await expectNoOverlaps(page, size);
       } else {
-        const tabs = width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions'] : ['Versions']; // check every tab only at the size with the least room
+        // Check all tabs only at the tightest viewport size.
+        const tabs = width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions'] : ['Versions'];
         for (const tab of tabs) {
           await openInspectorTab(page, tab);
           await expectNoOverlaps(page, `${size}, ${tab}`);
@@ -131,7 +133,7 @@ test('the new cluster form marks every invalid field and keeps its buttons visib
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await dialog.getByLabel('Capacity of n2').fill('');
   await expect(dialog.getByLabel('Capacity of n2')).toHaveAttribute('aria-invalid', 'true');
-  await dialog.getByLabel('Nodes', { exact: true }).fill('-7e30'); // hides the per-node fields
+  await dialog.getByLabel('Nodes', { exact: true }).fill('-7e30'); // an invalid node count hides the per-node fields
   const numbers = dialog.locator('input[type=number]');
   for (let i = 0; i < (await numbers.count()); i++) await numbers.nth(i).fill('-7e30');
   await expect(dialog.locator('input[type=number][aria-invalid=true]')).toHaveCount(await numbers.count());
@@ -146,7 +148,7 @@ test('the new cluster form marks every invalid field and keeps its buttons visib
   await expect(dialog.locator('[aria-invalid=true]')).toHaveCount(0);
 });
 
-test('timeline lanes that do not fit are counted, and a button scrolls to them', async ({ page }) => {
+test('the timeline says how many lanes do not fit, and a button scrolls to them', async ({ page }) => {
   await openQuiet(page, { nodes: 12 });
   await page.setViewportSize({ width: 1280, height: 720 });
   const timeline = page.getByRole('region', { name: 'Timeline' });
@@ -160,7 +162,9 @@ test('timeline lanes that do not fit are counted, and a button scrolls to them',
   await expect(timeline.getByRole('button', { name: /more lanes? below$/ })).toBeVisible();
 });
 
-test('request and node cards are not clipped at 1280×720 and scroll with the content below', async ({ page }) => {
+test('the request and node detail cards are not clipped at 1280×720, and the content below is reachable', async ({
+  page,
+}) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('cart', 'milk'));
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -173,7 +177,7 @@ test('request and node cards are not clipped at 1280×720 and scroll with the co
   await expect(page.getByText('Preference list')).toBeInViewport();
 });
 
-/** These axe tags exclude rules that never report serious violations. */
+/** Limits axe to the WCAG A and AA rules; the excluded rules never report serious violations. */
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'];
 /** The axe rules that depend on layout. Colour contrast is slow to check and is already covered at desktop size. */
 const LAYOUT_RULES = ['aria-hidden-focus', 'button-name', 'label', 'nested-interactive', 'scrollable-region-focusable'];
@@ -185,7 +189,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   let colours: 'light' | 'dark' = 'light';
   const check = async (where: string, part: Locator = whole) => {
     expect(await seriousViolations(part, WCAG), `${where}, ${colours}`).toEqual([]);
-    colours = colours === 'light' ? 'dark' : 'light'; // the next check starts in this colour scheme, because switching is slow
+    colours = colours === 'light' ? 'dark' : 'light'; // stay in this scheme for the next check: switching is slow
     await page.emulateMedia({ colorScheme: colours });
     expect(await seriousViolations(part, ['color-contrast']), `${where}, ${colours}`).toEqual([]);
   };
@@ -213,7 +217,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
     await page.getByRole('button', { name: 'Cluster' }).click();
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
-    await expect(page.getByText('Preparing the run…')).toBeHidden(); // this progress dialog gives way to the one under test
+    await expect(page.getByText('Preparing the run…')).toBeHidden(); // wait for the progress dialog to close
     await check(item, page.getByRole('dialog'));
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
@@ -256,7 +260,7 @@ test('every ring action is available by keyboard from the cluster list', async (
   await openQuiet(page);
   const list = page.getByRole('navigation', { name: 'Cluster as a list' });
   await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter'); // follows the link that skips the list
+  await page.keyboard.press('Enter'); // activate the skip link to jump past the list
   await page.keyboard.press('Tab');
   await expect(clientTab(page, 'phone')).toBeFocused();
   await list.getByRole('button', { name: 'Go to the client form' }).focus();

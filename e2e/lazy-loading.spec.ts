@@ -9,7 +9,7 @@ import { client, inPage, liveNodes, toast } from './support/lab-page';
 import { test as base, expect, ownOrigins } from './support/test';
 
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
-// Chunks are identified by their content, because the bundler chooses their file names.
+// Text that identifies each chunk. File names cannot be used, because the bundler chooses them.
 const PALETTE = 'cmdk-input';
 const LESSONS = 'crdt-counter';
 
@@ -83,10 +83,9 @@ async function runAction(page: Page, name: string): Promise<void> {
   await page.keyboard.type(`${name}\n`);
 }
 
-test('keys typed during loading reach the palette and the dialog opened from it', { tag: '@main' }, async ({
-  page,
-  host,
-}) => {
+test('keys typed while the palette is loading reach the palette and the dialog opened from it', {
+  tag: '@main',
+}, async ({ page, host }) => {
   const release = host.delay(PALETTE);
   await open(page, host);
   const key = client(page).getByLabel('Key');
@@ -127,7 +126,7 @@ test('Enter in the palette takes effect only after the list of lessons has loade
   await expect(page).toHaveURL(/#lesson=/);
 });
 
-test('a lesson clicked while the server is down opens on Retry', async ({ page, host }) => {
+test('a lesson that failed to load while the server was down opens when Retry is pressed', async ({ page, host }) => {
   await open(page, host);
   await page.goto(`${host.address}/#lessons`);
   const lesson = page.locator('a[href^="#lesson="]').first();
@@ -141,7 +140,10 @@ test('a lesson clicked while the server is down opens on Retry', async ({ page, 
   await expect(page.getByLabel('Lesson', { exact: true })).toBeVisible();
 });
 
-test('a failure to load the dialog and toast chunk is reported, and can be retried later', async ({ page, host }) => {
+test('the page reports a failed download of the dialog and toast code, and can retry it later', async ({
+  page,
+  host,
+}) => {
   const restore = host.fail(PALETTE);
   await open(page, host);
   await expect(errorDialog(page)).toBeVisible();
@@ -154,7 +156,7 @@ test('a failure to load the dialog and toast chunk is reported, and can be retri
   await expect(page.getByRole('combobox')).toBeFocused();
 });
 
-test('retrying a failed editor load keeps its dialog open, and causes no failed import that a browser could cache', async ({
+test('a failed download of the editor can be retried without closing its dialog or caching a failed import', async ({
   page,
   host,
 }) => {
@@ -178,7 +180,7 @@ test('retrying a failed editor load keeps its dialog open, and causes no failed 
   await expect(page.locator('#merged')).toHaveValue('["typed"]');
 });
 
-test('events that occur while the announcer loads are still announced', async ({ page, host }) => {
+test('events that occur while the screen reader announcer is loading are still announced', async ({ page, host }) => {
   const release = host.delay(PALETTE);
   await open(page, host);
   await inPage(page, (lab) => lab.kill('n3'));

@@ -76,7 +76,7 @@ test('lessons still open under their former names in URLs, embeds and handouts',
   await expect(page.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', /=vector-clocks\/2$/);
 });
 
-test('completing a custom lesson does not complete the built-in lesson of the same name', async ({ page }) => {
+test('completing a custom lesson does not mark the built-in lesson of the same name as completed', async ({ page }) => {
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   const custom = JSON.parse(readFileSync(fixturePath('released/00dde93/lesson.json'), 'utf8'));
   const link = `/#${encodeLessonLink(JSON.stringify({ ...custom, name: 'replication', title: 'Custom', steps: [{ do: [{ put: ['k', 'v'] }], say: 'A write.' }], try: 'Read it.', takeaway: 'None.', differences: 'None.' }))}`;
@@ -110,7 +110,7 @@ test.describe('on a laptop screen', () => {
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
   });
 
-  test('a lesson step hides unrelated panels, and “Try it here” adds a form with the lesson’s key and value', async ({
+  test('a lesson step hides unrelated panels, and “Try it here” opens a form with its key and value', async ({
     page,
   }) => {
     await page.goto('/#lesson=crdt-counter/3');
@@ -126,7 +126,7 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('a lesson leaves the user’s chosen view unchanged, and a lesson in format version 2 shows the ring and its tab', async ({
+  test('lessons, including older formats, set their own view, and leaving restores the user’s tab', async ({
     page,
   }) => {
     await openQuiet(page);
@@ -149,7 +149,7 @@ test.describe('on a laptop screen', () => {
     expect(new URL(page.url()).hash).toBe('');
   });
 
-  test('a step that hides the ranges enlarges the nodes, and “Try it here” restores the whole ring', async ({
+  test('a lesson step that hides token ranges enlarges the nodes, and “Try it here” restores the ring', async ({
     page,
   }) => {
     const nodeWidth = async () => (await page.locator('[data-ring] [data-node=n4]').boundingBox())?.width;
@@ -163,7 +163,7 @@ test.describe('on a laptop screen', () => {
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });
 
-  test('leaving a lesson removes the clusters that it compared from the screen', async ({ page }) => {
+  test('leaving a lesson that compares two clusters restores the normal layout', async ({ page }) => {
     await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
     await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // n4's transfers are shown although it has left the ring in both clusters

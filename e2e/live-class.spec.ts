@@ -40,7 +40,7 @@ async function scanQrCode(teacher: Page): Promise<string> {
   return jsQR(rgba, width, height)?.data ?? '';
 }
 
-/** Returns the join code. */
+/** Starts a class, opens the shared cart activity and returns the join code. */
 async function teachWithOpenCart(page: Page, server: Server): Promise<string> {
   const code = await startTeaching(page, server.link);
   await clickButton(page, 'Continue');
@@ -129,7 +129,7 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
   await expect(classBar(page)).toHaveCount(0);
   await expect(page.getByRole('form', { name: 'Client' })).toBeVisible();
 
-  // The cluster is still split, and both sides have the old cart.
+  // Start a second class on the same cluster. It is still partitioned, and both sides hold the previous class's cart.
   const next = await teachWithOpenCart(page, server);
   for (const name of ['Cy', 'Di']) {
     const phone = await joinClass(browser, `${server.url}join.html`, name, next);
@@ -138,7 +138,7 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
   }
 });
 
-test('a reloaded teacher page continues the class, and the lab keeps running without the server', async ({
+test('a class continues after the teacher reloads, and the teacher’s lab keeps running if the server dies', async ({
   page,
   browser,
   server,

@@ -2,7 +2,7 @@
 import { inPage, openPage, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('clients send the configured load, and the metrics show the results', async ({ page }) => {
+test('the load generator sends the configured requests, and the metrics show the results', async ({ page }) => {
   await openQuiet(page);
   await page.keyboard.press('Control+k');
   await page.getByRole('option', { name: 'Generate load' }).click();
@@ -24,7 +24,7 @@ test('clients send the configured load, and the metrics show the results', async
   await expect(form.getByRole('button', { name: 'Start' })).toBeVisible();
 });
 
-test('a load that workers cannot keep up with can continue as a Simulation with the same trace', async ({ page }) => {
+test('a load that is too fast for the workers can continue as a Simulation with the same trace', async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.speed(100); // too fast for any machine, so the lab falls behind

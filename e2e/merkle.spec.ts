@@ -9,7 +9,7 @@ const view = (page: Page) => page.locator('[data-view=merkle]');
 const headline = (page: Page) => view(page).locator('[data-headline]');
 const root = (page: Page) => page.getByRole('treeitem', { name: /^root/ });
 
-test('rule 30: the Merkle view compares partitioned replicas, then replays the round that repairs them', async ({
+test('the Merkle view compares partitioned replicas, then replays the round that repairs them (rule 30)', async ({
   page,
 }) => {
   await openQuiet(page, {}, { executor: 'workers' });
@@ -37,7 +37,7 @@ test('rule 30: the Merkle view compares partitioned replicas, then replays the r
   await expect(headline(page)).toHaveText(/^The roots match/);
 });
 
-test('after a reload, the Merkle view steps back through an earlier round level by level', async ({ page }) => {
+test('after a reload, the Merkle view steps through an earlier anti-entropy round level by level', async ({ page }) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 4, hintedHandoff: false }, { executor: 'workers' });
   await inPage(page, async (lab) => {
     await lab.partition([['n3']]);
@@ -62,7 +62,9 @@ test('after a reload, the Merkle view steps back through an earlier round level 
   );
 });
 
-test('a tree of 1,024 buckets is readable and works by keyboard, also without anti-entropy', async ({ page }) => {
+test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 1024, antiEntropy: false });
   await inPage(page, async (lab) => {
     await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, i)));

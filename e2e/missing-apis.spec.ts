@@ -37,7 +37,8 @@ test('over plain http, settings and links can be copied and an exercise opens', 
 test('without storage.estimate, a cluster that starts from existing disks can be saved as a run', async ({ page }) => {
   const host = await serveWithWorkerPrelude('delete StorageManager.prototype.estimate;');
   try {
-    // The first release kept no journal, so opening its cluster checks for free space and then snapshots the disks.
+    // Simulate a cluster from the first release, which kept no journal. Opening it checks for free space (normally with
+    // `storage.estimate`) and then snapshots the disks.
     const record = {
       format: 1,
       settings: {},

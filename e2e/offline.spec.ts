@@ -25,7 +25,10 @@ const cachedVersions = (page: Page) =>
   page.evaluate(async () => (await caches.keys()).map((name) => name.split(' ').at(-1)?.slice(0, 2)));
 const returnToTab = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
-/** Opens the course list, which needs no animation, and waits until the service worker controls it. */
+/**
+ * Opens the site (by default the course list, which has no animation) and waits until the service worker controls the
+ * page.
+ */
 async function visit(page: Page, site: DeployedSite, hash = '#lessons'): Promise<void> {
   await page.goto(site.address + hash);
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
@@ -45,7 +48,7 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   await expect(page.getByRole('dialog')).toContainText('works offline');
   site.stop();
 
-  // Use the cluster, whose conductor worker was started before the service worker on this first visit.
+  // The conductor worker started before the service worker was active. Check that it can still start nodes offline.
   await inPage(page, async (lab) => {
     await lab.speed(2);
     await lab.put('cart', 'pen');
@@ -78,7 +81,11 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   await solveCodingExercise(page);
 });
 
-test('an update is offered, and an open tab keeps its version and its run', async ({ page, context, site }) => {
+test('an update is offered, and an open tab keeps working on the old version until it reloads', async ({
+  page,
+  context,
+  site,
+}) => {
   await visit(page, site, '');
   await inPage(page, (lab) => lab.speed(2));
   site.deploy('v2');
@@ -92,7 +99,7 @@ test('an update is offered, and an open tab keeps its version and its run', asyn
   await expect(toast(newTab)).toHaveText(/^The other tab runs a different version/);
   await newTab.close();
 
-  // The server no longer has the worker scripts and chunks that the next step needs.
+  // The next steps need v1 worker scripts and chunks. The server no longer has them, so they must come from the cache.
   await inPage(page, async (lab) => {
     await lab.kill('n1');
     await lab.start('n1');
@@ -171,7 +178,10 @@ for (const [what, address, content] of [
   ['a page in a frame', '#lessons', 'input[type=search]'],
   ['an embed', '?embed#lesson=consistent-hashing', '[data-ring]'],
 ] as const) {
-  test(`${what} retains its build and does not register the service worker`, async ({ page, site }) => {
+  test(`${what} locks its build against cache cleanup and does not register the service worker`, async ({
+    page,
+    site,
+  }) => {
     writeFileSync(
       join(site.folder, '..', 'frame.html'),
       `<iframe src="${site.address}${address}" width="800" height="500">`,
@@ -182,7 +192,8 @@ for (const [what, address, content] of [
         Object.assign(serviceWorker, { [name]: () => console.error(`the frame called ${name}`) }); // any console error fails the test
     });
     await page.goto(`${site.address}../frame.html`);
-    // Wait for the build's Web Lock: a top-level page would register the service worker as soon as it held that lock.
+    // A top-level page registers the service worker as soon as it holds the build's Web Lock. Wait for that lock to be
+    // sure that the frame had its chance to register.
     const holdsLock = async () => (await navigator.locks.query()).held?.some(({ name }) => name?.includes('/build '));
     await expect.poll(() => page.evaluate(holdsLock)).toBe(true);
     await expect(page.frameLocator('iframe').locator(content)).toBeVisible();

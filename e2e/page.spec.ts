@@ -82,7 +82,7 @@ test('a deleted key is reported as not found', async ({ page }) => {
   await expect(operations(page).first()).toContainText(/^getgonenot found · 2 replies \(R=2\)/);
 });
 
-test('the sample data fills six keys, on the ring and in the list of keys', async ({ page }) => {
+test('loading the sample data shows six keys on the ring and in the key list', async ({ page }) => {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
@@ -116,7 +116,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   const [middle, tip] = await Promise.all([middleOf(link), middleOf(ringNode(page, 'n3'))]);
   const length = Math.hypot(tip.x - middle.x, tip.y - middle.y);
   const radius = ((await ringNode(page, 'n3').boundingBox())?.width ?? 0) / 2;
-  const part = (length - radius - 12) / length; // just before the rim of n3
+  const part = (length - radius - 12) / length; // a point just outside n3's circle
   await page.mouse.click(middle.x + (tip.x - middle.x) * part, middle.y + (tip.y - middle.y) * part);
   await expect(link).toHaveAttribute('data-cut', 'forth');
   expect(await cutLinks()).toEqual(['n1>n3']);
@@ -125,7 +125,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   await expect(toast(page)).toContainText('Undone: cut n1 → n3');
 });
 
-test('a line drawn across links cuts them all, and one undo heals them all', async ({ page }) => {
+test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
   await openQuiet(page);
   const one = await middleOf(ringLink(page, 'n1-n2'));
   const other = await middleOf(ringLink(page, 'n1-n5'));
@@ -140,7 +140,9 @@ test('a line drawn across links cuts them all, and one undo heals them all', asy
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
 });
 
-test('a node is killed and started on the ring, in the list, and by the key k', { tag: '@main' }, async ({ page }) => {
+test('a node can be killed and started from the ring, from the node list and with the K key', { tag: '@main' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   const isDown = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
   const isLive = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
@@ -188,7 +190,7 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await expect(page.getByRole('heading', { name: 'n3 is down, but no peer suspects it yet' })).toBeVisible();
   await inPage(page, (lab) => lab.runFor(2000));
   const ofN3 = page.locator('td[data-subject=n3]');
-  await expect(nodeRow(page, 'n3')).toContainText('down'); // shown before the other nodes detect it
+  await expect(nodeRow(page, 'n3')).toContainText('down'); // the list shows the real state before peers detect it
   await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
 
   // Advance until a node that suspects n3 has one of the two confirmations it needs.
@@ -221,7 +223,7 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
 });
 
-test('writes on each side of a partition drawn by lasso create siblings that the dialog resolves', {
+test('writes on both sides of a lasso-drawn partition create siblings, which the conflict dialog resolves', {
   tag: '@main',
 }, async ({ page }) => {
   await openQuiet(page);
@@ -270,7 +272,10 @@ test('the event feed describes events, and clicking one jumps to its time', asyn
   await expect(page.getByTestId('lab-clock')).toHaveText('00:01.500');
 });
 
-test('settings are shown read-only, and copying them recreates the same cluster', async ({ page, context }) => {
+test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', async ({
+  page,
+  context,
+}) => {
   await openQuiet(page, { w: 3 }, { seed: 42 });
   await page.getByRole('button', { name: /N3 R2 W3/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Settings of this cluster' });
@@ -292,7 +297,7 @@ test('settings are shown read-only, and copying them recreates the same cluster'
   await expect(dialog).toBeHidden();
 });
 
-test('a new cluster with r > n is rejected with a reason and the old one is kept; unimplemented options are named', async ({
+test('the new cluster form rejects R > N with a reason and keeps the old cluster until R is corrected', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -313,7 +318,9 @@ test('a new cluster with r > n is rejected with a reason and the old one is kept
   await expect(page.getByRole('button', { name: /N3 R1 W2/ })).toContainText('4 nodes');
 });
 
-test('the executor switches to Simulation and back after confirmation, without an alert', async ({ page }) => {
+test('the user can switch from Workers to Simulation and back after confirming, with no error shown', async ({
+  page,
+}) => {
   await openPage(page);
   await page.evaluate(() => {
     const alarming = window as typeof window & { alarms: string[] };
@@ -342,7 +349,7 @@ test('the executor switches to Simulation and back after confirmation, without a
   expect(await page.evaluate(() => (window as typeof window & { alarms: string[] }).alarms)).toEqual([]);
 });
 
-test('concurrent cluster creations are applied in sequence', async ({ page }) => {
+test('clusters requested at the same time are created one after another', async ({ page }) => {
   await openPage(page);
   await page.evaluate(() =>
     Promise.all([window.ringside?.create({ nodes: 3 }), window.ringside?.create({ nodes: 4, r: 1 })]),

@@ -17,7 +17,9 @@ async function writeOnBothSides(page: Page, consistency: 'ap' | 'cp'): Promise<v
   });
 }
 
-test('a phone shows which side of a partition can write and what each client received', async ({ page }) => {
+test('on a phone, the ring shows which side of a partition can write and what each client received', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 380, height: 740 });
   await writeOnBothSides(page, 'cp');
   await expect(page.locator('[data-side="Side A"] text')).toContainText(['n1 n3', 'can read', 'can write', '"ink"']);
@@ -56,7 +58,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   await expect(page.locator('[data-hints]')).toHaveCount(0);
 });
 
-test('the cards that summarise each side of a partition hide the answer to a lesson question', async ({ page }) => {
+test('the summary card of a partition side hides the result that a lesson question asks about', async ({ page }) => {
   const lesson = JSON.parse(await readFile('src/course/content/lessons/sloppy-quorums.json', 'utf8'));
   const [partition, write, read] = lesson.steps;
   const steps = [{ do: [...partition.do, ...write.do], say: 'Two sides.', show: { key: 'price' } }, read];

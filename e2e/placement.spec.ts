@@ -6,7 +6,9 @@ import { inPage, openQuiet } from './support/lab-page';
 import { horizontalOverflow } from './support/layout';
 import { expect, test } from './support/test';
 
-test('a simulated join and leave shows key movement per strategy without changing the cluster', async ({ page }) => {
+test('the placement comparison shows the keys that a join or leave would move, without changing the cluster', async ({
+  page,
+}) => {
   await openQuiet(page);
   await page.goto('/#placement');
   const board = page.getByRole('dialog');
@@ -31,7 +33,7 @@ test('a simulated join and leave shows key movement per strategy without changin
   expect(await inPage(page, (lab) => lab.config.nodes.length)).toBe(5);
 });
 
-test('the page explains a key’s placement and which nodes responded, and an exported diagram preserves user text', async ({
+test('the page explains a key’s placement and a request’s responses; an SVG export keeps the key’s text', async ({
   page,
 }) => {
   const key = 'a <b>&amp; "key" 名前';

@@ -37,7 +37,7 @@ test('the new cluster form offers every setting, validates while typing, and res
   expect(await inPage(page, (lab) => [lab.config.clockLimit, lab.config.consistency])).toEqual([4, 'ap']);
 });
 
-test('rule 23: suspicions, confirmations and refutations are described and drawn at any viewed time', async ({
+test('suspicions, confirmations and refutations are described and drawn, also in the past (rule 23)', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -56,7 +56,7 @@ test('rule 23: suspicions, confirmations and refutations are described and drawn
 
   await inPage(page, (lab) => lab.runFor(3000));
   await expect(stories).toContainText('marked down by 4');
-  await expect(page.locator('[data-doubt]')).toHaveCount(0); // down marks are drawn only for the selected node
+  await expect(page.locator('[data-doubt]')).toHaveCount(0); // “marked down” lines are drawn only for the selected node
   await nodeRow(page, 'n3').getByRole('button').first().click();
   await expect(page.locator('[data-doubt$=">n3"][data-kind=down]')).toHaveCount(4);
 
@@ -66,12 +66,12 @@ test('rule 23: suspicions, confirmations and refutations are described and drawn
   });
   await expect(stories).toContainText('no longer suspected');
   await expect(stories).toContainText(/up again with incarnation 2/);
-  await stories.getByTitle('Go to this moment').first().click(); // when the node was marked down
+  await stories.getByTitle('Go to this moment').first().click(); // jump to when the node was marked down
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(stories).toContainText(/suspected by \d|marked down by \d/);
 });
 
-test('rule 18: a cp rejection shows required and reached replicas and a remedy; the other side stays available', async ({
+test('a put rejected in cp mode shows the replicas needed and reached, and suggests a retry (rule 18)', async ({
   page,
 }) => {
   await openQuiet(page, { consistency: 'cp' });
@@ -99,7 +99,7 @@ test('rule 18: a cp rejection shows required and reached replicas and a remedy; 
   await expect(card).toBeHidden();
 });
 
-test('rule 26: hints are listed on their holder with owner, age and expiry, and are noted on the owner', async ({
+test('a node lists the hints it holds with age and expiry, and their owner shows them as pending (rule 26)', async ({
   page,
 }) => {
   await openQuiet(page, { hintWindowMs: 20_000 });
@@ -123,7 +123,7 @@ test('rule 26: hints are listed on their holder with owner, age and expiry, and 
   await expect(page.getByText(/dropped its hint of key \d for n3/).first()).toBeVisible();
 });
 
-test('rule 28: a deletion appears as a tombstone with a grace period countdown', async ({ page }) => {
+test('a deletion appears as a tombstone with a grace period countdown (rule 28)', async ({ page }) => {
   await openQuiet(page, { tombstoneGraceMs: 20_000, antiEntropy: false });
   await putByHand(page, 'gone', 'soon');
   await client(page).getByRole('button', { name: 'Get' }).click();
@@ -136,7 +136,7 @@ test('rule 28: a deletion appears as a tombstone with a grace period countdown',
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('once every replica is known to have it');
 });
 
-test('rule 28: each replica reports a purged tombstone; with grace-only, a returning node resurrects the value', async ({
+test('purged tombstones are reported, and under “grace-only” a stale node resurrects the value (rule 28)', async ({
   page,
 }) => {
   const graceOnly = { tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000, hintedHandoff: false } as const;
@@ -193,7 +193,7 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/note: "[bc]" or "[bc]"/);
 });
 
-test('last-write-wins with clock skew shows the skew on the node and strikes out the lost write with both timestamps', async ({
+test('under last-write-wins, the page shows a node’s clock skew and marks its losing write as discarded', async ({
   page,
 }) => {
   await openQuiet(page, { conflicts: 'last-write-wins' });
@@ -223,9 +223,7 @@ test('last-write-wins with clock skew shows the skew on the node and strikes out
   );
 });
 
-test('a paused node is alive but unresponsive; the palette pauses and resumes it, and undo reverts that', async ({
-  page,
-}) => {
+test('a node paused from the palette is alive but unresponsive, and resuming it can be undone', async ({ page }) => {
   await openQuiet(page);
   const runFromPalette = async (what: string) => {
     await page.keyboard.press('Control+k');
@@ -242,7 +240,7 @@ test('a paused node is alive but unresponsive; the palette pauses and resumes it
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('rule 32: the ring updates when nodes join and leave, and history shows the earlier ring', async ({ page }) => {
+test('the ring updates when nodes join and leave, and history shows the earlier ring (rule 32)', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     for (let i = 0; i < 20; i++) await lab.put(`key ${i}`, i);
@@ -286,7 +284,7 @@ test('rule 32: the ring updates when nodes join and leave, and history shows the
   expect(midway).toBeGreaterThan(0);
 });
 
-test('rules 15, 31: the Storage tab exports a node’s disk as a zip and imports it into a stopped node', async ({
+test('the Storage tab exports a node’s disk as a zip and imports it into a stopped node (rules 15, 31)', async ({
   page,
 }) => {
   await openQuiet(page, { nodes: 4, antiEntropy: false, readRepair: false, hintedHandoff: false });

@@ -14,7 +14,10 @@ declare global {
 }
 
 const PLENTY_BYTES = 200_000_000;
-/** Sets a quota below current usage, because the browser's background cleanup can free a little space at any time. */
+/**
+ * A quota far below current usage, so that storage stays full although the browser's background cleanup can free a
+ * little space at any time.
+ */
 const EXHAUSTED_QUOTA_BYTES = 50_000;
 
 test.describe.configure({ mode: 'default' }); // run serially, so the shared page is built only once
@@ -72,7 +75,7 @@ for (const { what, quotaBytes, memtableBytes, isFlush } of [
   // The log fits in the quota, but the flushed SSTable does not.
   { what: 'a flush', quotaBytes: 800_000, memtableBytes: 500_000, isFlush: true },
 ]) {
-  test(`rules 34, 36: exceeding the quota during ${what} makes the engine read-only, and it recovers without data loss`, async ({
+  test(`the engine turns read-only if the quota runs out during ${what}, and loses no data (rules 34, 36)`, async ({
     page,
   }) => {
     const engine = await openEnginePage(page, quotaBytes, memtableBytes);
@@ -83,7 +86,7 @@ for (const { what, quotaBytes, memtableBytes, isFlush } of [
   });
 }
 
-test('rules 34, 36: exceeding the quota during a compaction makes the engine read-only, and it recovers without data loss', async ({
+test('the engine turns read-only if the quota runs out during a compaction, and loses no data (rules 34, 36)', async ({
   page,
 }) => {
   let quotaBytes = 1_000_000;

@@ -45,8 +45,8 @@ async function openIn(
 }
 
 /**
- * Asserts that all data from the first release is present. The hint listed in the profile's README is not checked,
- * because the first release cannot find it either.
+ * Asserts that all data from the first release is present. The pending hint listed in the fixture's README is not
+ * checked, because the first release itself cannot find it in this profile.
  */
 async function expectReleasedData(page: Page): Promise<void> {
   await expect(liveNodes(page)).toHaveCount(5);
@@ -93,7 +93,7 @@ async function expectShared(page: Page): Promise<void> {
   await again.close();
 }
 
-test('a profile from the first release opens without data loss, can be shared, and its dead node catches up', async ({
+test('a browser profile from the first release keeps its data, can be shared, and its dead node catches up', async ({
   baseURL,
 }) => {
   await withProfile('released/ca1b459-profile.tgz', async (profile) => {
@@ -118,7 +118,7 @@ test('a profile from the first release opens without data loss, can be shared, a
   });
 });
 
-test('a profile from release b12e556 opens with its data, history and saved run', async ({ baseURL }) => {
+test('a browser profile from release b12e556 opens with its data, history and saved run', async ({ baseURL }) => {
   await withProfile('released/b12e556/profile.tgz', async (profile) => {
     const { page, close } = await openIn(profile, baseURL ?? '');
     await expect(liveNodes(page)).toHaveCount(5);
@@ -150,7 +150,7 @@ test('a profile from release b12e556 opens with its data, history and saved run'
   });
 });
 
-test('homework saved by release 00dde93 keeps its points when the student’s code migrates to the work store', async ({
+test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,
 }) => {
   const link = (await readFile(fixturePath('released/00dde93/homework/link.txt'), 'utf8')).trim();

@@ -19,7 +19,10 @@ import { expect, test } from './support/test';
 const RECORD = 'ringside/demo';
 const SIZES = 'ringside.desk.sizes';
 
-/** Navigates to another page on the same origin, because the lab page holds its databases open and writes on unload. */
+/**
+ * Navigates to a blank page on the same origin, so that a test can change storage safely. The lab page holds its
+ * databases open and writes on unload.
+ */
 async function goElsewhere(page: Page): Promise<void> {
   await page.route('/elsewhere', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
@@ -40,7 +43,7 @@ const incarnations = (page: Page) =>
 /** Reads a key's siblings through the Lab API rather than the UI. */
 const valuesOf = (page: Page, key: string) => inPage(page, async (lab, name) => (await lab.get(name)).siblings, key);
 
-test('a reload keeps values, cut links, dead nodes and the clock; incarnations rise and a new write supersedes the old', async ({
+test('a reload keeps values, faults and the clock, and a write after it supersedes the value from before', async ({
   page,
 }) => {
   await openPage(page);
@@ -111,7 +114,7 @@ test('acknowledged writes survive an immediate reload and a closed tab', async (
   expect(await valuesOf(next, 'now')).toEqual([1]);
 });
 
-test('a reload keeps the chosen settings, and the value in each replica’s own database', async ({ page }) => {
+test('a reload keeps the chosen settings, and each replica’s database still holds the value', async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, { nodes: 4, r: 1, w: 3 }, { seed: 9 });
@@ -142,7 +145,7 @@ test('a reload keeps the chosen settings, and the value in each replica’s own 
   expect(read).toEqual([['disk'], ['disk'], ['disk']]);
 });
 
-test('an unreadable cluster record is reported, and the cluster starts from its disks', async ({ page }) => {
+test('an unreadable saved cluster state is reported, and the cluster starts from its disks', async ({ page }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed('max'));
   await inPage(page, (lab) => lab.put('rescued', 'yes'));
@@ -163,13 +166,13 @@ test('an unreadable cluster record is reported, and the cluster starts from its 
 });
 
 for (const [what, stored] of [
-  ['a record that is no JSON', { [RECORD]: 'not json' }],
-  ['a record of an unknown format', { [RECORD]: '{"format":99}' }],
-  ['choices that make no sense', { 'ringside.choices': '{"theme":7,"hiddenEvents":"all"}' }],
-  ['sizes of panels that are no JSON', { [SIZES]: '[1,2' }],
+  ['a cluster record that is not JSON', { [RECORD]: 'not json' }],
+  ['a cluster record in an unknown format', { [RECORD]: '{"format":99}' }],
+  ['invalid preferences', { 'ringside.choices': '{"theme":7,"hiddenEvents":"all"}' }],
+  ['panel sizes that are not JSON', { [SIZES]: '[1,2' }],
   ['sizes of panels that do not exist', { [SIZES]: '{"x":1,"client":0.5,"inspector":90000,"timeline":90000}' }],
 ] as const) {
-  test(`with ${what} in localStorage the page opens`, async ({ page }) => {
+  test(`the page opens even if localStorage holds ${what}`, async ({ page }) => {
     await writeStored(page, stored);
     await openPage(page);
     await expect(client(page).getByRole('button', { name: 'Put' })).toBeInViewport();

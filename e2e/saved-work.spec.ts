@@ -31,7 +31,9 @@ async function expectResultCanBeSaved(page: Page): Promise<void> {
   expect(checkGoalWithSeed(result.work, 1).holds).toBe(true);
 }
 
-test('a solution is kept after Next, a restart of the exercise and a reload', async ({ page }) => {
+test('an exercise solution is kept after moving to the next exercise, restarting it and reloading', async ({
+  page,
+}) => {
   await solve(page);
   await card(page).getByRole('link', { name: 'Next' }).click();
   await expect(card(page)).toContainText('0 commands');
@@ -47,7 +49,7 @@ test('a solution is kept after Next, a restart of the exercise and a reload', as
   expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(3);
 });
 
-test('attempts, solutions and progress survive SIGKILL', async ({ baseURL }, info) => {
+test('exercise attempts, solutions and progress survive a SIGKILL of the browser', async ({ baseURL }, info) => {
   const launch = () =>
     chromium.launchPersistentContext(info.outputPath('profile'), { ...pageLaunchOptions(), baseURL: baseURL ?? '' });
   let context = await launch();
@@ -64,7 +66,7 @@ test('attempts, solutions and progress survive SIGKILL', async ({ baseURL }, inf
     await solve(page);
     const closed = context.waitForEvent('close');
     const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
-    // Kill the storage service first, so that it cannot flush when it loses the browser process.
+    // Kill the storage service first; otherwise it would flush its data on noticing that the browser process has died.
     for (const type of [/storage/i, /^browser$/])
       for (const { id } of processes.filter((each) => type.test(each.type))) process.kill(id, 'SIGKILL');
     await closed;

@@ -32,7 +32,8 @@ async function openLecture(page: Page): Promise<void> {
   await openQuiet(page, { nodes: 6 }, { seed: 11 });
   await inPage(page, lecture);
   const now = await inPage(page, (lab) => lab.now());
-  await expect(page.getByTestId('lab-clock')).toHaveText(clockText(now)); // otherwise the click hits a row that is about to move
+  // Wait for the page to catch up, or the click hits a row that is about to move.
+  await expect(page.getByTestId('lab-clock')).toHaveText(clockText(now));
   await page.getByRole('region', { name: 'Recent operations' }).getByRole('button').first().click();
   await inspectorTab(page, 'Gossip').click();
   for (let i = 0; i < 9; i++) await page.keyboard.press('ArrowLeft');
@@ -50,7 +51,9 @@ async function share(page: Page, name: string): Promise<string> {
   return dialog(page, 'Share this run').getByRole('textbox', { name: 'Link' }).inputValue();
 }
 
-test('a link and its embed restore the central view, which can be saved as an image', async ({ page }) => {
+test('a shared link, also when embedded, opens on the sender’s view, which can be saved as an SVG', async ({
+  page,
+}) => {
   await openLecture(page);
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Gossip' }).click();
   const headline = (await page.locator('[data-stage=gossip] [data-headline]').textContent()) ?? '';
@@ -70,7 +73,7 @@ test('a link and its embed restore the central view, which can be saved as an im
   }
 });
 
-test('a link restores the same view in another browser', async ({ page, browser }) => {
+test('a shared link restores the same view in another browser', async ({ page, browser }) => {
   await openLecture(page);
   const link = await share(page, 'Lecture <3>');
   await page.keyboard.press('Escape');
@@ -92,14 +95,15 @@ test('a link restores the same view in another browser', async ({ page, browser 
   await other.goBack();
   await other.goBack();
   await expect(openRun(other)).toBeVisible();
-  await expect(other.getByRole('list', { name: 'Runs' }).getByRole('listitem')).toHaveCount(2); // the same run again
+  // The run was reused, not opened twice.
+  await expect(other.getByRole('list', { name: 'Runs' }).getByRole('listitem')).toHaveCount(2);
   await other.getByRole('button', { name: 'Back to my cluster' }).click();
   await expect(openRun(other)).toBeHidden();
   expect(new URL(other.url()).hash).toBe('');
   await other.close();
 });
 
-test('warns when a linked run replays differently in this version', async ({ page }) => {
+test('the page warns when a linked run replays differently in this version', async ({ page }) => {
   await openQuiet(page);
   const run = decodeRunLink(await share(page, 'From another version'));
   if (run === undefined) throw new Error('the page has made a link without a run');
@@ -147,7 +151,7 @@ test('a run file gives the same trace in the page and in Node, even after a text
   await other.close();
 });
 
-test('a dropped run file opens, and an invalid one is rejected with the error location', async ({ page }) => {
+test('a drag-and-dropped run file opens, and an invalid one is rejected with the error location', async ({ page }) => {
   await openQuiet(page);
   await dropFile(page, 'wrong.json', '{\n  "format": "ringside-run", "version": 1,\n  "sed": 3, "commands": []\n}');
   await expect(toast(page)).toContainText('“wrong.json” cannot be opened');
@@ -193,7 +197,7 @@ test.describe('when the browser cannot save', () => {
     await page.getByRole('button', { name: 'Save in this browser' }).click();
   };
 
-  test('reports full storage and keeps existing runs', async ({ page, baseURL }) => {
+  test('the page reports full storage and keeps existing runs', async ({ page, baseURL }) => {
     const session = await page.context().newCDPSession(page);
     const { origin } = new URL(baseURL ?? '');
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 6_000_000 });
@@ -215,7 +219,7 @@ test.describe('when the browser cannot save', () => {
     await expect(page.getByRole('list', { name: 'Saved runs' }).getByRole('listitem')).toHaveText([/before/]);
   });
 
-  test('reports blocked storage and still opens files', async ({ page }) => {
+  test('the page reports blocked storage and still opens files', async ({ page }) => {
     await page.addInitScript(() => {
       IDBFactory.prototype.open = () => {
         throw new DOMException('The operation is insecure.', 'SecurityError');

@@ -10,7 +10,7 @@ import { expect, ownOrigins, test } from './support/test';
 
 test.use({ serviceWorkers: 'allow', ownPage: true, allowedErrors: /Failed to load resource|fetching the script/ });
 
-test('the unpacked site runs an embed, and runs a lesson and an exercise both online and offline', async ({
+test('the unpacked site zip serves an embed, and opens a lesson and an exercise both online and offline', async ({
   page,
 }, info) => {
   const zip = info.outputPath('site.zip');

@@ -22,7 +22,9 @@ test.use({
   allowedErrors: /Failed to load resource|blocked by CORS policy|Blocked script execution/,
 });
 
-/** A static server with three variants of the page in subfolders: complete, without assets, and with CORS enabled. */
+/**
+ * A static server that serves the page in three subfolders: unchanged, with its assets missing, and with CORS enabled.
+ */
 const host = createServer((request, response) => {
   const { pathname } = new URL(request.url ?? '', 'http://localhost');
   const [, folder, ...rest] = pathname.split('/');
@@ -63,7 +65,7 @@ test('the startup scripts stay within their size budget', () => {
   expect(gzippedBytes).toBeLessThan(400_000); // the size budget of the start-up scripts
 });
 
-test('an unknown path opens the page', async ({ page, baseURL }) => {
+test('an unknown URL path still opens the page', async ({ page, baseURL }) => {
   await page.goto('/some/deep/view?from=a-link');
   await expect(liveNodes(page)).toHaveCount(5);
   expect(page.url()).toBe(`${baseURL}?from=a-link`);
@@ -77,14 +79,14 @@ test('the page works in any folder of a static host', async ({ page }) => {
   );
 });
 
-test('explains that a server is required when opened from a file: URL', async ({ page }) => {
+test('the page explains that it needs a server when opened from a file: URL', async ({ page }) => {
   await page.goto(pathToFileURL(join(dist, 'index.html')).href);
   await expect(page.getByRole('alert')).toContainText('This page was opened as a file');
   await expect(page.getByRole('alert')).toContainText('Run “npm start”');
   await expect(page.getByText('Starting five nodes…')).toBeHidden();
 });
 
-test('names the script that failed to load', async ({ page }) => {
+test('the page names the script that failed to load', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${port}/half/`);
   await expect(page.getByRole('alert')).toContainText('The page’s scripts failed to load');
   await expect(page.getByRole('alert')).toContainText(/127\.0\.0\.1:\d+\/half\/assets\/.+\.js could not be loaded/);
@@ -95,7 +97,7 @@ for (const [policy, target, what] of [
   ['allow-scripts', 'whole', 'This page is in a sandboxed frame'],
   ['allow-scripts', 'open', 'This page is in a sandboxed frame, which gives it no Web Locks'],
 ] as const) {
-  test(`shows an error in a frame with sandbox="${policy}", served from ${target}`, async ({ page }) => {
+  test(`the page shows an error in a frame with sandbox="${policy}", served from /${target}`, async ({ page }) => {
     await page.goto(`http://127.0.0.1:${port}/frame/${policy}/${target}`);
     const frame = page.frameLocator('iframe');
     await expect(frame.getByText(what)).toBeVisible();
@@ -104,7 +106,7 @@ for (const [policy, target, what] of [
   });
 }
 
-test('explains that JavaScript is required when it is disabled', async ({ browser }) => {
+test('the page explains that it needs JavaScript when JavaScript is disabled', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`http://127.0.0.1:${port}/whole/`);
   await expect(page.locator('#shell noscript h1')).toBeVisible(); // Playwright cannot read text inside <noscript>
@@ -112,12 +114,12 @@ test('explains that JavaScript is required when it is disabled', async ({ browse
   await page.close();
 });
 
-test('runs in a sandboxed frame with allow-same-origin', async ({ page }) => {
+test('the page runs in a sandboxed frame with allow-same-origin', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${port}/frame/allow-scripts allow-same-origin/whole`);
   await expect(page.frameLocator('iframe').locator('[data-ring] [data-node][data-state=live]')).toHaveCount(5);
 });
 
-test('in an insecure context it reports the unavailable browser features and runs as a Simulation', async ({
+test('in an insecure context the page lists the unavailable browser features and runs as a Simulation', async ({
   page,
 }) => {
   await page.goto(`http://phone.test:${port}/whole/`);

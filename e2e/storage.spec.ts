@@ -3,7 +3,9 @@ import { client, inPage, inspectorTab, openQuiet, operations, toast } from './su
 import { overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 
-test('rules 34 to 36: memtables flush to SSTables; a kill loses the memtable and keeps the log', async ({ page }) => {
+test('the Storage tab shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
   await inspectorTab(page, 'Storage').click();
   const engine = page.getByRole('region', { name: 'Engine' });
@@ -28,7 +30,9 @@ test('rules 34 to 36: memtables flush to SSTables; a kill loses the memtable and
   await expect(view).toContainText('This disk is empty.');
 });
 
-test('rule 36: overwritten keys are compacted, and a key can be read from an SSTable on demand', async ({ page }) => {
+test('the Storage tab shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
   await inspectorTab(page, 'Storage').click();
   const engine = page.getByRole('region', { name: 'Engine' });
@@ -48,7 +52,9 @@ test('rule 36: overwritten keys are compacted, and a key can be read from an SST
   await expect(engine.locator('[data-table] [data-step=found]')).toContainText(/Bloom bits (\d+, ){5}\d+ are 1/);
 });
 
-test('the central Storage view shows a read without scrolling, and past states by replay', async ({ page }) => {
+test('the Storage view shows a read’s path without scrolling, and can show the engine at an earlier flush', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openQuiet(page, { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
@@ -70,7 +76,7 @@ test('the central Storage view shows a read without scrolling, and past states b
   await expect(view.locator('[data-place=immutable] [data-entry]').first()).toBeVisible();
 });
 
-test('undo restores a wiped disk, then reverts the preceding action', async ({ page }) => {
+test('the first undo restores a wiped disk, and the second reverts the kill before it', async ({ page }) => {
   await openQuiet(page);
   const more = page.getByRole('button', { name: 'More actions for n3' });
   await page.keyboard.press('1');
@@ -86,7 +92,7 @@ test('undo restores a wiped disk, then reverts the preceding action', async ({ p
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('live');
 });
 
-test('arrow keys step through time even after a tab was clicked', async ({ page }) => {
+test('arrow keys step through time even after an inspector tab was clicked', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('a', 1));
   await inspectorTab(page, 'Storage').click();

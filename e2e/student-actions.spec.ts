@@ -1,5 +1,5 @@
-// Seeded random sequences of student actions. After each one, the address, the screen and the saved work must agree with
-// a model of what the student did. `STUDENT_SEEDS=20` runs more sequences.
+// Seeded random sequences of student actions. After each one, the URL, the screen and the saved work must agree with a
+// model of what the student did. `STUDENT_SEEDS=20` runs more sequences.
 import type { Page } from '@playwright/test';
 import { type RandomStream, randomStream } from '../src/base/random';
 import { SUBMISSIONS } from '../src/course/content/coding/testing/submissions';
@@ -10,7 +10,7 @@ import { expect, test } from './support/test';
 const ACTIONS_PER_SEED = 45;
 const HINTS = 3;
 const CORRECT_CHOICE = 3;
-const LESSON_STEPS = 2; // the third step asks a question
+const LESSON_STEPS = 2; // stop before the third step, which asks a question
 
 type Verdict = 'Solved.' | 'Not solved yet.' | undefined;
 interface Work {
@@ -59,14 +59,14 @@ class Student {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  /** Does not wait for the page to react to the navigation. */
+  /** Goes to a random other URL without waiting for the page to react. */
   async navigate(): Promise<void> {
     const address = this.pick(PLACES.filter((place) => place.split('/')[0] !== this.address.split('/')[0]));
     await this.page.evaluate((hash) => location.assign(hash), address);
     this.history.push(address);
   }
 
-  /** Performs all clicks in one task, so that nothing that a click starts can finish before the next click. */
+  /** Performs all clicks in one event loop task, so that no asynchronous work finishes between them. */
   async clickAtOnce(...selectors: readonly string[]): Promise<void> {
     await this.page.evaluate((all) => {
       for (const selector of all) document.querySelector<HTMLElement>(selector)?.click();
@@ -230,7 +230,7 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
 }
 
 for (let seed = 1; seed <= Number(process.env.STUDENT_SEEDS ?? 1); seed++) {
-  test(`address, screen and saved work agree after random student actions, seed ${seed}`, async ({ page }) => {
+  test(`the URL, the screen and the saved work agree after random student actions, seed ${seed}`, async ({ page }) => {
     const student = new Student(page, randomStream(seed, 'student'));
     await openQuiet(page);
     for (let i = 0; i < ACTIONS_PER_SEED; i++) {

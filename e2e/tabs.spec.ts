@@ -58,7 +58,10 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(operations(first).first()).toContainText(/^putturnedok · 2 acks \(W=2\)/);
 });
 
-test('an immediate takeover stops the other tab, which can take the cluster back', async ({ page: first, context }) => {
+test('taking over the cluster immediately stops the other tab, which can take it back', async ({
+  page: first,
+  context,
+}) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'one'));
@@ -75,7 +78,7 @@ test('an immediate takeover stops the other tab, which can take the cluster back
   expect(await inPage(first, async (lab) => (await lab.get('k')).siblings)).toEqual(['one']);
 });
 
-test('a watching tab reports when the owning tab closes, and resumes the cluster after a reload', async ({
+test('a read-only tab reports when the tab that owns the cluster closes, and resumes it after a reload', async ({
   page: first,
   context,
 }) => {
@@ -94,7 +97,7 @@ test('a watching tab reports when the owning tab closes, and resumes the cluster
   expect(await inPage(second, async (lab) => (await lab.get('k')).siblings)).toEqual(['left behind']);
 });
 
-test('a watching tab stops showing the old cluster when the owning tab replaces it', async ({
+test('a read-only tab stops showing the old cluster when the owning tab replaces it', async ({
   page: first,
   context,
 }) => {
@@ -128,14 +131,16 @@ test('a waiting tab takes over when the owning tab closes, but not when the owni
   expect(await inPage(second, async (lab) => (await lab.get('k')).siblings)).toEqual(['left behind']);
 });
 
-// Safari revokes locks when a page enters the back/forward cache. Chromium does not cache pages that hold a lock.
-test('a tab reacquires a revoked lock and continues with its data', async ({ page: first, context }) => {
+// Simulates Safari, which revokes locks when a page enters the back/forward cache. Chromium never caches a page that
+// holds a lock, so the test steals the lock instead.
+test('a tab whose Web Lock is revoked reacquires it and keeps its data', async ({ page: first, context }) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'still here'));
   const before = await inPage(first, (lab) => lab.view('cluster').session);
   const other = await context.newPage();
-  await other.route('**/favicon.ico', (route) => route.fulfill({ status: 204 })); // requested by pages that declare no icon
+  // The browser requests this for pages without an icon.
+  await other.route('**/favicon.ico', (route) => route.fulfill({ status: 204 }));
   await other.goto('/favicon.svg');
   await other.evaluate(() => navigator.locks.request('ringside/demo/tab', { steal: true }, () => undefined));
   await expect.poll(() => inPage(first, (lab) => lab.view('cluster').session)).toBe(before + 1);

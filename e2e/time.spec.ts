@@ -75,7 +75,7 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   }
 });
 
-test('stepping back up to 20 events and forward again restores the same view in every tab', async ({ page }) => {
+test('stepping back 20 events and forward again shows the same states in every inspector tab', async ({ page }) => {
   await openBusyCluster(page);
   for (const tab of ['Versions', 'Gossip', 'Merkle', 'Storage', 'Events']) {
     await openInspectorTab(page, tab);
@@ -110,7 +110,7 @@ test('dragging the playhead back shows history and disables actions until return
   });
   await expect(liveNodes(page)).toHaveCount(4);
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  // The timeline can rescale between measuring the handle and pressing it, and the press then misses.
+  // Retry, because the timeline can rescale between measuring the playhead and pressing it, making the press miss.
   await expect(async () => {
     const box = await playhead.boundingBox();
     if (box === null) throw new Error('there is no playhead');
@@ -175,7 +175,7 @@ test('a playing lab pauses while history is viewed and resumes on returning to t
   await expect.poll(() => inPage(page, (lab) => lab.status().transport)).toBe('playing');
 });
 
-test('steps forward and back can be limited to one key, to faults or to decisions', async ({ page }) => {
+test('stepping through time can be limited to faults or to decisions', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('mine', 1);
@@ -238,7 +238,7 @@ test('clicking an operation’s time jumps to it, and Escape returns to the pres
   await expect(operations(page)).toHaveCount(2);
 });
 
-/** Only messages in flight are redrawn on every frame. At this speed a put lasts over ten seconds. */
+/** Starts a put that takes over ten real seconds, because the page animates only while messages are in flight. */
 async function startSlowPut(lab: Lab): Promise<void> {
   await lab.speed(0.002);
   void lab.put('slow', 'motion');
@@ -302,7 +302,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   });
 }
 
-test('choosing a named speed changes the clock rate', async ({ page }) => {
+test('choosing a speed preset changes the rate of the lab clock', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('dialog', { name: 'Speed' }).getByRole('button', { name: 'max' }).click();

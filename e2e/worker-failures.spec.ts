@@ -4,14 +4,14 @@ import { expect, test } from './support/test';
 
 test.use({ allowedErrors: /Failed to load resource|history worker failed/ });
 
-test('a failed guarantee worker is reported in place of the guarantees', async ({ page }) => {
+test('the page reports a failed guarantee check worker, and the cluster keeps working', async ({ page }) => {
   await page.route('**/guarantees.worker-*', (route) => route.abort());
   await openQuiet(page);
   await expect(page.getByText('The guarantee check worker failed')).toBeVisible();
   expect(await inPage(page, (lab) => lab.put('key', 'value'))).toMatchObject({ outcome: 'ok' });
 });
 
-test('a failed history worker is reported after a reload', async ({ page }) => {
+test('if the worker that restores history fails to load after a reload, the page reports it', async ({ page }) => {
   await openPage(page);
   await page.route('**/history.worker-*', (route) => route.abort());
   const warning = page.waitForEvent('console', (message) => message.text().includes('history worker failed'));

@@ -1,5 +1,5 @@
-// A cart service, tested against a partition: `npx vitest run --project node examples/cart.test.ts` in a checkout. In a project
-// of your own the first import is `from 'ringside-lab/testing'`.
+// A cart service, tested against a partition: `npx vitest run --project node examples/cart.test.ts` in a checkout. In
+// your own project, import the test helpers from 'ringside-lab/testing'.
 import { expect, test } from 'vitest';
 import type { LabClient } from '../src/entrypoints/index';
 import { withCluster } from '../src/entrypoints/testing';

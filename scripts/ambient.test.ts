@@ -28,13 +28,13 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
     return [`src/protocol may not use ${expression}`, `src/protocol/clock-${i}.ts`, source, [rule]] as const;
   }),
   ...['base', 'storage', 'cluster', 'trace', 'checks', 'lab', 'analysis', 'course', 'interop'].map(
-    (folder) => [`nor may src/${folder}`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
+    (folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
   ),
   ...['src/cluster/wall-clock.ts', 'src/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(
-    (path) => [`${path} may`, path, both, []] as const,
+    (path) => [`${path} may use them`, path, both, []] as const,
   ),
   [
-    'pure arithmetic and worker messages are fine',
+    'pure arithmetic and worker messages are allowed',
     'src/cluster/node/node.worker.ts',
     'export const value = Math.max(1, 2);\nself.onmessage = () => self.postMessage(value);\n',
     [],
@@ -64,7 +64,7 @@ function lint(): readonly { readonly category: string; readonly location: { read
 
 const diagnostics = lint();
 
-test.each(FILES)('%s', (_name, path, _source, broken) => {
+test.each(FILES)('the lint rule against global clocks and randomness: %s', (_name, path, _source, broken) => {
   const found = diagnostics.filter(({ location }) => location.path === path).map(({ category }) => category);
   expect([...new Set(found)].sort()).toEqual(broken);
 });

@@ -42,7 +42,7 @@ function brokenLinksOf(page: string): string[] {
 }
 
 describe('the documentation', () => {
-  it.each(PAGES.map((page) => relative(ROOT, page)))('%s: every link resolves', (page) => {
+  it.each(PAGES.map((page) => relative(ROOT, page)))('has no broken links in %s', (page) => {
     expect(brokenLinksOf(join(ROOT, page))).toEqual([]);
   });
 

@@ -53,11 +53,14 @@ const EXPECTATIONS: Readonly<Record<string, (results: readonly OperationResult[]
   },
 };
 
-it.each(Object.entries(EXPECTATIONS))('%s', async (name, shows) => {
-  shows(await resultsOf(name));
-});
+it.each(Object.entries(EXPECTATIONS))(
+  'the %s example gives the results that its README describes',
+  async (name, shows) => {
+    shows(await resultsOf(name));
+  },
+);
 
-it('covers every example script', () => {
+it('every example script has expected results in this file', () => {
   const scripts = readdirSync(FOLDER).filter((name) => name.endsWith('.json'));
   expect(scripts.sort()).toEqual(
     Object.keys(EXPECTATIONS)
@@ -89,7 +92,7 @@ it('the replica-failures example runs by its former name', async () => {
   expect([lines.length, countAvailable('ap'), countAvailable('cp'), countAvailable('ca')]).toEqual([12, 4, 2, 1]);
 });
 
-it('jepsen-riak loses writes only in the documented setups', async () => {
+it('the jepsen-riak example loses writes only in the documented setups', async () => {
   vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'jepsen-riak.ts', '30']);
   const lines = await linesOf(() => import('../examples/jepsen-riak'));
   const [unlocked, locked, partitioned, strictLocked, strictUnlocked, union] = lines.map((line) => {

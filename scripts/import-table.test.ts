@@ -34,7 +34,7 @@ function violationsOf(files: Record<string, string>): string[] {
 
 const thing = 'export const thing = 1;\nexport type Thing = number;\n';
 
-test('a project that follows the import rules passes', () => {
+test('a project that follows the import rules has no violations', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
     'src/protocol/value.ts':
@@ -56,7 +56,7 @@ test('a project that follows the import rules passes', () => {
   expect(violations).toEqual([]);
 });
 
-test('each rule reports its violation', () => {
+test('each import rule reports a file that violates it', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
     'src/storage/storage-event.ts': thing,

@@ -9,7 +9,10 @@ import { engines } from '../package.json';
 import { packages } from '../package-lock.json';
 import { isSupportedNode, root } from './install.mjs';
 
-/** Keyv 6 and its dependency declare Node 22. Only the adapter's tests load them, and those pass on Node 20. */
+/**
+ * Packages exempt from the engines check. Keyv 6 and its dependency declare Node 22, but only the Keyv adapter's tests
+ * load them, and those pass on Node 20.
+ */
 const KEYV = /\/(keyv|hookified)$/;
 
 test('every required package supports the Node versions in engines', () => {

@@ -16,9 +16,12 @@ async function findProblems(lesson: Lesson): Promise<readonly string[]> {
 
 const lessons = [DEMO, ...LESSONS].map((given) => validateLesson(given));
 
-it.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', async (_name, lesson) => {
-  expect(await findProblems(lesson)).toEqual([]);
-});
+it.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
+  'the lesson %s plays without problems',
+  async (_name, lesson) => {
+    expect(await findProblems(lesson)).toEqual([]);
+  },
+);
 
 it('a built-in lesson produces a run that replays to the same trace', async () => {
   for (const lesson of lessons.filter(({ name }) => ['consistent-hashing', 'sloppy-quorums'].includes(name))) {
@@ -34,7 +37,7 @@ it('the example lesson in the documentation runs, and its assertions hold', asyn
   expect(await findProblems(parseLesson(example).lesson)).toEqual([]);
 });
 
-it('all lesson files are in the course, match their names and come after their prerequisites', () => {
+it('every lesson file is in the course, is named after its lesson and comes after its prerequisites', () => {
   const files = readdirSync(join(ROOT, 'src/course/content/lessons')).filter((name) => name.endsWith('.json'));
   expect(lessons.map(({ name }) => `${name}.json`).sort()).toEqual(files.sort());
   const tooEarly = lessons.filter(({ after }, i) =>

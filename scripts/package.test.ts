@@ -59,7 +59,7 @@ test('the installed package stays within its size budget', () => {
   expect(bytes).toBeLessThanOrEqual(MAX_BYTES);
 });
 
-test('includes the license of every library bundled into the page', () => {
+test('the package includes the license of every library bundled into the page', () => {
   const builtIn = builtInPackages();
   expect(builtIn).toContain('react');
   const licenses = readFileSync(join(home, 'node_modules', 'ringside-lab', 'dist', 'licenses.md'), 'utf8');
@@ -78,7 +78,7 @@ test('the CLI runs a script and produces the same trace as the source', async ()
   await lab.close();
 });
 
-test('the CLI runs a swarm on worker threads', () => {
+test('the CLI runs a swarm of randomised tests on worker threads', () => {
   const output = run(command, ['swarm', '--seeds', '1..4', '--operations', '40', '--jobs', '2']);
   expect(output).toMatch(/^4 seeds in/m);
   expect(output).toContain('No seed failed.');
@@ -117,7 +117,7 @@ test.each([
   ['typescript/bin/tsc6', 'nodenext', 'nodenext'],
   ['@typescript/native/bin/tsc', 'esnext', 'bundler'],
 ])(
-  'a program that imports it type-checks under --strict (%s, module %s, resolution %s)',
+  'a program that imports the package type-checks under --strict (%s, module %s, resolution %s)',
   (compiler, module, resolution) => {
     writeFileSync(join(home, 'program.ts'), PROGRAM);
     const strict = [

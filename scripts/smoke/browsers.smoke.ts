@@ -244,14 +244,14 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   afterAll(() => page.close());
 
   it(
-    'keeps siblings through a partition, hinted handoff, a restart and a reload, with the same trace as Node',
+    'keeps siblings through a partition, hinted handoff, a restart and a reload, with the same trace as Node.js',
     mainJob,
   );
   const long = { tags: ['long'] };
   const options = { tags: name === 'Chromium' ? [] : ['long'] };
   it('produces the same trace as Node when a merge function overflows the stack', long, stackOverflow);
   it('previews a function typed into the merge editor', long, mergeEditor);
-  it('replays a released link with its recorded trace hash', long, releasedLink);
+  it('replays a link from an earlier release to its recorded trace hash', long, releasedLink);
   it('grades an exercise', options, exercise);
   it('plays a lesson to its end', options, lesson);
   it('joins a live class as a student, votes, rejoins and edits the cart', long, studentPage);

@@ -3,7 +3,7 @@ import { MemoryMonitor } from './memory';
 
 const LINES = Array.from({ length: 30 }, (_, line) => line);
 
-/** Returns the growth reports for a page whose heap is `mibAt(line)` MiB at each sample. */
+/** Returns the memory growth reports for a page whose heap is `mibAt(i)` MiB at sample `i`. */
 function grownWith(mibAt: (line: number) => number, lines = LINES): readonly string[] {
   const memory = new MemoryMonitor(['n1']);
   for (const line of lines) {
@@ -18,7 +18,7 @@ function grownWith(mibAt: (line: number) => number, lines = LINES): readonly str
 }
 
 describe('soak test memory check', () => {
-  it('accepts initial cache filling and sawtooth usage', () => {
+  it('accepts a heap that grows only at first or rises and falls', () => {
     expect(grownWith((line) => Math.min(100, 40 + 4 * line))).toEqual([]);
     expect(grownWith((line) => 100 + 10 * (line % 3))).toEqual([]);
   });
@@ -27,7 +27,7 @@ describe('soak test memory check', () => {
     expect(grownWith((line) => 3 + 0.05 * line)).toEqual([]);
   });
 
-  it('reports growth above 10 percent in the second half', () => {
+  it('reports heap growth above 10 percent in the second half of the run', () => {
     expect(grownWith((line) => 100 + line)).toEqual(['memory of page grows: by 14.0 MiB in the second half']);
   });
 

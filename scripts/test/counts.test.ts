@@ -35,12 +35,12 @@ test('a test that passed only on a retry counts as failed', () => {
   expect(playwrightCounts(reportOf(JSON.stringify(report)))).toEqual({ passed: 5, failed: 2, skipped: 0 });
 });
 
-test.each([vitestCounts, playwrightCounts])('a missing or truncated report is a failure', (counts) => {
+test.each([vitestCounts, playwrightCounts])('a missing or truncated test report counts as a failure', (counts) => {
   expect(counts(join(folder, 'missing.json')).failed).toBe(1);
   expect(counts(reportOf('{"numPassed')).failed).toBe(1);
 });
 
-test('the last line of the output gives the totals', () => {
+test('the last line of the test runner’s output gives the totals', () => {
   expect(closingLine({ passed: 3, failed: 0, skipped: 0 })).toBe('3 passed, 0 failed');
   expect(closingLine({ passed: 3, failed: 1, skipped: 2 })).toBe('3 passed, 1 failed');
 });

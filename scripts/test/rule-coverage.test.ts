@@ -22,7 +22,7 @@ test.each([
   ['rules 3, 4, and 6; also rule 9', [3, 4, 6, 9]],
   ['12 nodes rule the ring', []],
   ['ruler 5, misrule 6', []],
-])('%s', (text, rules) => {
+])('ruleNumbersIn finds the rule numbers in “%s”', (text, rules) => {
   expect(ruleNumbersIn(text)).toEqual(rules);
 });
 
@@ -58,7 +58,7 @@ test('a missing report yields no passed tests', () => {
   expect(passedTests(join(folder, 'missing.json'))).toEqual([]);
 });
 
-test('lists the rules that have no test', () => {
+test('uncoveredRules lists the rules that no test names', () => {
   const all = Array.from({ length: RULE_COUNT }, (_, i) => `rule ${i + 1}`);
   expect(uncoveredRules(all)).toEqual([]);
   expect(uncoveredRules(all.filter((name) => name !== 'rule 5' && name !== 'rule 37'))).toEqual([5, 37]);

@@ -24,7 +24,7 @@ async function run(line: string, silenceMs = LONG_MS, onOutput = (_: string, __:
   return { succeeded, said };
 }
 
-test('forwards stdout and stderr and reports the exit status', async () => {
+test('runCommand forwards stdout and stderr and reports the exit status', async () => {
   expect(await run('console.log("out"); console.error("err")')).toEqual({
     succeeded: true,
     said: expect.stringMatching(/^(out\nerr|err\nout)\n$/),
@@ -32,20 +32,20 @@ test('forwards stdout and stderr and reports the exit status', async () => {
   expect(await run('process.exit(3)')).toEqual({ succeeded: false, said: '' });
 });
 
-test('a missing command fails, and the output names it', async () => {
+test('runCommand fails for a missing command and names it in the output', async () => {
   const onOutput = vi.fn();
   const { signal } = new AbortController();
   expect(await runCommand({ command: 'no-such-command', args: [], silenceMs: LONG_MS, signal, onOutput })).toBe(false);
   expect(onOutput.mock.calls.join('')).toContain('no-such-command');
 });
 
-test('kills a command that stays silent too long and reports why', async () => {
+test('runCommand kills a command that stays silent too long and reports why', async () => {
   const { succeeded, said } = await run('setInterval(() => undefined, 1000)', 200);
   expect(succeeded).toBe(false);
   expect(said).toContain('no output for');
 });
 
-test.runIf(!isWindows)('does not kill a slow command that keeps printing', async () => {
+test.runIf(!isWindows)('runCommand does not kill a slow command that keeps printing', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const line = `let left = 5;
     process.on("SIGHUP", () => (console.log(--left), left === 0 && process.exit()));
@@ -60,7 +60,7 @@ test.runIf(!isWindows)('does not kill a slow command that keeps printing', async
   expect({ succeeded, passedMs }).toEqual({ succeeded: true, passedMs: 5_400 });
 });
 
-test('kills descendants, including those in other process groups', async () => {
+test('runCommand kills a command’s descendants, including those in other process groups', async () => {
   const child =
     'require("child_process").spawn(process.execPath, ["-e", "setInterval(() => {}, 1000)"], { detached: true })';
   const { succeeded, said } = await run(

@@ -27,7 +27,7 @@ function startFakeStages(
   return { whole, running: () => [...running.keys()], end };
 }
 
-test('runs stages in order up to the concurrency limit; a blocked stage does not hold up later ones', async () => {
+test('stages start in order up to the concurrency limit, and a blocked stage does not delay later ones', async () => {
   const { whole, running, end } = startFakeStages(
     [
       { name: 'build' },
@@ -65,7 +65,7 @@ test('a stage runs even if its dependency was not selected', async () => {
   await whole;
 });
 
-test('rejects cyclic dependencies', async () => {
+test('runStages rejects cyclic dependencies', async () => {
   const cycle = [
     { name: 'a', after: ['b'] },
     { name: 'b', after: ['a'] },

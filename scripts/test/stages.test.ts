@@ -22,7 +22,7 @@ test('long stages run only with --full or by name', () => {
   expect(() => selectedNames({ only: ['unit,typo'] })).toThrow('"typo"');
 });
 
-test('a stage with a recorded failure is not run again, and still fails the combined run', async () => {
+test('a test stage that has already failed is not run again, and still fails the overall result', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-stages-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const run = { folder, hasBrowser: false, signal: new AbortController().signal };

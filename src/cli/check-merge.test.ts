@@ -38,32 +38,38 @@ test.each([
 
 const cases: { file: string; output: string }[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8'));
 
-test.each(cases.filter(({ file }) => file.startsWith('merge-')))('lab $file', async ({ file, output }) => {
-  expect(await run('lab', file)).toEqual({ exit: 0, output: expect.stringMatching(new RegExp(output)) });
-});
+test.each(cases.filter(({ file }) => file.startsWith('merge-')))(
+  'the lab command runs the merge function in $file and prints the expected output',
+  async ({ file, output }) => {
+    expect(await run('lab', file)).toEqual({ exit: 0, output: expect.stringMatching(new RegExp(output)) });
+  },
+);
 
-describe('reported cases', { tags: 'long' }, () => {
+describe('regression cases', { tags: 'long' }, () => {
   const path = (file: string) => fixturePath('cases/00dde93/merging', file);
   const reported: { file: string; command: string; exit: number | number[]; output?: string }[] = JSON.parse(
     readFileSync(path('expected.json'), 'utf8'),
   );
-  /** The expected exit code of each case after the checker's suggestion has been accepted. */
+  /** The expected exit code after rerunning with `--accept`, for the cases in which it is not 0. */
   const ACCEPTED: Record<string, number> = {
     'pass-mixed-offsets.json': 1,
     'hidden-by-commutativity.json': 1,
     'export-without-function.json': 2,
   };
 
-  test.each(reported)('$command $file', async ({ file, command, exit, output = '' }) => {
-    const result = await run(command, path(file));
-    expect([exit].flat(), result.output).toContain(result.exit);
-    expect(result.output).toMatch(new RegExp(output));
-    const accepted = result.exit === 3 ? await run(command, path(file), '--accept') : result;
-    expect(accepted.exit, accepted.output).toBe(ACCEPTED[file] ?? 0);
-  });
+  test.each(reported)(
+    '$command gives the expected exit code and output for $file',
+    async ({ file, command, exit, output = '' }) => {
+      const result = await run(command, path(file));
+      expect([exit].flat(), result.output).toContain(result.exit);
+      expect(result.output).toMatch(new RegExp(output));
+      const accepted = result.exit === 3 ? await run(command, path(file), '--accept') : result;
+      expect(accepted.exit, accepted.output).toBe(ACCEPTED[file] ?? 0);
+    },
+  );
 });
 
-describe('--module', { tags: 'long' }, () => {
+describe('check-merge --module', { tags: 'long' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'merge-module-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const write = (name: string, text: string) => {
@@ -86,7 +92,7 @@ describe('--module', { tags: 'long' }, () => {
     ['pending.mjs', 'export default (a, b) => new Promise(() => {});', 2, /did not return within 0.5 s/],
     ['exit.mjs', 'export default (a, b) => process.exit(0);', 2, /called process.exit\(0\)/],
     ['broken.mjs', 'import "./missing.mjs";', 2, /broken.mjs cannot be loaded.*missing.mjs/],
-  ])('%s', async (name, source, exit, output) => {
+  ])('gives the expected exit code and message for %s', async (name, source, exit, output) => {
     const limit = source.includes('for (;;)') || source.includes('new Promise') ? ['--timeout', '0.5'] : [];
     expect(await run('check-merge', data, '--module', write(name, source), ...limit)).toEqual({
       exit,

@@ -9,7 +9,7 @@ import { fixturePath } from '../base/testing/fixtures';
 import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
 import { run } from './grade';
 
-// Every download contains the same work, so outcomes are cached and each result is replayed once.
+// Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.
 const outcomes = new Map<string, Promise<Outcome>>();
 const replayOnce = ({ text }: GradingJob) => outcomes.set(text, outcomes.get(text) ?? gradeJob({ text })).get(text);
 vi.mock('./grade-threads', () => ({ threadPool: () => (jobs: GradingJob[]) => Promise.all(jobs.map(replayOnce)) }));
@@ -38,7 +38,7 @@ async function gradesIn(download: string, sheet: string) {
 }
 
 it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'student-b-submission.json']]])(
-  'grades %s from an earlier release with unchanged points',
+  '%s from an earlier release gets the same points as before',
   async (files) => {
     expect(await grade(...files.map(homework), '--assignment', homework('assignment.json'))).toMatchObject([
       { student: 'Student A', points: '9', 'out of': '9' },
@@ -47,7 +47,7 @@ it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'stu
   },
 );
 
-it('grades a coding result from an earlier release with an unchanged verdict', async () => {
+it('a coding result from an earlier release gets the same verdict as before', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });
 
@@ -58,16 +58,19 @@ it.each([
   [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('plain.zip'), gradingCase('canvas-excel.csv'), ['10', '3,33', '']],
-])('fills in grade sheet %# without flagging any student', async (download, sheet, grades) => {
-  expect(await gradesIn(download, sheet)).toEqual(grades);
-  expect(messages()).not.toContain('flagged');
-  expect(messages().includes('Windows-1252')).toBe(sheet.includes('excel'));
-});
+])(
+  'the grade command fills in a grade sheet without flagging any student (case %#)',
+  async (download, sheet, grades) => {
+    expect(await gradesIn(download, sheet)).toEqual(grades);
+    expect(messages()).not.toContain('flagged');
+    expect(messages().includes('Windows-1252')).toBe(sheet.includes('excel'));
+  },
+);
 
 it.each([
   ['borrowed.zip', 'canvas.csv', /flagged: cother .*the id in the file belongs to Student B \(102\)/],
   ['anonymous.zip', 'canvas-unposted.csv', /post the assignment’s grades first.*Student B \(102\)/],
-])('fills in no grades from %s, and says why', async (download, sheet, reason) => {
+])('the grade command fills in no grades from %s, and says why', async (download, sheet, reason) => {
   await expect(gradesIn(gradingCase(download), gradingCase(sheet))).rejects.toThrow('no row gets a grade');
   expect(messages()).toMatch(reason);
 });

@@ -35,7 +35,7 @@ async function rowsOf(...args: string[]): Promise<readonly string[]> {
   return readFileSync(table, 'utf8').trim().split('\n').slice(1);
 }
 
-it('reports the status of every file in a folder, and fails if none is readable', async () => {
+it('the grade command lists every result file in a folder, and fails if none is readable', async () => {
   await expect(run([folder], called)).rejects.toThrow(`No results found in ${folder}`);
   const paths = ['ann.JSON', 'bob.json', 'cy.json.txt'].map((name) => write(name, 'nothing'));
   write('notes.txt', 'nothing');
@@ -44,7 +44,9 @@ it('reports the status of every file in a folder, and fails if none is readable'
   expect(process.exitCode).toBe(1);
 });
 
-it('stops a replay at the time limit and grades the next file', { tags: 'long' }, async () => {
+it('the grade command stops a replay at the time limit and continues with the next file', {
+  tags: 'long',
+}, async () => {
   const result = JSON.parse(readFileSync(fixturePath('released/b12e556/results/two-truths.json'), 'utf8'));
   write('a.json', JSON.stringify({ ...result, until: 80_000_000_000 }));
   write('b.json', JSON.stringify({ ...result, choice: 7 }));
@@ -54,7 +56,7 @@ it('stops a replay at the time limit and grades the next file', { tags: 'long' }
   ]);
 });
 
-it('grades a Moodle zip on threads and fills in the worksheet', { tags: 'long' }, async () => {
+it('the grade command grades a Moodle zip on worker threads and fills in the worksheet', { tags: 'long' }, async () => {
   const assignment = assignmentOf(exerciseItem('two-truths'));
   const files = ['7', '8'].map((id) => [
     `Ann_${id}_assignsubmission_file/a.json`,
@@ -71,7 +73,7 @@ it('grades a Moodle zip on threads and fills in the worksheet', { tags: 'long' }
   expect(readFileSync(join(folder, 'sheet-graded.csv'), 'utf8')).toBe(sheet.replaceAll(',,', ',10,'));
 });
 
-it('rejects an oversized submission without reading it', async () => {
+it('an oversized submission is rejected without being read into memory', async () => {
   const path = write('work.json', '{');
   truncateSync(path, 400 * 2 ** 20);
   const before = process.resourceUsage().maxRSS;
@@ -79,7 +81,7 @@ it('rejects an oversized submission without reading it', async () => {
   expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // maxRSS is in KiB
 });
 
-it('writes partial results for Gradescope when the deadline is reached', { tags: 'long' }, async () => {
+it('the grade command writes partial results for Gradescope when it runs out of time', { tags: 'long' }, async () => {
   const assignment = assignmentOf(
     { kind: 'lesson', name: 'consistent-hashing', points: 1 },
     exerciseItem('two-truths'),

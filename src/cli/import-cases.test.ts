@@ -40,19 +40,22 @@ async function runLab(...args: readonly string[]) {
   }
 }
 
-it.each(CASES)('$file gives its expected result and states its format', async ({ args = [], ...expected }) => {
-  const { exit, output } = await runLab(...args);
-  expect(output).toMatch(/^Format: /m);
-  if (expected.exit !== undefined) expect(exit).toBe(expected.exit);
-  // The cases were recorded on a release that printed "judged" where this one prints "checked".
-  if (expected.output !== undefined) expect(output).toMatch(new RegExp(expected.output.replace('judged', 'checked')));
-  if (!args.includes('OUT')) return;
-  const stored: { key: string; value: unknown; siblings: unknown }[] = JSON.parse(readFileSync(OUT, 'utf8')).keys;
-  if (expected.keyNames !== undefined) expect(stored.map(({ key }) => key)).toEqual(expected.keyNames);
-  if (expected.siblings !== undefined) expect(stored[0]?.siblings).toHaveLength(expected.siblings);
-  if (expected.keys !== undefined)
-    expect(Object.fromEntries(stored.map(({ key, value }) => [key, value]))).toEqual(expected.keys);
-});
+it.each(CASES)(
+  'the lab command detects the format of $file and gives the expected result',
+  async ({ args = [], ...expected }) => {
+    const { exit, output } = await runLab(...args);
+    expect(output).toMatch(/^Format: /m);
+    if (expected.exit !== undefined) expect(exit).toBe(expected.exit);
+    // The cases were recorded on a release that printed "judged" where this one prints "checked".
+    if (expected.output !== undefined) expect(output).toMatch(new RegExp(expected.output.replace('judged', 'checked')));
+    if (!args.includes('OUT')) return;
+    const stored: { key: string; value: unknown; siblings: unknown }[] = JSON.parse(readFileSync(OUT, 'utf8')).keys;
+    if (expected.keyNames !== undefined) expect(stored.map(({ key }) => key)).toEqual(expected.keyNames);
+    if (expected.siblings !== undefined) expect(stored[0]?.siblings).toHaveLength(expected.siblings);
+    if (expected.keys !== undefined)
+      expect(Object.fromEntries(stored.map(({ key, value }) => [key, value]))).toEqual(expected.keys);
+  },
+);
 
 it.each([
   ['no-header.csv', 'Format: CSV with commas. Header: none. Key: “column A”.'],
@@ -62,7 +65,7 @@ it.each([
   ['initial-value.edn', 'Not linearizable if the initial value is nil.'],
   ['initial-value.edn --initial 0', 'Linearizable: checked 3 operations'],
   ['run-jepsen.log --budget 0', 'Minimisation ran out of time. Only the first invalid operation is marked.'],
-])('lab %s', async (command, text) => {
+])('`lab %s` prints “%s”', async (command, text) => {
   expect((await runLab(...command.split(' '))).output).toContain(text);
 });
 
@@ -71,11 +74,11 @@ it.each([
   ['fenced.csv --format riak', 'it is not a multipart/mixed response'],
   ['fenced.csv --format xml', '--format must be one of csv, json'],
   ['history.json --initial [', 'the initial value must be one EDN value'],
-])('lab %s fails', async (command, message) => {
+])('`lab %s` fails with an explanation', async (command, message) => {
   await expect(runLab(...command.split(' '))).rejects.toThrow(message);
 });
 
-it('prints one JSON document with the verdict and the counterexample', async () => {
+it('`lab --json` prints a history’s verdict and counterexample as one JSON document', async () => {
   const report = JSON.parse((await runLab('history.json', '--json')).output);
   expect(report).toMatchObject({
     linearizable: false,

@@ -16,7 +16,7 @@ const saveScript = (bytes: Uint8Array | string): string => {
   return path;
 };
 
-test('decodes a file in its encoding, or rejects it with an error that names the file', async () => {
+test('readText decodes a file in the given encoding, or throws an error that names the file', async () => {
   expect(await readText(saveScript('\ufeff{}'))).toBe('{}');
   const latin1 = saveScript(Buffer.from('{ "a": "Zoë" }', 'latin1'));
   expect(await readText(latin1, 'latin1')).toBe('{ "a": "Zoë" }');
@@ -30,7 +30,7 @@ test('decodes a file in its encoding, or rejects it with an error that names the
   );
 });
 
-test('exits silently when the output pipe is closed', async () => {
+test('the CLI exits silently when its output pipe is closed', async () => {
   const script = saveScript(JSON.stringify({ steps: Array.from({ length: 50 }, () => ({ get: 'k' })) }));
   const run = spawn(process.execPath, ['--import', 'tsx', 'src/cli/npm-run.ts', 'lab', script, '--json']);
   run.stdout.destroy();

@@ -32,7 +32,7 @@ async function outputOf(confirm: string): Promise<readonly string[]> {
   return log.mock.calls.map(([line]) => String(line));
 }
 
-test('prints a lesson with its question and answer, and exits non-zero on a false claim', async () => {
+test('the lab command prints a lesson’s question and answer, and exits with 1 if a claim is false', async () => {
   const lines = await outputOf('first.ok');
   expect(lines).toEqual(
     expect.arrayContaining(['One', 'Who has it?', '  ✓ B. three nodes', 'pen is there.', 'Try: Go on.']),
@@ -43,7 +43,7 @@ test('prints a lesson with its question and answer, and exits non-zero on a fals
   expect(process.exitCode).toBe(1);
 });
 
-test('opens a lesson from a link, and rejects a link that holds neither a run nor a lesson', async () => {
+test('the lab command opens a lesson link, and rejects a link that holds neither a run nor a lesson', async () => {
   mkdirSync(folder, { recursive: true });
   await outputOf('first.ok');
   const link = `http://localhost:4173/#${encodeLessonLink(readFileSync(lessonFile, 'utf8'))}`;
@@ -54,7 +54,7 @@ test('opens a lesson from a link, and rejects a link that holds neither a run no
   await expect(run(['http://localhost:4173/'], { as: 'lab', usage: '' })).rejects.toThrow('contains no run');
 });
 
-test('reports the path and the reason when a file cannot be written', async () => {
+test('the lab command reports the path and the reason when a file cannot be written', async () => {
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
   mkdirSync(folder, { recursive: true });
   const script = join(folder, 'script.json');
@@ -65,7 +65,7 @@ test('reports the path and the reason when a file cannot be written', async () =
   );
 });
 
-test("imports data before the script's steps and exports the stored keys", async () => {
+test('the lab command imports data before running the script, and exports the stored keys', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   mkdirSync(folder, { recursive: true });
   const [script, people, out] = ['script.json', 'people.csv', 'out.json'].map((name) => join(folder, name));

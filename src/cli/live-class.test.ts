@@ -14,16 +14,16 @@ it.each([
   ['2001:db8::1', undefined, LOCAL, ['http://[2001:db8::1]:4173/']],
   ['0.0.0.0', 'http://hall.example:4173/', LOCAL, ['http://hall.example:4173/']],
   [undefined, 'https://example.edu/db/', 'https://example.edu/db/', ['https://example.edu/db/']],
-])('chooses the addresses for --host %s --url %s', (host, url, teacher, students) => {
+])('classAddresses picks the teacher and student URLs for --host %s --url %s', (host, url, teacher, students) => {
   expect(classAddresses(host, url, 4173, interfaces)).toEqual({ teacher, students });
 });
 
-it('normalises the public address, or explains the expected format', () => {
+it('parsePublicUrl normalises a URL, or explains the expected format', () => {
   expect(parsePublicUrl('https://example.edu/db?x#y')).toBe('https://example.edu/db/');
   for (const text of ['example.edu', 'example.edu:4173']) expect(() => parsePublicUrl(text)).toThrow('http or https');
 });
 
-it('accepts the public origin behind a proxy that rewrites the host, and no other', () => {
+it('behind a proxy that rewrites the Host header, only the public origin is accepted', () => {
   const isAllowedFrom = (origin: string) =>
     isAllowedOrigin({ origin, host: '127.0.0.1:4173' }, 'https://example.edu/db/');
   expect(['https://example.edu', 'https://other.example.edu'].map(isAllowedFrom)).toEqual([true, false]);

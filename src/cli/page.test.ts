@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { pageOptions } from './page.mjs';
 
-test('parses --port and --open, and falls back to the default port', () => {
+test('pageOptions parses --port and --open, and falls back to the default port', () => {
   expect(pageOptions([])).toEqual({ port: 4173, open: false });
   expect(pageOptions(['--port', '0', '--open'])).toEqual({ port: 0, open: true });
   expect(pageOptions(['--port=65535'])).toEqual({ port: 65535, open: false });
@@ -16,6 +16,6 @@ test.each([
   ['--port'],
   ['--prot', '8080'],
   ['8080'],
-])('rejects %s %s', (...args) => {
+])('pageOptions rejects %s %s', (...args) => {
   expect(pageOptions(args.filter((word) => word !== undefined))).toBeUndefined();
 });

@@ -22,7 +22,10 @@ afterEach(() => {
   process.exitCode = undefined;
 });
 
-/** Returns the command's JSON output. The command fails on a different trace hash or a false claim. */
+/**
+ * Plays a file or link with the `lab` command and returns its JSON output. Asserts that the command succeeded, which
+ * means that the trace hash matched and no lesson claim was false.
+ */
 async function play(fileOrLink: string): Promise<{ traceHash: string; steps: { wrong: string[] }[] }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   await lab([fileOrLink, '--json'], { as: 'lab', usage: '' });
@@ -30,21 +33,21 @@ async function play(fileOrLink: string): Promise<{ traceHash: string; steps: { w
   return JSON.parse(log.mock.lastCall?.[0]);
 }
 
-test.each(runs)('the run %s replays to its recorded trace hash', async (name) => {
+test.each(runs)('the run %s from an earlier release replays to its recorded trace hash', async (name) => {
   const path = released(name);
   expect((await play(path)).traceHash).toBe(JSON.parse(readFileSync(path, 'utf8')).trace);
 });
 
-test.each([0, 1])('link %i replays to its recorded trace hash', async (index) => {
+test.each([0, 1])('link %i from an earlier release replays to its recorded trace hash', async (index) => {
   const link = links[index] ?? '';
   expect((await play(link)).traceHash.slice(0, 12)).toBe(decodeRunLink(link)?.trace);
 });
 
 test.each([
-  ['file of version 1', released('b12e556/lesson.json')],
-  ['file of version 2', released('00dde93/lesson.json')],
+  ['file in format 1', released('b12e556/lesson.json')],
+  ['file in format 2', released('00dde93/lesson.json')],
   ['link', links[2] ?? ''],
-])('the lesson %s plays, and its claims hold', async (_, source) => {
+])('a lesson %s from an earlier release plays, and its claims hold', async (_, source) => {
   const { steps } = await play(source);
   expect(steps.length).toBeGreaterThan(0);
   expect(steps.flatMap(({ wrong }) => wrong)).toEqual([]);
@@ -57,12 +60,12 @@ test.each([
   ['examples', 'refused', 'minority-partition'],
   ['examples', 'come-and-go', 'adding-and-removing-nodes'],
   ['src/course/content/lessons', 'a-key-a-value', 'key-value-model'],
-])('the former path %s/%s.json plays %s.json', async (folder, former, current) => {
+])('the old path %s/%s.json is redirected to %s.json', async (folder, former, current) => {
   const { traceHash } = await play(join(folder, `${current}.json`));
   expect((await play(join(folder, `${former}.json`))).traceHash).toBe(traceHash);
 });
 
-test('a user’s own file with a former name is not redirected', async () => {
+test('a user’s own file is not redirected just because it has the old name of an example', async () => {
   const home = mkdtempSync(join(tmpdir(), 'renamed-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const own = join(home, 'examples', 'two-truths.json');
@@ -73,7 +76,7 @@ test('a user’s own file with a former name is not redirected', async () => {
   expect((await play(own)).traceHash).toBe((await play('examples/last-write-wins.json')).traceHash);
 });
 
-test('all 18 exercise results are graded as solved', { tags: 'long' }, async () => {
+test('all 18 exercise results from release b12e556 are still graded as solved', { tags: 'long' }, async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   await grade([released('b12e556/results')], { as: 'grade', usage: '' });
   const { data } = Papa.parse<{ verdict: string }>(String(write.mock.lastCall?.[0]).trim(), { header: true });
@@ -85,13 +88,16 @@ test.each([
   [undefined, 'saved before a protocol fix'],
   [PROTOCOL_REVISION, 'The run was edited'],
   [PROTOCOL_REVISION + 1, 'Update Ringside'],
-])('a run of protocol revision %s that replays differently plays to its end and says: %s', async (protocol, text) => {
-  const run = parseRun(readFileSync(released('00dde93/runs/rejections.json'), 'utf8'));
-  const link = `#${encodeRunLink({ ...run, protocol, trace: '0'.repeat(12) })}`;
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  await lab([`http://localhost/${link}`, '--json'], { as: 'lab', usage: '' });
-  expect(JSON.parse(log.mock.lastCall?.[0]).traceHash).toBe(run.trace);
-  expect(error.mock.lastCall?.[0]).toContain(text);
-  expect(process.exitCode).toBe(1);
-});
+])(
+  'a run of protocol revision %s with a different trace hash plays to its end and reports “%s”',
+  async (protocol, text) => {
+    const run = parseRun(readFileSync(released('00dde93/runs/rejections.json'), 'utf8'));
+    const link = `#${encodeRunLink({ ...run, protocol, trace: '0'.repeat(12) })}`;
+    const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+    const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    await lab([`http://localhost/${link}`, '--json'], { as: 'lab', usage: '' });
+    expect(JSON.parse(log.mock.lastCall?.[0]).traceHash).toBe(run.trace);
+    expect(error.mock.lastCall?.[0]).toContain(text);
+    expect(process.exitCode).toBe(1);
+  },
+);

@@ -51,7 +51,7 @@ function get(path: string, method = 'GET', headers: Record<string, string> = {})
   });
 }
 
-test('revalidates the page and caches hashed assets as immutable', async () => {
+test('the server makes browsers revalidate the page and cache hashed assets as immutable', async () => {
   const page = await get('/');
   expect(page).toMatchObject({ status: 200, body: '<p>page</p>' });
   expect(page.headers).toMatchObject({ 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' });
@@ -62,7 +62,7 @@ test('revalidates the page and caches hashed assets as immutable', async () => {
   });
 });
 
-test("redirects to the page's canonical URL so that relative asset paths resolve", async () => {
+test('the server redirects to the page’s canonical URL so that relative asset paths resolve', async () => {
   const redirectTarget = async (path: string) => {
     const { status, headers } = await get(path);
     expect(status).toBe(302);
@@ -80,7 +80,7 @@ test("redirects to the page's canonical URL so that relative asset paths resolve
   expect((await get('/course/week-1/')).body).toBe('<p>another page</p>');
 });
 
-test('returns 404 for a missing asset or a missing index.html', async () => {
+test('the server returns 404 for a missing asset or a missing index.html', async () => {
   expect((await get('/assets/gone.js')).status).toBe(404);
   rmSync(join(parent, 'site/index.html'));
   expect((await get('/')).status).toBe(404);
@@ -89,7 +89,7 @@ test('returns 404 for a missing asset or a missing index.html', async () => {
   expect((await get('/', 'POST')).status).toBe(405);
 });
 
-test('a malformed range or URL does not stop the server', async () => {
+test('a malformed Range header or URL does not stop the server', async () => {
   expect(await get('/', 'GET', { range: 'bytes=5-2' })).toMatchObject({ status: 200, body: '<p>page</p>' });
   expect((await get('/%ff')).status).toBe(400);
 });
@@ -101,7 +101,7 @@ test.each([
   '/assets/..%5c..%5c..%5csecret.txt',
   '/%00',
   '/%ff',
-])('serves nothing outside the folder for %s', async (path) => {
+])('the path %s cannot reach files outside the served folder', async (path) => {
   expect((await get(path)).body).not.toBe('secret');
 });
 
@@ -117,7 +117,7 @@ async function serveAnyway(port: number): Promise<{ port: number; said: unknown[
   }
 }
 
-test('reports a port in use and takes the next one', async () => {
+test('the server reports a port in use and takes the next one', async () => {
   const { port, said } = await serveAnyway(server.port);
   expect(port).toBeGreaterThan(server.port);
   expect(said[0]).toBe(`Port ${server.port} is in use; trying ${server.port + 1}.`);
@@ -127,7 +127,7 @@ const ownAddresses = Object.values(networkInterfaces()).flatMap((each) => each?.
 const hasIpv6 = ownAddresses.includes('::1');
 
 test.for(['127.0.0.1', '0.0.0.0', ...(hasIpv6 ? ['::1', '::'] : [])])(
-  'skips a port that another server uses on %s',
+  'the server skips a port that another server uses on %s',
   async (host) => {
     const other = createServer((_request, response) => void response.end('not the page'));
     const otherPort = await new Promise<number>((resolve) => {
@@ -138,13 +138,13 @@ test.for(['127.0.0.1', '0.0.0.0', ...(hasIpv6 ? ['::1', '::'] : [])])(
   },
 );
 
-test('serves the page on IPv4 and IPv6 loopback', async () => {
+test('the server listens on both IPv4 and IPv6 loopback', async () => {
   for (const host of ['127.0.0.1', ...(hasIpv6 ? ['[::1]'] : [])]) {
     expect(await (await fetch(`http://${host}:${server.port}/`)).text()).toBe('<p>page</p>');
   }
 });
 
-test('skips a port that browsers block', async () => {
+test('the server skips a port that browsers block', async () => {
   expect((await serveAnyway(4190)).said[0]).toBe('Port 4190 is blocked by browsers; trying 4191.');
   // Node's fetch applies the same port blocklist before it connects. This dispatcher never opens a connection.
   const isPortBlocked = (port: number) =>
@@ -157,7 +157,7 @@ test('skips a port that browsers block', async () => {
   }
 });
 
-test('rejects with a readable message when access to the port is denied', async () => {
+test('the server fails with a readable message when access to the port is denied', async () => {
   const deny = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server) {
     queueMicrotask(() => this.emit('error', Object.assign(new Error('listen EACCES'), { code: 'EACCES' })));
     return this;

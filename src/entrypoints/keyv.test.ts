@@ -102,7 +102,7 @@ describe.each([5, 6])('Keyv %i', (version) => {
   });
 });
 
-it("stays below a node's limit of 1,000 concurrent requests", async () => {
+it('setMany stays below a node’s limit of 1,000 concurrent requests', async () => {
   let [open, most] = [0, 0];
   const put = async () => {
     most = Math.max(most, ++open);

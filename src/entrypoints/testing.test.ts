@@ -4,14 +4,14 @@ import { replay } from '../lab/node-lab';
 import { decodeRunLink } from '../lab/runs/run-link';
 import { withCluster } from './testing';
 
-it('runs the requested number of seeds and closes each cluster', async () => {
+it('withCluster runs the requested number of seeds and closes each cluster', async () => {
   const labs: Lab[] = [];
   await withCluster({ nodes: 3 }, (lab) => labs.push(lab), { seed: 5, seeds: 3 })();
   expect(labs.map(({ seed }) => seed)).toEqual([5, 6, 7]);
   expect(labs.map((lab) => lab.status().phase)).toEqual(['closed', 'closed', 'closed']);
 });
 
-it('rethrows a failure with the seed, the commands and a replay link', async () => {
+it('withCluster rethrows a failure with the seed, the commands and a replay link', async () => {
   let hash = '';
   const failure = new Error('the ink is gone');
   const test = withCluster(
@@ -38,7 +38,7 @@ it('rethrows a failure with the seed, the commands and a replay link', async () 
   await lab.close();
 });
 
-it('adds the same details to a DOMException timeout', async () => {
+it('withCluster also adds the seed to a DOMException timeout', async () => {
   const test = withCluster({}, () => Promise.reject(new DOMException('Too slow', 'TimeoutError')));
   await expect(test()).rejects.toMatchObject({
     name: 'TimeoutError',
@@ -46,11 +46,11 @@ it('adds the same details to a DOMException timeout', async () => {
   });
 });
 
-it.each([0, Number.NaN])('rejects a seed count of %d, which would test nothing', (seeds) => {
+it.each([0, Number.NaN])('withCluster rejects a seed count of %d, which would test nothing', (seeds) => {
   expect(() => withCluster({}, () => undefined, { seeds })).toThrow('at least 1');
 });
 
-it('leaves the error unchanged if the test closed its cluster', async () => {
+it('withCluster leaves the error unchanged if the test closed its cluster', async () => {
   const test = withCluster({}, async (lab) => {
     await lab.close();
     throw new Error('too late');

@@ -188,12 +188,12 @@ describe.each(CASES)('%s', (_, values, fields, merge, correct, bug) => {
       mergeFunction: `(o, [a, b]) => { ${HELPERS} return ${body}; }`,
     });
 
-  test('the correct merge passes', async () => {
+  test('the correct merge passes the check', async () => {
     const { verdict, text } = await check(merge);
     expect(verdict, text).toBe('passed');
   });
 
-  test('the bug gives a counterexample', async () => {
+  test('the buggy merge gives a counterexample', async () => {
     const { verdict, text } = await check(merge.replace(correct, bug));
     expect(verdict, text).toBe('counterexample');
   });

@@ -19,7 +19,8 @@ describe('a disk of the first release', () => {
       found.push(i);
       expect(siblings).toEqual([{ n: i, text: `värde ${i}` }]);
     }
-    // The node owned only these keys. key:7 was deleted, and the last write of key:3 was meant for another node.
+    // The disk holds only the 182 keys that its node owned. That excludes key:7, which was deleted, and key:3, whose
+    // last write was meant for another node.
     expect(found).toHaveLength(182);
     const valuesOf = async (key: string) => (await lab.get(key)).siblings;
     expect(await valuesOf('user:1234:age')).toEqual([30]);

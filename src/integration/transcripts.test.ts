@@ -8,7 +8,7 @@ import { parseTranscript, playTranscript, transcriptText } from './testing/trans
 
 const FOLDER = join(import.meta.dirname, 'transcripts');
 
-/** Extracts “Rules 17, 26” from a transcript's header for the test name. */
+/** Extracts the rule numbers (such as “rules 17, 26”) from a transcript's header, for use in the test title. */
 const rulesOf = (text: string): string => /^# (Rules? [^:]+):/.exec(text)?.[1]?.toLowerCase() ?? 'without a rule';
 
 const TRANSCRIPTS = readdirSync(FOLDER).map((file) => {
@@ -17,7 +17,7 @@ const TRANSCRIPTS = readdirSync(FOLDER).map((file) => {
   return [`${file}, ${rulesOf(text)}`, path, text] as const;
 });
 
-describe('transcripts', () => {
+describe('the transcript files', () => {
   it('parse to the same blocks with CRLF line endings', () => {
     for (const [name, , text] of TRANSCRIPTS) {
       const transcript = parseTranscript(text.replaceAll('\n', '\r\n'));
@@ -26,7 +26,7 @@ describe('transcripts', () => {
     }
   });
 
-  it.each(TRANSCRIPTS)('%s', async (_name, path, text) => {
+  it.each(TRANSCRIPTS)('produce the recorded output: %s', async (_name, path, text) => {
     const transcript = parseTranscript(text);
     const lab = await create(transcript.config as SettingsInput, { seed: transcript.seed });
     const played = transcriptText(transcript.head, await playTranscript(lab, transcript));

@@ -52,7 +52,10 @@ async function run(
   return { hash, trace, violations };
 }
 
-/** Runs unnamed callers, then named clients, then clients concurrently with `runFor`. */
+/**
+ * Runs concurrent calls without a named client, then named clients, then named clients alongside `runFor` and a node
+ * restart.
+ */
 const runPrograms = (executor: ExecutorName, seed: number): Promise<Run> =>
   run(executor, `twins-programs-${seed}`, {}, seed, async (lab) => {
     await manyCallers(lab);

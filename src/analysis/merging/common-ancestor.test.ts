@@ -33,12 +33,12 @@ it('a three-way merge keeps a deletion, both increments and both changed fields'
   expect(apart.together).toEqual({ name: 'Alice B.', city: 'Oslo' });
 });
 
-it('proposes no merge for conflicting edits or binary values', async () => {
+it('no three-way merge is proposed for conflicting edits or binary values', async () => {
   expect(await afterConcurrentWrites('a', 'b', 'c')).toMatchObject({ siblings: 2, base: 'a', together: undefined });
   expect(await afterConcurrentWrites('a', 'b', Uint8Array.of(1))).toEqual({ siblings: 2 });
 });
 
-it('counts a change shared by two of three siblings once', async () => {
+it('a three-way merge counts an increment only once when two of three siblings share it', async () => {
   const lab = await create({ nodes: 5 }, { seed: 7 });
   const clients = ['phone', 'laptop', 'tablet'].map((name) => lab.client(name));
   const [phone, laptop, tablet] = clients as [(typeof clients)[0], (typeof clients)[0], (typeof clients)[0]];

@@ -23,19 +23,22 @@ it.each<[string, OptionalJson]>([
   ['Counter', 11],
   ['Profile', { city: 'Oslo', name: 'Alice B.' }],
   ['PN-counter', { p: { phone: 5 }, n: { laptop: 1 } }],
-])('the template generated for the %s example keeps both edits', async (name, value) => {
+])('the merge template generated for the %s example keeps both edits', async (name, value) => {
   const { model, ...conflict } = EXAMPLES[name] ?? expect.unreachable();
   const text = templateFor(resolveModel(conflict, model), conflict, model);
   expect(await preview(text, conflict)).toEqual({ result: { ok: true, value } });
 });
 
-it.each(Object.entries(CRDT_TEMPLATES))('the %s template rejects data of another shape', async (_, text) => {
-  expect((await preview(text)).result).toMatchObject({
-    error: { message: expect.stringContaining('needs values like') },
-  });
-});
+it.each(Object.entries(CRDT_TEMPLATES))(
+  'the merge template for the %s example rejects data of another shape',
+  async (_, text) => {
+    expect((await preview(text)).result).toMatchObject({
+      error: { message: expect.stringContaining('needs values like') },
+    });
+  },
+);
 
-it('reports a merge that depends on sibling order or is not idempotent', async () => {
+it('the preview flags a merge function that depends on sibling order or is not idempotent', async () => {
   expect((await preview('(base, [a]) => a')).violation).toEqual({ law: 'order', result: { ok: true, value: 2 } });
   expect((await preview('(base, [a, b]) => a + b')).violation).toEqual({
     law: 'idempotence',
@@ -43,8 +46,8 @@ it('reports a merge that depends on sibling order or is not idempotent', async (
   });
 });
 
-// 10 → 12 → 15 and 13; 10 → 11. The increment that the first two share counts once.
-it('merges each pair of siblings with its own base', () => {
+// History: 10 → 12, which forks into 15 and 13; separately, 10 → 11. The shared increment (10 → 12) must count once.
+it('the preview merges each pair of siblings against that pair’s common ancestor', () => {
   const order = {
     first: 15,
     rest: [

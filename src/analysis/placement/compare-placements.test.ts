@@ -20,14 +20,14 @@ describe('comparePlacements', () => {
     }
   });
 
-  it('moves four of five keys under modulo when a fifth node joins, and about one of five on an even ring', () => {
+  it('moves 4/5 of the keys under modulo when a fifth node joins, but about 1/5 on an even ring', () => {
     const shares = movedKeysByPlacement({ nodes: 4, keys: 2000, tokensPerNode: 256 }, { do: 'add' });
     expect(shares.modulo).toBeCloseTo(0.8, 1);
     expect(shares['virtual-nodes']).toBeCloseTo(0.2, 1);
     expect(shares['equal-partitions']).toBeCloseTo(0.2, 1);
   });
 
-  it('on a ring, moves keys only to a joining node or from a leaving node', () => {
+  it('moves keys on a ring only to a joining node or from a leaving node', () => {
     const [, ...onRing] = comparePlacements({ nodes: 4 }, [{ do: 'add' }]).placements;
     for (const { keys, loads } of onRing) {
       expect(keys.filter((key) => key.moved).every(({ owner }) => owner === 'n5')).toBe(true);
@@ -60,7 +60,7 @@ describe('comparePlacements', () => {
     expect(oneToken?.loads.filter(({ keys }) => keys === 0)).toHaveLength(3);
   });
 
-  it('changing the token count affects only virtual-node placement, and removing that step undoes the change', () => {
+  it('moves keys only under virtual nodes when the token count changes, and none without a change', () => {
     expect(movedKeysByPlacement({ nodes: 3, tokensPerNode: 1 }, { do: 'tokens', perNode: 16 })).toMatchObject({
       modulo: 0,
       'consistent-hash': 0,

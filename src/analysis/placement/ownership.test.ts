@@ -6,8 +6,8 @@ import { ownershipOf } from './ownership';
 
 const alwaysUp = (): boolean => true;
 
-describe('range ownership', () => {
-  it('names the token that ends the range, and its node as the owner', () => {
+describe('ownershipOf', () => {
+  it('reports a key’s home replicas and the next token clockwise', () => {
     const settings = settingsFrom({});
     const ring = createRing(settings);
     const token = ring.tokenOf('cart');
@@ -18,7 +18,7 @@ describe('range ownership', () => {
     expect(absent).toEqual([]);
   });
 
-  it('distinguishes nodes skipped as existing replicas from nodes skipped for their rack', () => {
+  it('distinguishes nodes skipped because they are already replicas from those skipped for their rack', () => {
     const racks = ['east', 'east', 'west', 'north'];
     const settings = settingsFrom({ nodes: racks.map((rack, i) => ({ id: `n${i + 1}`, rack })), tokensPerNode: 64 });
     const ring = createRing(settings);
@@ -32,7 +32,7 @@ describe('range ownership', () => {
     }
   });
 
-  it('names the fallback for an owner that is down, and none under strict quorums', () => {
+  it('names the fallback for a replica that is down, and none under strict quorums', () => {
     const downFirst = (settings: ReturnType<typeof settingsFrom>) => {
       const [first] = createRing(settings).homeReplicasOf(0, 1) as [NodeId];
       return ownershipOf(settings, [], 0, (node) => node !== first).absent;

@@ -15,7 +15,7 @@ function firstFound(anomaly: Anomaly, config: SettingsInput, seeds: number) {
   return undefined;
 }
 
-describe('a search for a seed', () => {
+describe('seed search', () => {
   it('finds a reproducible stale read with R = W = 1 in at most six commands', async () => {
     const found = firstFound('stale-read', { r: 1, w: 1 }, 50);
     if (found === undefined) throw new Error('none found');
@@ -29,7 +29,7 @@ describe('a search for a seed', () => {
     ['siblings', {}],
     ['lost-write', { conflicts: 'last-write-wins' }],
     ['refusal', { consistency: 'cp' }],
-  ])('finds %s', (anomaly, config) => {
+  ])('finds an example of the anomaly %s', (anomaly, config) => {
     const found = firstFound(anomaly, config, 50);
     expect(found?.commands.length).toBeLessThanOrEqual(6);
     expect(found?.shown?.request).toBeDefined();
@@ -40,7 +40,7 @@ describe('a search for a seed', () => {
     ['siblings', { consistency: 'cp' }],
     ['lost-write', {}],
     ['broken-promise', {}],
-  ])('finds no %s under settings that make it impossible', (anomaly, config) => {
+  ])('finds no example of the anomaly %s under settings that rule it out', (anomaly, config) => {
     expect(firstFound(anomaly, config, 40)).toBeUndefined();
   });
 });

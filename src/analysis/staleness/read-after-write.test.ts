@@ -27,7 +27,7 @@ interface Vectors {
   }[];
 }
 
-/** A Pareto body with an exponential tail, as the paper fits its latencies. */
+/** Samples a latency from the PBS paper's fitted distribution: a Pareto body with an exponential tail. */
 function sampleLatency({ p_pareto, xm, alpha, exp_lambda }: Fit, random: RandomStream): number {
   const rest = random.integer(1, 2 ** 30) / 2 ** 30;
   return random.chance(p_pareto) ? xm * rest ** (-1 / alpha) : -Math.log(rest) / exp_lambda;

@@ -13,8 +13,8 @@ function predictPartition(given: SettingsInput, apart: readonly string[]) {
   return predictAvailability(settings, ringOf(settings), { down: new Set<NodeId>(), cut: new Set(cut) }, ['cart']);
 }
 
-describe('availability on each side of a partition', () => {
-  it('lets only the side with a majority of a key’s replicas serve requests in cp mode', () => {
+describe('predictAvailability', () => {
+  it('allows requests in cp mode only on the side with a majority of a key’s replicas', () => {
     const { sides, writtenApart } = predictPartition({ consistency: 'cp' }, ['n1', 'n2']);
     expect(sides.map(({ nodes }) => nodes.length)).toEqual([3, 2]);
     expect(writtenApart).toBe(0);
@@ -28,12 +28,12 @@ describe('availability on each side of a partition', () => {
     }
   });
 
-  it('reports that in ap mode both sides can write every key if each has W nodes', () => {
+  it('allows writes to every key on both sides in ap mode if each side has W nodes', () => {
     expect(predictPartition({}, ['n1', 'n2']).writtenApart).toBeCloseTo(1);
     expect(predictPartition({}, ['n1']).writtenApart).toBe(0);
   });
 
-  it('keeps indirectly connected nodes on the same side', () => {
+  it('treats indirectly connected nodes as one side', () => {
     const settings = settingsFrom({ nodes: 3 });
     const faults = { down: new Set<NodeId>(), cut: new Set(['n1>n2', 'n2>n1']) };
     const { sides } = predictAvailability(settings, ringOf(settings), faults, []);

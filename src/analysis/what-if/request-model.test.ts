@@ -43,7 +43,7 @@ function drawFaults(random: RandomStream, nodes: readonly NodeId[]): Faults {
   return { down, cut: new Set(cut.map(([from, to]) => `${from}>${to}`)) };
 }
 
-it('predicts the outcome of real requests under random settings and faults', async () => {
+it('the request model predicts the outcome of real requests under random settings and faults', async () => {
   const wrong: string[] = [];
   const outcomes = new Set<boolean>();
   for (let seed = 1; seed <= CLUSTERS; seed++) {

@@ -15,7 +15,7 @@ function queueWith(claim = () => true) {
   return { queue, finish, responses };
 }
 
-it('runs eight requests at a time, ignores repeats and drops a removed student’s waiting request', async () => {
+it('the queue runs eight requests at a time, ignores duplicates and drops those of a removed student', async () => {
   const { queue, finish, responses } = queueWith();
   for (const number of [1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 10]) queue.offer(student(number));
   expect([finish.size, queue.size]).toEqual([8, 10]);
@@ -27,7 +27,7 @@ it('runs eight requests at a time, ignores repeats and drops a removed student�
   expect(queue.size).toBe(8);
 });
 
-it('reports a request that started before a reload as unknown instead of repeating it', async () => {
+it('the queue reports a request started before a reload as “unknown” instead of repeating it', async () => {
   const { queue, finish, responses } = queueWith(() => false);
   queue.offer(student(1));
   await expect.poll(() => responses).toMatchObject([{ student: 1, seq: 1, outcome: 'unknown' }]);

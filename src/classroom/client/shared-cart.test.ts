@@ -5,7 +5,7 @@ import { MAX_CART_ITEMS, MAX_ITEM_LENGTH, MAX_LISTED_ITEMS, MAX_MESSAGE_BYTES } 
 import { responseSchema } from '../wire/schemas';
 import { executeCartRequest } from './shared-cart';
 
-it('keeps both sides’ edits as siblings, and the next edit brings a removed item back', async () => {
+it('the cart keeps edits from both sides of a partition, and merging them resurrects a removed item', async () => {
   const lab = await create();
   const edit = (name: string, via: string, op: 'add' | 'remove', item: string) =>
     executeCartRequest(lab, name, via, { seq: 1, op, item });
@@ -26,7 +26,7 @@ it('keeps both sides’ edits as siblings, and the next edit brings a removed it
   await lab.close();
 });
 
-it('reports a failed read without writing', async () => {
+it('a cart edit writes nothing if its read fails, and reports the failure', async () => {
   const lab = await create({ consistency: 'cp' });
   await lab.partition([['n1']]);
   const result = await executeCartRequest(lab, 'Ann', 'n1', { seq: 1, op: 'add', item: 'pen' });
@@ -35,7 +35,7 @@ it('reports a failed read without writing', async () => {
   await lab.close();
 });
 
-it('rejects an item when the cart is full, and fits the largest cart into one message', async () => {
+it('a full cart rejects a new item, and the largest possible cart fits into one message', async () => {
   const lab = await create();
   for (const side of [0, 1, 2]) {
     const item = (i: number) => String.fromCharCode(0x4e00 + side * MAX_CART_ITEMS + i).repeat(MAX_ITEM_LENGTH);

@@ -44,7 +44,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     return { key: classroom.key, url: `http://127.0.0.1:${ports.at(-1)}/` };
   };
   const first = await addServer();
-  const { key } = first; // the key must work on both servers
+  const { key } = first; // the first server's teacher key must work on both servers
   if (usesRedis) await addServer();
   const network = await startBalancer(ports);
   cleanups.push(network.close);
@@ -59,7 +59,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     settled((onChange) => new StudentClient(url, credentials, onChange));
   const join = (teacher: TeacherClient, name: string, url?: string) =>
     connect({ code: teacher.room?.code ?? '', name }, url);
-  /** A client that sends arbitrary events for the test. */
+  /** Opens a bare Socket.IO connection, so that a test can send arbitrary events. */
   const rawSocket = async (auth: object, headers: Record<string, string> = { origin: network.url.slice(0, -1) }) => {
     const socket = io(network.url, {
       transports: ['websocket'],
@@ -86,28 +86,32 @@ const isRedisInstalled = hasRedis();
 
 it('redis-server is installed', ({ skip }) => requireProgram('redis-server', skip));
 
-it('explains a Redis address at which nothing listens', async () => {
+it('connecting to an unused Redis port fails with a clear error', async () => {
   await expect(redisBackend(`redis://127.0.0.1:${await freePort()}`, () => undefined)).rejects.toThrow(
     /Could not connect to Redis: .*ECONNREFUSED/,
   );
 });
 
-it.runIf(isRedisInstalled)('delivers a vote cast during a Redis outage', { tags: ['long'] }, async () => {
-  const { teach, join, redisLink } = await startServers(true);
-  const teacher = await teach();
-  const ann = await join(teacher, 'Ann');
-  await teacher.publish({ activity: lessonWith(POLL) });
-  const { ports } = redisLink;
-  redisLink.ports = [];
-  redisLink.dropConnections();
-  const voted = ann.vote(POLL.id, 1);
-  await eventually(() => ann.status).toBe('connecting');
-  redisLink.ports = ports;
-  await voted;
-  await eventually(() => teacher.tally(POLL)).toEqual([0, 1, 0]);
-  await teacher.publish({ isFrozen: true });
-  await eventually(() => ann.view?.state.isFrozen).toBe(true);
-});
+it.runIf(isRedisInstalled)(
+  'a vote cast during a Redis outage is delivered afterwards',
+  { tags: ['long'] },
+  async () => {
+    const { teach, join, redisLink } = await startServers(true);
+    const teacher = await teach();
+    const ann = await join(teacher, 'Ann');
+    await teacher.publish({ activity: lessonWith(POLL) });
+    const { ports } = redisLink;
+    redisLink.ports = [];
+    redisLink.dropConnections();
+    const voted = ann.vote(POLL.id, 1);
+    await eventually(() => ann.status).toBe('connecting');
+    redisLink.ports = ports;
+    await voted;
+    await eventually(() => teacher.tally(POLL)).toEqual([0, 1, 0]);
+    await teacher.publish({ isFrozen: true });
+    await eventually(() => ann.view?.state.isFrozen).toBe(true);
+  },
+);
 
 async function commandRedis(url: string | undefined, command: string): Promise<unknown> {
   const client = await createClient({ url: url ?? '' }).connect();
@@ -128,7 +132,7 @@ describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
     await eventually(() => [ann.status, ann.view?.state.isFrozen]).toEqual(['connected', true]);
   });
 
-  it('works with exactly the ACL rules that the error message lists', async () => {
+  it('works with only the ACL rules that the “access denied” error lists', async () => {
     const { redis, teach, join } = await startServers(true);
     await commandRedis(redis?.url, 'ACL SETUSER class on >secret ~* +@all resetchannels');
     const url = redis?.url.replace('//', '//class:secret@') ?? '';
@@ -153,7 +157,7 @@ describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
   });
 });
 
-it('freezes student input without waiting for 300 earlier responses to be acknowledged', async () => {
+it('the teacher can freeze student input while 300 earlier responses are still unacknowledged', async () => {
   const { key, teach, join, separateNetwork } = await startServers(false);
   const wifi = await separateNetwork();
   const teacher = await teach({ secret: randomSecret(), key }, {}, wifi.url);
@@ -168,7 +172,7 @@ it('freezes student input without waiting for 300 earlier responses to be acknow
 describe.each([
   ['one server', false],
   ...(isRedisInstalled ? [['two servers with Redis', true] as const] : []),
-] as const)('%s', (_, usesRedis) => {
+] as const)('a classroom on %s', (_, usesRedis) => {
   const start = (options?: Partial<ClassroomOptions>) => startServers(usesRedis, options);
   const long = { tags: ['long'] };
 
@@ -187,7 +191,7 @@ describe.each([
     expect(bo.view?.vote?.choice).toBe(1);
   });
 
-  it('executes a resent request once if its acknowledgement was lost and input was then frozen', long, async () => {
+  it('executes a request once if the student resends it after the teacher freezes input', long, async () => {
     const { key, teach, join, separateNetwork } = await start();
     const executed: unknown[] = [];
     const queue = new RequestQueue({
@@ -294,7 +298,7 @@ describe.each([
     expect((await connect({ token: ann.view?.token ?? '' })).status).toBe('connected');
   });
 
-  it('accepts codes as people type them, cleans names, and gives a retried join the same identity', async () => {
+  it('tolerates case and spaces in class codes, cleans names, and admits a retried join once', async () => {
     const { teach, join, connect, rawSocket } = await start();
     const teacher = await teach();
     const code = ` ${teacher.room?.code.toLowerCase().replace(/^.../, '$& ')} `;
@@ -338,7 +342,7 @@ describe.each([
     await eventually(async () => (await teach()).status).toBe('connected');
   });
 
-  it('admits a full class from one address, and one more student for each student removed', long, async () => {
+  it('admits a full class from one IP address, and one more student for each one removed', long, async () => {
     const { teach, join } = await start();
     const teacher = await teach();
     const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));

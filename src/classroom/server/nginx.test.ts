@@ -18,7 +18,10 @@ import { OBSTACLES } from '../wire/rejections';
 const NGINX = isInstalled('/usr/sbin/nginx') ? '/usr/sbin/nginx' : 'nginx';
 const eventually = <Value>(read: () => Value) => expect.poll(read, { timeout: 60_000, interval: 20 });
 
-/** The clients use an added http port, because they would reject the self-signed certificate. */
+/**
+ * Starts a class server behind nginx, using examples/nginx.conf plus a plain HTTP port, because the clients would
+ * reject the self-signed certificate.
+ */
 async function startProxiedClass({ passesUrl = true, edit = (config: string) => config }) {
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/ringside/`;
@@ -68,13 +71,13 @@ it.runIf(isInstalled(NGINX))('a full class can join and vote through nginx', asy
 it.runIf(isInstalled(NGINX)).each([
   ['no-upgrade', { edit: (config: string) => config.replace(/proxy_set_header Upgrade.*/, '') }],
   ['wrong-origin', { passesUrl: false }],
-] as const)('reports %s to the client and in the log', async (obstacle, mistake) => {
+] as const)('the proxy misconfiguration %s is reported to the client and in the log', async (obstacle, mistake) => {
   const { server, teacher } = await startProxiedClass(mistake);
   await eventually(() => teacher.problem).toBe(OBSTACLES[obstacle]);
   await eventually(() => server.output).toContain(OBSTACLES[obstacle]);
 });
 
-it('fails to start if --url is given and the port is in use', async () => {
+it('the class server fails to start if --url is given and the port is in use', async () => {
   const first = await startClassProcess(CLASS_FROM_SOURCE);
   onTestFinished(first.kill);
   await expect(startClassProcess(CLASS_FROM_SOURCE, ['--url', 'https://class.test/'], {}, first.port)).rejects.toThrow(

@@ -42,7 +42,7 @@ function customItem(check: CustomExercise['check']): TaskItem {
   };
 }
 
-it('derives the same variant from a student id in every release, however the id is typed', () => {
+it('a student id gives the same exercise variant in every release, regardless of case and spaces', () => {
   const { exercise } = taskOf(exerciseItem('bring-it-home'), ' S 1001');
   expect(exercise.goal).toBe(taskOf(exerciseItem('bring-it-home'), 's1001').exercise.goal);
   expect([exercise.goal, exercise.hints[2]]).toMatchInlineSnapshot(`
@@ -56,7 +56,7 @@ it('derives the same variant from a student id in every release, however the id 
 it.each([
   ['n4', CART, true],
   ['n3', CART, false],
-])('meets a variant’s goal only on its target node (%s)', (node, key, holds) => {
+])('a variant’s goal is met only if the hint is for the node that it names (%s)', (node, key, holds) => {
   const solution = [
     [1000, kill(node)],
     [1000, put('phone', key, 'pen')],
@@ -69,7 +69,7 @@ it.each([
   expect([finding.holds, finding.says.includes('The hint must be for')]).toEqual([holds, !holds]);
 });
 
-it('shows only the hints that the assignment allows', () => {
+it('an exercise shows only the hints that the assignment allows', () => {
   const item = exerciseItem('zombie');
   const taskWith = (hints: 'none' | 'all-but-last') =>
     requireTask(studentTaskLink({ ...assignmentOf(item), hints }, item, 'a'));
@@ -86,11 +86,11 @@ it.each([
   [exerciseItem('two-truths', { settings: { r: 4 } }), /r is 4 but n is 3/],
   [customItem({ formula: 'HintStored.count > 5' }), /does not hold/],
   [customItem({ formula: 'HintStord' }), /HintStored/],
-])('rejects an impossible exercise (%#)', async (item, message) => {
+])('verifyAssignment rejects an unsolvable exercise (%#)', async (item, message) => {
   await expect(verifyAssignment(assignmentOf(item))).rejects.toThrow(message);
 });
 
-it('accepts solvable exercises and rejects one that needs no work', { tags: 'long' }, async () => {
+it('verifyAssignment accepts solvable exercises and rejects one that needs no commands', { tags: 'long' }, async () => {
   const formula = customItem({ formula: `HintStored(owner = 'n4' and key = '${CART}')` });
   await verifyAssignment(
     assignmentOf(formula, customItem({ builtIn: 'two-truths' }), exerciseItem('two-truths', { settings: { w: 3 } })),
@@ -98,7 +98,7 @@ it('accepts solvable exercises and rejects one that needs no work', { tags: 'lon
   await expect(verifyAssignment(assignmentOf(customItem({ formula: '1 = 1' })))).rejects.toThrow('without any command');
 });
 
-it('keeps recorded solutions in the file and out of the link', () => {
+it('recorded solutions are kept in the assignment file but left out of its link', () => {
   const item = customItem({ builtIn: 'two-truths' });
   const assignment = assignmentOf(item);
   expect(parseAssignment(assignmentText(assignment))).toEqual(assignment);
@@ -111,11 +111,11 @@ it.each([
   [assignmentOf(exerciseItem('zombie', { points: '4' })), /“points”.*must be a number/],
   [assignmentOf(exerciseItem('zombi')), /zombie/],
   [assignmentOf(exerciseItem('zombie'), exerciseItem('zombie')), /listed twice/],
-])('explains an invalid file (%#)', (file, message) => {
+])('parseAssignment explains why a file is invalid (%#)', (file, message) => {
   expect(() => parseAssignment(JSON.stringify(file))).toThrow(message);
 });
 
-it('accepts every former lesson name, keeps it as written, and rejects a lesson listed under both names', () => {
+it('an assignment may use a lesson’s former name, but may not list the lesson under both names', () => {
   const parse = (...names: string[]) =>
     parseAssignment(
       assignmentText(assignmentOf(...names.map((name) => ({ kind: 'lesson', name, points: 1 }) as const))),

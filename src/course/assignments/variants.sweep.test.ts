@@ -11,7 +11,7 @@ function isAccepted(copy: StudentWork, seed: number): boolean {
   try {
     return checkGoalWithSeed(copy, seed).holds;
   } catch (thrown) {
-    expect(String(thrown)).toMatch(/no node|order/); // the copy does not fit this variant's cluster or setup
+    expect(String(thrown)).toMatch(/no node|order/); // the copied solution does not fit this variant's cluster or setup
     return false;
   }
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
 import { forbiddenReason } from './allowed-actions';
 
-it('forbids requests that override the quorums of an exercise', () => {
+it('an exercise forbids requests that override its quorums', () => {
   const request = { request: requestId('r1'), op: 'get', key: 'k' } as const;
   const command = { kind: 'Request', request, via: undefined } as const;
   expect(forbiddenReason([], command)).toBeUndefined();

@@ -15,10 +15,13 @@ const NEARLY = sweep({ whole: 20, sample: 1 });
 const heldOn = (work: StudentWork, seeds: readonly number[]): number =>
   seeds.filter((seed) => checkGoalWithSeed(work, seed).holds).length;
 
-it.each(EXERCISES)('$name: the solution passes on at least 95 % of seeds and the near miss on none', (exercise) => {
-  const tried = REFERENCE_ATTEMPTS[exercise.name];
-  if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);
-  const solved = heldOn(workOf(exercise, tried.solution, tried.choice), SEEDS);
-  expect(solved / SEEDS.length).toBeGreaterThanOrEqual(0.95);
-  expect(heldOn(workOf(exercise, tried.nearMiss, tried.nearMissChoice), NEARLY)).toBe(0);
-});
+it.each(EXERCISES)(
+  '$name: the reference solution passes on at least 95 % of seeds, and a near miss on none',
+  (exercise) => {
+    const tried = REFERENCE_ATTEMPTS[exercise.name];
+    if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);
+    const solved = heldOn(workOf(exercise, tried.solution, tried.choice), SEEDS);
+    expect(solved / SEEDS.length).toBeGreaterThanOrEqual(0.95);
+    expect(heldOn(workOf(exercise, tried.nearMiss, tried.nearMissChoice), NEARLY)).toBe(0);
+  },
+);

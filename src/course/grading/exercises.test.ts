@@ -1,5 +1,5 @@
-// Checks that each exercise is solvable within par, and that an empty attempt and a near miss fail with useful
-// feedback.
+// Checks that each exercise is solvable within par (its target number of commands), and that an empty attempt and a
+// near miss fail with useful feedback.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { addTime, usFromMs } from '../../base/ids';
 import { replaySync } from '../../lab/runs/replay-sync';
@@ -19,7 +19,7 @@ describe.each(EXERCISES)('the exercise $name', (exercise) => {
   const tried = REFERENCE_ATTEMPTS[exercise.name];
   if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);
 
-  it('is solved within par using only allowed actions', () => {
+  it('is solved by its reference solution in exactly par commands, using only allowed actions', () => {
     const work = workOf(exercise, tried.solution, tried.choice);
     expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: true });
     expect(countCommands(work)).toBe(exercise.par);
@@ -38,7 +38,7 @@ describe.each(EXERCISES)('the exercise $name', (exercise) => {
   });
 });
 
-it('asks the student to wait while a request is in flight', () => {
+it('the feedback asks the student to wait while a request is in flight', () => {
   const work = workOf(TWO_TRUTHS, REFERENCE_ATTEMPTS['two-truths']?.solution ?? []);
   const asked = work.commands.at(-1)?.at ?? work.until;
   const trace = new TraceLog();
@@ -49,7 +49,7 @@ it('asks the student to wait while a request is in flight', () => {
   });
 });
 
-it('explains that a blind delete leaves the value in place', () => {
+it('the feedback explains that a delete without a context leaves the value in place', () => {
   const work = workOf(ZOMBIE, [[1000, remove('laptop', 'cart:alice')]]);
   expect(checkGoalWithSeed(work, 1).says).toBe(
     'The delete left ["pen"] in place: laptop had not read it. Get the key, then delete it.',
@@ -59,7 +59,7 @@ it('explains that a blind delete leaves the value in place', () => {
 it.each([
   ['n3', 'n1', 'Counted towards W: n3 and n4. Counted towards R: n1 and fallback n2.'],
   ['n1', 'n3', 'Counted towards W: n1 and fallback n2. Counted towards R: n3 and n4.'],
-])('names the quorum that used a fallback (put via %s, get via %s)', (writer, reader, expected) => {
+])('the feedback names the quorum that used a fallback (put via %s, get via %s)', (writer, reader, expected) => {
   const work = workOf(getExercise('strict-and-stale'), [
     [1000, put('phone', 'cart:alice', 'old')],
     [1000, cut('n1 n2', 'n3 n4 n5')],
@@ -69,7 +69,7 @@ it.each([
   expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: true, says: expect.stringContaining(expected) });
 });
 
-it('does not claim that nothing was written after a write missed its quorum', () => {
+it('the feedback says that no write has succeeded yet after a write missed its quorum', () => {
   const work = workOf(TWO_TRUTHS, [
     [1000, cut('n1', 'n2 n3 n4 n5')],
     [1000, put('phone', 'cart:alice', 'pen', 'n1')],
@@ -78,7 +78,7 @@ it('does not claim that nothing was written after a write missed its quorum', ()
   expect(checkGoalWithSeed(work, 1).says).toMatch(/^No write has succeeded yet/);
 });
 
-it('does not accept the crash-recovery exercise as solved if the memtable was never flushed', () => {
+it('the crash-recovery exercise is not solved if the memtable was never flushed', () => {
   const work = workOf(getExercise('crash-recovery'), [
     [1000, put('phone', 'cart:alice', 'x'.repeat(1100))],
     [1000, kill('n4')],
@@ -87,7 +87,7 @@ it('does not accept the crash-recovery exercise as solved if the memtable was ne
   expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: false, says: expect.stringContaining('no SSTable') });
 });
 
-it('accepts the steps in the last hint of read-the-past, which differ from the reference solution', () => {
+it('following the last hint solves read-the-past, although it differs from the reference solution', () => {
   const work = workOf(getExercise('read-the-past'), [
     [1000, put('phone', 'cart:alice', 'old')],
     [1000, cut('n4', 'n1 n2 n3 n5')],

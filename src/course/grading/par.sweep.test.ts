@@ -1,4 +1,5 @@
-// Searches short command sequences, across clients, entry nodes and delays, to check that none beats an exercise's par.
+// Tries all short command sequences, varying the client, node and delay, to check that none solves an exercise in fewer
+// commands than its par.
 import { beforeAll, expect, inject, it } from 'vitest';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import { EXERCISES } from '../content/exercises/index';
@@ -35,10 +36,14 @@ const STEPS: Readonly<Partial<Record<Action, readonly Step[]>>> = {
   quorum: [put('phone', KEY, 'ink', 'n4', { w: 1 }), get('laptop', KEY, 'n1', { r: 3 })],
 };
 
-/** Delays between commands: during replication, or after the cluster has settled. */
+/**
+ * Delays between commands: one short enough to interrupt replication, and one long enough for the cluster to settle.
+ */
 const GAPS_MS = [3, 9000];
 
-/** Longer sequences are too many to enumerate; `npm test` tries only the empty one. */
+/**
+ * The longest command sequence to try; longer ones are too many to enumerate. `npm test` tries only the empty sequence.
+ */
 const MAX_LENGTH = inject('sweeps') === 'whole' ? 2 : 0;
 
 function* listsOf(steps: readonly Step[], length: number): Generator<readonly (readonly [number, Step])[]> {
@@ -52,7 +57,7 @@ const searched = EXERCISES.filter(
   ({ par, choices, name }) => par - 1 <= MAX_LENGTH && choices === undefined && name !== 'find-the-liar',
 );
 
-it.each(searched)('$name: no solution is shorter than its par of $par', (exercise) => {
+it.each(searched)('no solution of $name uses fewer commands than its par of $par', (exercise) => {
   const steps = [...REQUESTS, ...exercise.actions.flatMap((action) => STEPS[action] ?? [])];
   const found: (readonly LoggedCommand[])[] = [];
   for (const list of listsOf(steps, exercise.par - 1)) {

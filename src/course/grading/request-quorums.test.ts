@@ -1,4 +1,5 @@
-// Checks the per-request quorum exercises at a student's pace, and that shortcuts do not meet their goals.
+// Checks that the per-request quorum exercises can be solved with realistic delays between commands, and not by
+// shortcuts.
 import { expect, it } from 'vitest';
 import { ISOLATED_DATACENTERS, READ_QUORUMS } from '../content/exercises/reads';
 import { cut, get, heal, put } from '../exercises/commands';
@@ -10,7 +11,7 @@ const CART = 'cart:alice';
 it.each([
   ['n1', true, 'With R = 2, laptop read ["pen"] from n1 and n3. With R = 3, it read “ink”.'],
   ['n4', false, 'Only R may differ'],
-])('read-quorums: following the last hint solves the exercise, with the second get via %s', (via, holds, feedback) => {
+])('read-quorums is solved only if both gets use the same node (second get via %s)', (via, holds, feedback) => {
   const work = workOf(READ_QUORUMS, [
     [1000, cut('n4', 'n1 n2 n3 n5')],
     [9000, put('phone', CART, 'ink', 'n4', { w: 'one' })],
@@ -26,13 +27,16 @@ it.each([
   ['n5 n6 n7 n8', 'laptop', 'n2', false, 'Only east'],
   ['n5 n6 n7 n8', 'phone', 'n5', false, 'It must return a write from each side'],
   ['n8', 'laptop', 'n5', false, 'still connected'],
-])('isolated-datacenters: grades east cut from %s, %s writing via %s', (west, client, via, holds, feedback) => {
-  const work = workOf(ISOLATED_DATACENTERS, [
-    [1000, cut('n1 n2 n3 n4', west)],
-    [1000, put('phone', CART, 'pen', 'n1', { w: 'local_quorum' })],
-    [12_000, put(client, CART, 'ink', via, { w: 'local_quorum' })],
-    [1000, heal('n1 n2 n3 n4', west)],
-    [5000, get('phone', CART, 'n1', { r: 'each_quorum' })],
-  ]);
-  expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds, says: expect.stringContaining(feedback) });
-});
+])(
+  'isolated-datacenters is graded correctly with east cut off from %s and %s writing via %s',
+  (west, client, via, holds, feedback) => {
+    const work = workOf(ISOLATED_DATACENTERS, [
+      [1000, cut('n1 n2 n3 n4', west)],
+      [1000, put('phone', CART, 'pen', 'n1', { w: 'local_quorum' })],
+      [12_000, put(client, CART, 'ink', via, { w: 'local_quorum' })],
+      [1000, heal('n1 n2 n3 n4', west)],
+      [5000, get('phone', CART, 'n1', { r: 'each_quorum' })],
+    ]);
+    expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds, says: expect.stringContaining(feedback) });
+  },
+);

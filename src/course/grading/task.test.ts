@@ -6,7 +6,7 @@ import { checkGoalWithSeed } from './attempt';
 import { parseResultFile } from './result-file';
 import { parseTaskLink, settingsOf, taskLink } from './task';
 
-it('round-trips pinned settings, allowed actions and hidden help', () => {
+it('an exercise link round-trips fixed settings, allowed actions and hidden help', () => {
   const task = parseTaskLink('#exercise=two-truths');
   if (task === undefined) throw new Error('there is an exercise');
   const same = { actions: task.exercise.actions, hides: [], settings: { r: 2 } };
@@ -18,18 +18,18 @@ it('round-trips pinned settings, allowed actions and hidden help', () => {
   expect(given && settingsOf(given.exercise, 0)).toMatchObject({ n: 3, r: 1, w: 3 });
 });
 
-it('does not let a link redefine a built-in exercise', () => {
+it('a link cannot redefine a built-in exercise', () => {
   expect(() => parseTaskLink('#exercise=zombie&definition=x')).toThrow('is a built-in exercise');
 });
 
-it('grades a result normally even if its end time precedes the setup', () => {
+it('a result is graded normally even if its end time is earlier than the exercise’s setup', () => {
   const saved = JSON.parse(readFileSync(fixturePath('released/b12e556/results/read-your-own.json'), 'utf8'));
   const isGoalMet = (choice: number) =>
     checkGoalWithSeed(parseResultFile(JSON.stringify({ ...saved, choice, until: 0 })).work, 1).holds;
   expect([isGoalMet(0), isGoalMet(saved.choice)]).toEqual([false, true]);
 });
 
-it('explains an invalid link and ignores links without an exercise', () => {
+it('parseTaskLink explains an invalid link and ignores links without an exercise', () => {
   expect(parseTaskLink('#run=1abc')).toBeUndefined();
   expect(() => parseTaskLink('#exercise=two-truth')).toThrow(
     "There is no exercise 'two-truth' (did you mean 'two-truths'?)",

@@ -18,7 +18,7 @@ const PERFECT = { held: 40, tried: 40, miss: undefined };
 const submission = ({ name }: Exercise, student: string, steps: 'solution' | 'nearMiss') =>
   resultText(student, workOf(getExercise(name), REFERENCE_ATTEMPTS[name]?.[steps] ?? []), PERFECT);
 
-it('replays results, rejects false claims and flags identical submissions', async () => {
+it('grading replays each submission, rejects forged scores and flags identical submissions', async () => {
   const past = getExercise('read-the-past');
   const honest = submission(past, 'Zoë', 'solution');
   const verdicts = await gradeSubmissions(
@@ -56,7 +56,7 @@ it('replays results, rejects false claims and flags identical submissions', asyn
   ]);
 });
 
-it('rejects a lossy merge even if the result claims a perfect score', async () => {
+it('grading rejects a merge function that loses data, even if the submission claims a perfect score', async () => {
   const exercise = getExercise('save-the-cart');
   const resultWithChoice = (choice: number) => resultText('Eve', workOf(exercise, [], choice), PERFECT);
   const files = [
@@ -68,7 +68,9 @@ it('rejects a lossy merge even if the result claims a perfect score', async () =
   expect(forged?.reason).toContain('“pen” reappeared');
 });
 
-it('does not flag equal answers to a multiple-choice exercise, or equal code', { tags: 'long' }, async () => {
+it('grading does not flag identical multiple-choice answers or identical code as copied', {
+  tags: 'long',
+}, async () => {
   const choice = resultText('Ann', workOf(getExercise('even-load'), [], 0), PERFECT);
   const code = codeResultText({ student: 'Ann', exercise: CODING_EXERCISES[0]?.name ?? '', source: '() => 1' });
   const files = [choice, choice, code, code].map((text, i) => ({ file: `${i}.json`, text }));

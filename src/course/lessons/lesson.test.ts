@@ -66,11 +66,11 @@ describe('a lesson', () => {
       /n is 9 but there are only 5 nodes/,
     ],
     ['no JSON', '{ "format": "ringside-lesson",\n "version": 1,, }', /line 2/],
-  ])('rejects %s and gives the location', (_what, text, message) => {
+  ])('is rejected for %s, with the error’s location', (_what, text, message) => {
     expect(() => parseLesson(text)).toThrow(message);
   });
 
-  it('reports the actual value for a false claim', async () => {
+  it('reports the actual value when one of its claims is false', async () => {
     expect(
       await wrongIn({ do: [PUT], confirm: ["first.values = ['ink']", 'HintStored.count > 0', 'first.ok'] }),
     ).toEqual(["first.values = ['ink']: the left side is ['pen']", 'HintStored.count > 0: the left side is 0']);
@@ -79,7 +79,7 @@ describe('a lesson', () => {
     ]);
   });
 
-  it('parses glossary links in format version 2 and later, but never inside stored values', async () => {
+  it('has its glossary links parsed from format version 2 on, but never inside stored values', async () => {
     const step = { do: [{ put: ['k', '[[ring]]'], as: 'first' }], say: '[[Hints|hint]] hold {first.value}' };
     const play = async (version: number) =>
       (await narrateLesson(parseLesson(lesson([step], { version })).lesson)).steps[0];

@@ -20,7 +20,7 @@ async function inLab<T>(work: (lab: ObservableLab) => Promise<T>, config = {}): 
 const writers = (lab: ObservableLab): (string | undefined)[] =>
   lab.events({ kind: 'RequestReceived' }).map((event) => ('client' in event ? event.client : undefined));
 
-describe('programs of several clients', () => {
+describe('concurrent client programs', () => {
   it('produce the same trace for a seed, regardless of wall-clock delays', async () => {
     const run = (think: () => Promise<void>): Promise<[string, unknown]> =>
       inLab(async (lab) => {
@@ -53,7 +53,7 @@ describe('programs of several clients', () => {
       expect(Math.max(...pauses)).toBeLessThan(150_000);
     }));
 
-  it('resume after W acknowledgements, so with R = W = 1 another client can read a stale value', () =>
+  it('continue after W acknowledgements, so with R = W = 1 another client can read a stale value', () =>
     inLab(
       async (lab) => {
         const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
@@ -68,7 +68,7 @@ describe('programs of several clients', () => {
     ));
 });
 
-describe("a client's remembered context", () => {
+describe('a client’s remembered causal context', () => {
   const values = async (lab: Lab): Promise<readonly unknown[]> => {
     await lab.whenIdle();
     return [...((await lab.get('cart')).siblings ?? [])].sort();

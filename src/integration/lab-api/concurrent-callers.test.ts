@@ -41,7 +41,7 @@ const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
 };
 
 describe('concurrent callers', () => {
-  it.each(Object.entries(PROGRAMS))('%s produce the same trace on a fast and a slow machine', async (_, program) => {
+  it.each(Object.entries(PROGRAMS))('produce the same trace on a fast and a slow machine: %s', async (_, program) => {
     const hashes: string[] = [];
     for (const speed of [FAST, SLOW]) {
       const lab = await labAt(speed);
@@ -59,17 +59,20 @@ describe('concurrent callers', () => {
     await lab.close();
   });
 
-  it.each([FAST, SLOW])('get their responses while one of them waits for a paused node (%i)', async (speed) => {
-    const lab = await labAt(speed);
-    await lab.pauseNode('n1');
-    expect(await Promise.allSettled([lab.put('a', 1, { via: 'n1' }), lab.put('b', 2, { via: 'n2' })])).toMatchObject([
-      { reason: { code: 'paused' } },
-      { value: { outcome: 'ok' } },
-    ]);
-    await lab.close();
-  });
+  it.each([FAST, SLOW])(
+    'get their responses while one of them waits for a paused node (machine speed %i)',
+    async (speed) => {
+      const lab = await labAt(speed);
+      await lab.pauseNode('n1');
+      expect(await Promise.allSettled([lab.put('a', 1, { via: 'n1' }), lab.put('b', 2, { via: 'n2' })])).toMatchObject([
+        { reason: { code: 'paused' } },
+        { value: { outcome: 'ok' } },
+      ]);
+      await lab.close();
+    },
+  );
 
-  it.each([500, 3_600_000])('get their responses before a concurrent run of %i ms ends', async (ms) => {
+  it.each([500, 3_600_000])('get their responses before a concurrent runFor(%i) ends', async (ms) => {
     const lab = await labAt(FAST);
     const save = async (depth: number): Promise<unknown> => (depth === 0 ? lab.put('a', 1) : save(depth - 1));
     expect(await Promise.race([save(10), lab.runFor(ms)])).toMatchObject({ outcome: 'ok' });
@@ -89,7 +92,7 @@ describe('concurrent callers', () => {
     await lab.close();
   });
 
-  it('get the responses that had arrived when the lab is closed mid-run', async () => {
+  it('still get the responses that arrived before the lab was closed', async () => {
     const lab = await labAt(SLOW);
     lab.on('status', ({ now }) => void (now > 100_000 && lab.close()));
     expect(await Promise.allSettled([lab.put('a', 1), lab.runFor(60_000)])).toMatchObject([

@@ -161,7 +161,7 @@ describe('importing a disk', () => {
   });
 });
 
-/** Changes two bytes in the header of every file in a zip's directory. */
+/** Overwrites the 16-bit field at `offset` in every entry of a zip's central directory. */
 function withHeaders(zip: Uint8Array, offset: number, value: number): Uint8Array {
   const changed = zip.slice();
   const view = new DataView(changed.buffer);

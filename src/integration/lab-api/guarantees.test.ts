@@ -16,19 +16,22 @@ const statesOf = (lab: ObservableLab, count = Number.POSITIVE_INFINITY) =>
     evaluateGuarantees(lab.events().filter(affectsGuarantees).slice(0, count)).map(({ name, state }) => [name, state]),
   );
 
-describe.each(CONFIGS)('with %j', (config) => {
-  it.each([1, 2, 3])('no guarantee is violated at any point under the faults of seed %i', async (seed) => {
-    const lab = await create({ antiEntropyIntervalMs: 1000, ...config }, { seed });
-    await playRandomHistory(lab, seed, PRESETS.faults);
-    const events = lab.events().filter(affectsGuarantees);
-    for (let i = 1; i <= MOMENTS; i++) {
-      const count = Math.ceil((i * events.length) / MOMENTS);
-      const broken = evaluateGuarantees(events.slice(0, count)).filter(({ state }) => state === 'broken');
-      expect(broken.map(({ name, moments }) => [name, count, moments[0]])).toEqual([]);
-    }
-    expect(evaluateGuarantees(events)).toEqual(evaluateGuarantees(lab.events()));
-    await lab.close();
-  });
+describe.each(CONFIGS)('with the settings %j', (config) => {
+  it.each([1, 2, 3])(
+    'no guarantee is violated at any sampled point of a run with random faults (seed %i)',
+    async (seed) => {
+      const lab = await create({ antiEntropyIntervalMs: 1000, ...config }, { seed });
+      await playRandomHistory(lab, seed, PRESETS.faults);
+      const events = lab.events().filter(affectsGuarantees);
+      for (let i = 1; i <= MOMENTS; i++) {
+        const count = Math.ceil((i * events.length) / MOMENTS);
+        const broken = evaluateGuarantees(events.slice(0, count)).filter(({ state }) => state === 'broken');
+        expect(broken.map(({ name, moments }) => [name, count, moments[0]])).toEqual([]);
+      }
+      expect(evaluateGuarantees(events)).toEqual(evaluateGuarantees(lab.events()));
+      await lab.close();
+    },
+  );
 });
 
 describe('the guarantees', () => {
@@ -45,7 +48,7 @@ describe('the guarantees', () => {
     expect(await named({ conflicts: 'last-write-wins' })).toEqual([agree]);
   });
 
-  it('are pending while a partition keeps replicas apart, and report a write lost from every disk', async () => {
+  it('are pending while a partition keeps replicas apart, and violated if every disk loses a write', async () => {
     const lab = await create({ hintedHandoff: false });
     await lab.put('k', 1);
     await lab.whenIdle();

@@ -57,14 +57,14 @@ describe('whenIdle', () => {
     await lab.close();
   });
 
-  it('does not report overlapping anti-entropy rounds that find no difference as pending work', async () => {
+  it('does not warn about overlapping anti-entropy rounds that find no difference', async () => {
     const link = { latency: { minMs: 200, maxMs: 200 } };
     const lab = await create({ nodes: 8, link, replicaTimeoutMs: 500, antiEntropyIntervalMs: 600 });
     const warnings: string[] = [];
     lab.on('warning', (message) => warnings.push(message));
     await lab.runFor(1000);
     await lab.whenIdle();
-    expect(lab.now()).toBeGreaterThan(120_000_000); // the rounds never left an idle moment
+    expect(lab.now()).toBeGreaterThan(120_000_000); // whenIdle ran to its time limit, because a round was always active
     expect(warnings).toEqual([]);
     await lab.close();
   });

@@ -22,8 +22,8 @@ async function underFault(lab: Lab, options: LoadOptions) {
   return result;
 }
 
-describe('a load', () => {
-  it('is traced like other requests and passes the checks', async () => {
+describe('generated load', () => {
+  it('is traced like other requests and passes the trace checks', async () => {
     const lab = await create({}, { seed: 3 });
     const { load, ms, requests, ok, refused, unknown, lost, nodes, staleReads } = await underFault(lab, LOAD);
     expect({ load, ms, staleReads }).toMatchObject({ load: 'load1', ms: 600, staleReads: expect.any(Number) });
@@ -61,7 +61,7 @@ describe('a load', () => {
     await lab.close();
   });
 
-  it('gives the same metrics in metrics-only mode, where checks that need the full trace do not pass', async () => {
+  it('gives the same metrics in metrics-only mode, but leaves the guarantees undecided', async () => {
     const [traced, metricsOnly] = [await create({}, { seed: 6 }), await create({}, { seed: 6 })];
     const { staleReads, ...figures } = await underFault(traced, LOAD);
     const result = await underFault(metricsOnly, { ...LOAD, trace: 'counts' });

@@ -39,7 +39,9 @@ function inViews(lab: ObservableLab, node: NodeId): readonly string[] {
   return [...copies, ...hints.map(({ key, owner, holds }) => `${key} for ${owner}: ${holds.join(' ')}`)];
 }
 
-/** An imported or corrupted disk appears in the trace only once its node starts. */
+/**
+ * Returns whether the trace reflects the node's disk. An imported or corrupted disk appears only once its node starts.
+ */
 const isDiskTraced = (lab: ObservableLab, node: NodeId): boolean => {
   const { state } = lab.view('nodes').get(node) ?? {};
   const { imported, flipped } = lab.view('storage').get(node) ?? {};
@@ -53,20 +55,23 @@ async function damageTables(lab: ObservableLab): Promise<void> {
 
 const SETTINGS = { antiEntropyIntervalMs: 1000, memtableBytes: 40_000, tombstoneGraceMs: 2000 } as const;
 
-it.each(sweep({ whole: 100, sample: 2 }))('the views match the disks: seed %i', async (seed) => {
-  const lab = await create(SETTINGS, { seed });
-  const fill = (key: string) => lab.put(key, key.padEnd(3000, '.'));
-  await Promise.all(Array.from({ length: 40 }, (_, i) => fill(`filler ${i}`)));
-  for (const day of [() => playRandomHistory(lab, seed, PRESETS.chaos), () => damageTables(lab)]) {
-    await day();
-    for (const [node, { keys, hintsHeld }] of lab.view('nodes')) {
-      if (!isDiskTraced(lab, node)) continue;
-      const shown = inViews(lab, node);
-      expect([node, [...shown].sort()]).toEqual([node, [...(await onDisk(lab, node))].sort()]);
-      expect(shown.filter((line) => line.includes(' for '))).toHaveLength(hintsHeld);
-      const withValue = [...lab.view('versions').values()].filter(({ holders }) => holders.get(node)?.hasValue);
-      expect(withValue).toHaveLength(keys);
+it.each(sweep({ whole: 100, sample: 2 }))(
+  'the views show exactly the records on each node’s disk: seed %i',
+  async (seed) => {
+    const lab = await create(SETTINGS, { seed });
+    const fill = (key: string) => lab.put(key, key.padEnd(3000, '.'));
+    await Promise.all(Array.from({ length: 40 }, (_, i) => fill(`filler ${i}`)));
+    for (const day of [() => playRandomHistory(lab, seed, PRESETS.chaos), () => damageTables(lab)]) {
+      await day();
+      for (const [node, { keys, hintsHeld }] of lab.view('nodes')) {
+        if (!isDiskTraced(lab, node)) continue;
+        const shown = inViews(lab, node);
+        expect([node, [...shown].sort()]).toEqual([node, [...(await onDisk(lab, node))].sort()]);
+        expect(shown.filter((line) => line.includes(' for '))).toHaveLength(hintsHeld);
+        const withValue = [...lab.view('versions').values()].filter(({ holders }) => holders.get(node)?.hasValue);
+        expect(withValue).toHaveLength(keys);
+      }
     }
-  }
-  await lab.close();
-});
+    await lab.close();
+  },
+);

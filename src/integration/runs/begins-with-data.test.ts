@@ -33,11 +33,11 @@ describe('a run that begins with data on its disks', () => {
   it.each([
     ['was never written', ({ journal }: Sessions) => journal.destroy()],
     [
-      'lacks a part',
+      'is missing a file',
       async ({ journal }: Sessions) =>
         ((await journal.open()) as DiskSession).commit([{ kind: 'DeleteFile', store: 'wal', file: 1 }]),
     ],
-  ])('replays identically from a file, even after more reloads, when the log %s', async (_, lose) => {
+  ])('replays identically from a file, even after more reloads, when the journal %s', async (_, lose) => {
     const sessions = await closedCluster();
     await lose(sessions);
     const second = await sessions.resume();
@@ -70,7 +70,7 @@ describe('a run that begins with data on its disks', () => {
     await Promise.all([lab.close(), branch.close(), other.close()]);
   });
 
-  it('cannot be saved if there is no space for a disk snapshot; the cluster continues and retries at the next open', async () => {
+  it('cannot be saved without space for a disk snapshot, which is retried when the lab reopens', async () => {
     const sessions = await closedCluster();
     await sessions.journal.destroy();
     sessions.freeBytes = 1000;

@@ -22,21 +22,26 @@ describe('a branch of a run with faults', () => {
     return () => parent.close();
   });
 
-  /** Returns the time of the parent's next command, or its end. Until then both runs must match. */
+  /**
+   * Returns the time of the parent's next command after `at`, or the end of its run. A branch must match it until then.
+   */
   const nextCommandTime = (at: LabTime): number =>
     parent.commandLog().find((logged) => logged.at > at)?.at ?? parent.now();
 
   const random = randomStream(1, 'moments');
   const shares = Array.from({ length: MOMENTS }, () => random.integer(0, 1_000_000) / 1_000_000);
-  it.each(shares)("matches the parent's trace before and after branching at fraction %d", async (share) => {
-    const at = labTime(Math.floor(share * (parent.now() - 1)));
-    const branch = await replay(await branchOf(parent, at));
-    const end = nextCommandTime(at);
-    await branch.runFor((end - branch.now()) / 1000);
-    const same = lines.slice(0, parent.trace.indexAfter(labTime(end - 1)));
-    expect(linesOf(branch)).toEqual(same);
-    await branch.close();
-  });
+  it.each(shares)(
+    'matches the parent’s trace until its next command, when forked at fraction %d of the run',
+    async (share) => {
+      const at = labTime(Math.floor(share * (parent.now() - 1)));
+      const branch = await replay(await branchOf(parent, at));
+      const end = nextCommandTime(at);
+      await branch.runFor((end - branch.now()) / 1000);
+      const same = lines.slice(0, parent.trace.indexAfter(labTime(end - 1)));
+      expect(linesOf(branch)).toEqual(same);
+      await branch.close();
+    },
+  );
 });
 
 describe('a branch of a resumed cluster', () => {
@@ -54,7 +59,7 @@ describe('a branch of a resumed cluster', () => {
     await lab.close();
   });
 
-  it('matches the parent in any session and can be branched again', async () => {
+  it('matches the parent wherever it forks, even before a reload, and can be branched again', async () => {
     const sessions = new Sessions();
     const first = await sessions.create({}, 5);
     await first.put('k', 'one');

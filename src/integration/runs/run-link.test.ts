@@ -19,7 +19,7 @@ import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const PAGE = 'https://example.org/databases/ringside/#';
 
-/** A get, a kill and a start. */
+/** A small run: a get, a kill and a start. */
 const SMALL = validateRun([
   { at: 0, command: { kind: 'Request', request: { request: 'r1', key: 'cart:alice', op: 'get' } } },
   { at: 31_000, command: { kind: 'Kill', node: 'n3' } },
@@ -35,8 +35,8 @@ function refusal(link: string): string {
   }
 }
 
-describe('a link', () => {
-  it('to a fifty-command lecture fits in 2,000 characters and keeps the displayed time', async () => {
+describe('a share link', () => {
+  it('holds a 50-command run and the viewed time in under 2,000 characters', async () => {
     const lab = await create({ nodes: 6, consistency: 'cp' }, { seed: 9 });
     await lecture(lab);
     const shown = {
@@ -114,21 +114,24 @@ describe('a link', () => {
   });
 });
 
-describe('a received link', () => {
+describe('a received share link', () => {
   it.each([
     ['with a full stop behind it', `${LINK}.`],
-    ['in brackets, with more text behind it', `${LINK}). See you on Monday!`],
+    ['in brackets, followed by more text', `${LINK}). See you on Monday!`],
     ['in quotes', `“${LINK}”`],
-    ['with a dash behind it', `${LINK}-`],
+    ['with a trailing dash', `${LINK}-`],
     ['broken into lines', LINK.replace(/.{40}/g, '$&\r\n')],
     ['with spaces around it', `  ${LINK}\t`],
     ['with invisible characters in it', LINK.replace(/.{30}/g, '$&\u200b')],
     ['percent-encoded', encodeURIComponent(LINK)],
     ['percent-encoded twice', encodeURIComponent(encodeURIComponent(LINK))],
-    ['with every sign encoded', LINK.replace(/[^A-Za-z0-9]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)],
-    ['without its address', LINK.slice(PAGE.length)],
-    ['as the browser tells its end', LINK.slice(PAGE.length - 1)],
-  ])('%s is read', (_how, link) => {
+    [
+      'with all punctuation percent-encoded',
+      LINK.replace(/[^A-Za-z0-9]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`),
+    ],
+    ['without the page’s URL', LINK.slice(PAGE.length)],
+    ['as the value of location.hash', LINK.slice(PAGE.length - 1)],
+  ])('is decoded when it arrives %s', (_how, link) => {
     expect(decodeRunLink(link)).toEqual(SMALL);
   });
 
@@ -143,7 +146,7 @@ describe('a received link', () => {
     for (let at = PAGE.length + 'run=1'.length; at < LINK.length; at++) {
       const changed = LINK.charAt(at) === 'A' ? 'B' : 'A';
       const message = refusal(`${LINK.slice(0, at)}${changed}${LINK.slice(at + 1)}`);
-      // The last base64 character has unused bits.
+      // The last base64 character is exempt: it has unused bits, so changing it may not change the data.
       if (at < LINK.length - 1) expect(message, `${at}`).toMatch(/^Fault: This link cannot be opened, because/);
     }
     expect(refusal(LINK.toLowerCase())).toMatch(/copy the original link again/);
@@ -182,14 +185,14 @@ function linkOf(text: string): string {
   return `#run=1${letters.replaceAll('+', '-').replaceAll('/', '_')}`;
 }
 
-describe('a setting omitted from a run', () => {
-  it('takes the default frozen in the file format', () => {
+describe('a setting omitted from a run file', () => {
+  it('takes a fixed default defined by the file format', () => {
     expect(validateRun({ format: 'ringside-run', version: 1, commands: [] }).settings).toEqual(
       settingsFrom(RUN_FORMAT_DEFAULTS),
     );
   });
 
-  it('has a frozen default, for every setting', () => {
+  it('has a default in the file format, whichever setting it is', () => {
     expect(Object.keys(RUN_FORMAT_DEFAULTS).sort()).toEqual(Object.keys(settingsFrom({})).sort());
   });
 });

@@ -43,7 +43,7 @@ describe('a run', () => {
     await lab.close();
   });
 
-  it('is captured consistently from a playing lab, which keeps playing', async () => {
+  it('can be captured consistently from a playing lab, which then continues to play', async () => {
     const lab = await create({}, { seed: 5 });
     await lab.speed('max');
     await lab.play();
@@ -88,7 +88,7 @@ describe('a run', () => {
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(run.trace);
     expect((await captureRun(again)).sessions).toEqual(parseRun(text).sessions);
-    await lab.runFor(0.001); // capturing the run advanced the original lab by this much
+    await lab.runFor(0.001); // catch up with the replay: capturing a run ends it 1 µs later
     expect([await again.put('k', 1), await again.traceHash()]).toEqual([await lab.put('k', 1), await lab.traceHash()]);
     expect(decodeRunLink(encodeRunLink(run))?.sessions).toEqual(parseRun(text).sessions);
     const broken = text.replace(/"incarnation":\d+/, '"incarnation":"many"');

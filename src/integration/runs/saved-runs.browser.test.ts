@@ -65,7 +65,7 @@ describe('saved runs', () => {
     expect((await openSaved(one?.id ?? 0)).seed).toBe(1);
   });
 
-  it('stay usable when one entry is corrupt, and that entry reports the error', async () => {
+  it('stay usable when one entry is corrupt, and only that entry reports an error', async () => {
     await save('whole', 1);
     await save('no thumbnail', 2);
     await save('no text', 3);

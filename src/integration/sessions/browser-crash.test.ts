@@ -73,7 +73,7 @@ describe('a lab that crashes right after a change', () => {
 });
 
 describe('a resumed lab', () => {
-  it('tolerates a node that still sends messages to a departed member', async () => {
+  it('tolerates a node that still sends messages to a member that has left', async () => {
     const sessions = new Sessions();
     const lab = await sessions.create({}, 9);
     const guest = await lab.addNode();
@@ -143,43 +143,46 @@ describe('a lab that crashes at any step', () => {
   it.each([
     { first: 1, lands: false },
     { first: 2, lands: true },
-  ])('keeps acknowledged writes and never reuses a dot ($lands)', async ({ first, lands }) => {
-    for (let number = first; ; number += 2) {
-      const sessions = new Sessions();
-      const names = new DotRegistry();
-      const lab = await sessions.create({ nodes: 3, antiEntropyIntervalMs: 1000 });
-      lab.on('events', (events) => names.take(events));
-      let done = 0;
-      const hasDied = await sessions.crashesDuring(
-        async () => {
-          for (const step of STORY) {
-            await step(lab);
-            done++;
-          }
-        },
-        { among: STEPS, number, lands },
-      );
-      if (!hasDied) {
-        expect(number).toBeGreaterThan(30);
-        return;
+  ])(
+    'keeps acknowledged writes and never reuses a dot (interrupted call completes: $lands)',
+    async ({ first, lands }) => {
+      for (let number = first; ; number += 2) {
+        const sessions = new Sessions();
+        const names = new DotRegistry();
+        const lab = await sessions.create({ nodes: 3, antiEntropyIntervalMs: 1000 });
+        lab.on('events', (events) => names.take(events));
+        let done = 0;
+        const hasDied = await sessions.crashesDuring(
+          async () => {
+            for (const step of STORY) {
+              await step(lab);
+              done++;
+            }
+          },
+          { among: STEPS, number, lands },
+        );
+        if (!hasDied) {
+          expect(number).toBeGreaterThan(30);
+          return;
+        }
+        const next = await sessions.resume();
+        names.take(next.events());
+        next.on('events', (events) => names.take(events));
+        await next.whenIdle();
+        const { siblings } = await next.get('cart');
+        const known = [VALUES[done], VALUES[done + 1]];
+        expect(known, `death ${number}, after step ${done}`).toContain(siblings?.[0] ?? 0);
+        await next.start('n2');
+        for (const [i, via] of ['n1', 'n2', 'n3'].entries()) await put(next, 10 + i, via);
+        expect((await next.get('cart')).siblings).toEqual([12]);
+        expect(names.twice).toEqual([]);
       }
-      const next = await sessions.resume();
-      names.take(next.events());
-      next.on('events', (events) => names.take(events));
-      await next.whenIdle();
-      const { siblings } = await next.get('cart');
-      const known = [VALUES[done], VALUES[done + 1]];
-      expect(known, `death ${number}, after step ${done}`).toContain(siblings?.[0] ?? 0);
-      await next.start('n2');
-      for (const [i, via] of ['n1', 'n2', 'n3'].entries()) await put(next, 10 + i, via);
-      expect((await next.get('cart')).siblings).toEqual([12]);
-      expect(names.twice).toEqual([]);
-    }
-  });
+    },
+  );
 });
 
 describe('write-ahead journalling', () => {
-  it('records an incarnation before giving it to a node', async () => {
+  it('records a node’s incarnation number before the node receives it', async () => {
     const sessions = new Sessions();
     const lab = await sessions.create();
     await lab.wipe('n3');
@@ -199,7 +202,7 @@ describe('write-ahead journalling', () => {
   });
 });
 
-/** Returns the hosts in the snapshot that these writes stored. */
+/** Returns the `hosts` field of the cluster snapshot contained in these journal writes. */
 function hostsIn(writes: unknown): ClusterSnapshot['hosts'] {
   const texts = (writes as readonly DiskWrite[]).map((write) => ('value' in write ? textOf(write.value) : ''));
   const standing = texts.find(

@@ -37,7 +37,7 @@ function expectSame(replayed: readonly (readonly LabEvent[])[], emitted: readonl
 const violatedGuarantees = (trace: readonly LabEvent[]) =>
   evaluateGuarantees(trace).filter(({ state, because }) => state === 'broken' && because === undefined);
 
-it.each(SEEDS)('replays sessions that crashed at arbitrary points: seed %i', async (seed) => {
+it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random points: seed %i', async (seed) => {
   const random = randomStream(seed, 'deaths');
   const sessions = new Sessions();
   const emitted: (readonly LabEvent[])[] = [];

@@ -23,7 +23,7 @@ async function reload(lab: RingLab): Promise<RingLab> {
 
 const members = (lab: RingLab): NodeId[] => lab.view('ring').members.map(({ id }) => id);
 
-it('rules 32, 33: a ring change in progress resumes after a reload', async () => {
+it('a ring change in progress resumes after a reload (rules 32, 33)', async () => {
   let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
   for (const key of KEYS) await lab.put(key, key);
   const name = await lab.addNode({ capacity: 2 });
@@ -51,7 +51,7 @@ it('rules 32, 33: a ring change in progress resumes after a reload', async () =>
   await lab.close();
 });
 
-it('rule 33: a dead node that was excluded from the vote stays excluded after a reload', async () => {
+it('a dead node excluded from voting on ring changes stays excluded after a reload (rule 33)', async () => {
   let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
   for (const node of ['n1', 'n2']) await lab.kill(node);
   for (const node of ['n1', 'n2']) await lab.replaceNode(node);

@@ -148,7 +148,7 @@ it('OTLP trace ids differ between runs and between exports of one run', async ()
   expect(new Set(exports.join().match(/"traceId":"\w+"/g)).size).toBe(4 + 4 + 1);
 });
 
-it('the OTLP export has a trace per request and a span per responding replica, and ends at export time', async () => {
+it('the OTLP export has a trace per request and a span per responding replica, all in the past', async () => {
   const { resourceSpans } = JSON.parse(await exportText('otlp', events, NOW)) as {
     resourceSpans: { scopeSpans: { spans: Record<string, string>[] }[] }[];
   };

@@ -47,11 +47,11 @@ it.each<[string, string | Uint8Array]>([
   ['with an unlabelled total row', `${PEOPLE},,71\n`],
   ['in a code fence with prose around it', `Here it is:\n\n~~~csv\n${PEOPLE}~~~\nAnything else?`],
   ['with the key in another column', 'name,age,ID\nZoë,30,u1\n"Smith, Jo",41,u2'],
-])('imports a table %s', async (_form, given) => {
+])('the importer reads a table %s', async (_form, given) => {
   expect(JSON.parse(JSON.stringify(values(await read(given))).replaceAll('"ID"', '"id"'))).toEqual(EXPECTED);
 });
 
-it('rejects Windows-1252 with the line number, and reads it when the encoding is given', async () => {
+it('Windows-1252 text is rejected with a line number, unless the encoding is given', async () => {
   await expect(read(encodeWindows1252(PEOPLE))).rejects.toThrow('If line 2 should have “Zoë”, it is in Windows-1252');
   expect(values(await read(encodeWindows1252(PEOPLE), {}, 'data', 'windows-1252'))).toEqual(EXPECTED);
 });
@@ -88,11 +88,11 @@ it.each<[string, string, unknown]>([
   ['a code fence inside a value', 'id,note\na,"see\n```\nx\n```\n"', { a: 'see\n```\nx\n```\n' }],
   ['lists', 'id,cart\na,"[""pen"",2]"\nb,[sic]', { a: ['pen', 2], b: '[sic]' }],
   ['no header', 'cart:1,17\ncart:2,18', { 'cart:1': 17, 'cart:2': 18 }],
-])('imports cells with %s', async (_what, text, expected) => {
+])('the importer reads cells with %s', async (_what, text, expected) => {
   expect(values(await read(text))).toEqual(expected);
 });
 
-it('keeps an ambiguous number as text until the user chooses a format', async () => {
+it('an ambiguous number is imported as text until the user chooses a number format', async () => {
   const text = 'id;total\na;1.234\nb;2.500';
   const guessed = await read(text);
   expect(values(guessed)).toEqual({ a: '1.234', b: '2.500' });
@@ -100,7 +100,7 @@ it('keeps an ambiguous number as text until the user chooses a format', async ()
   expect(values(await read(text, { numbers: 'comma' }))).toEqual({ a: 1234, b: 2500 });
 });
 
-it('reports each skipped row with the reason', async () => {
+it('the importer reports each skipped row with the reason', async () => {
   const { entries, skipped, notes } = await read('key,x,x\na,1,1\n,2,2\nb,Smith, Jo,3\na,4,4\n');
   expect(entries).toEqual([{ location: 'row 5', key: 'a', values: [{ x: 4, 'x (2)': 4 }] }]);
   expect(skipped.map(({ location, reason }) => `${location}: ${reason}`)).toEqual([
@@ -126,11 +126,11 @@ it.each<[string, string, unknown]>([
     '{"a":12345678901234567890,"b":"12345678901234567890 x"}',
     { a: '12345678901234567890', b: '12345678901234567890 x' },
   ],
-])('imports JSON with %s', async (_what, text, expected) => {
+])('the importer reads JSON with %s', async (_what, text, expected) => {
   expect(values(await read(text))).toEqual(expected);
 });
 
-it('notes when a header row was assumed rather than detected', async () => {
+it('the importer says when it assumed a header row instead of detecting one', async () => {
   expect((await read('ann,pen\nbob,ink')).notes).toEqual([
     expect.stringContaining('Row 1 is assumed to be the header'),
   ]);
@@ -148,11 +148,11 @@ it.each([
   ['rows that repeat a revision', JSON.stringify({ rows: [...LEAVES, ...LEAVES].map((doc) => ({ id: 'a', doc })) })],
   ['a line-delimited dump', LEAVES.map((doc) => JSON.stringify({ docs: [doc] })).join('\n')],
   ['a multipart response', multipart(...LEAVES.map((doc) => `application/json\r\n\r\n${JSON.stringify(doc)}`))],
-])('reads CouchDB conflict leaves from %s as siblings', async (_source, text) => {
+])('conflicting CouchDB leaf revisions from %s are imported as siblings', async (_source, text) => {
   expect(values(await read(text))).toEqual({ a: [{ n: 1 }, { n: 2 }] });
 });
 
-it('reports CouchDB ancestors, deletions and missing conflicts', async () => {
+it('a CouchDB import reports skipped ancestors and deletions, and conflicts missing from the file', async () => {
   const child = { _id: 'a', _rev: '3-z', n: 3, _revisions: { start: 3, ids: ['z', 'x'] }, _conflicts: ['2-y', '2-q'] };
   const parsed = await read(JSON.stringify([...LEAVES, child, { _id: 'a', _rev: '2-d', _deleted: true }]));
   expect(values(parsed)).toEqual({ a: [{ n: 2 }, { n: 3 }] });
@@ -160,7 +160,7 @@ it('reports CouchDB ancestors, deletions and missing conflicts', async () => {
   expect(parsed.notes).toEqual([expect.stringContaining('open_revs=all')]);
 });
 
-it('reads Riak siblings from a curl transcript, with the key from its URL', async () => {
+it('Riak siblings are imported from a curl transcript, with the key taken from its URL', async () => {
   const body = multipart(
     'text/plain\r\n\r\n1\r\n\r\n2',
     'application/json\r\n\r\nnull',
@@ -173,7 +173,7 @@ it('reads Riak siblings from a curl transcript, with the key from its URL', asyn
   await expect(read('Siblings:\nabc\ndef\n')).rejects.toThrow('Accept: multipart/mixed');
 });
 
-it('decodes nested DynamoDB attributes and joins the partition and sort keys', async () => {
+it('a DynamoDB import decodes nested attributes and joins the partition and sort keys', async () => {
   const all = {
     L: [
       { BOOL: false },
@@ -202,7 +202,7 @@ it('decodes nested DynamoDB attributes and joins the partition and sort keys', a
   }
 });
 
-it('detects JSON Lines by content and reports errors by line', async () => {
+it('the importer detects JSON Lines by content and reports errors by line', async () => {
   const list = '[\n  { "id": "a", "n": 1 },\n  { "id": "b", "n": 2 }\n]';
   expect(values(await read(list, {}, 'x.jsonl'))).toEqual({ a: 1, b: 2 });
   await expect(read('# people\n{"id":"a","n":1}\n', {}, 'x.jsonl')).rejects.toThrow(
@@ -218,11 +218,11 @@ it.each<[string, string | Uint8Array, string]>([
   ['damaged JSON', '{"a":1,\n"b":}', 'invalid JSON at line 2, column 5'],
   ['a workbook', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0), 'export it as CSV'],
   ['too many rows', 'a,b\n'.repeat(100_200), 'it has more than 100,000 rows'],
-])('rejects %s', async (_what, given, message) => {
+])('the importer rejects %s', async (_what, given, message) => {
   await expect(read(given)).rejects.toThrow(message);
 });
 
-it('distinguishes runs, lessons, results and scripts from data', () => {
+it('detectFile distinguishes runs, lessons, results and scripts from data', () => {
   const detectedType = (text: string): string => detectFile('x.json', utf8(text)).is;
   expect(detectedType('{ "format": "ringside-run", "version": 2 }')).toBe('run');
   expect(detectedType('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]')).toBe('run');

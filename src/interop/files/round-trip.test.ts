@@ -57,7 +57,7 @@ const inOrder = (stored: readonly StoredKey[]): readonly StoredKey[] =>
     values: [first, ...others].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) as never,
   }));
 
-it('round-trips special characters and siblings through JSON and CSV, including data on a dead node', async () => {
+it('JSON and CSV exports round-trip special characters, siblings and data on a dead node', async () => {
   const lab = await create({ nodes: 5 }, { seed: 7 });
   for (const [key, value] of AWKWARD) await lab.put(key, value);
   await lab.put('cart', ['pen']);
@@ -84,7 +84,7 @@ it('round-trips special characters and siblings through JSON and CSV, including 
     expect(inOrder(await storedAfter(await entriesIn(utf8(text))))).toEqual(inOrder(stored));
 });
 
-it('tolerates extra rows and columns around an export, and does not mistake other tables for one', async () => {
+it('a CSV export is recognised despite extra rows and columns, but a similar table is not', async () => {
   const stored: readonly StoredKey[] = [{ key: '=1+1', values: ['-5 apples'] }];
   const csv = keysAsCsv(stored).replace('\ufeff', '');
   for (const text of [`sep=,\n${csv}`, `Export of May,,\n \n${csv} , ,\n`, csv.replace('value\n', 'value,Remarks\n')])
@@ -109,7 +109,7 @@ it('a repeated import replaces values, and rejected writes are reported', async 
   await lab.close();
 });
 
-it('sends no more requests after cancellation', { tags: 'long' }, async () => {
+it('a cancelled import sends no more requests', { tags: 'long' }, async () => {
   const lab = await create({}, { seed: 1 });
   const entries = Array.from({ length: 1000 }, (_, i): Entry => ({ location: '', key: `k${i}`, values: [i] }));
   const cancel = new AbortController();
@@ -122,7 +122,7 @@ it('sends no more requests after cancellation', { tags: 'long' }, async () => {
   await lab.close();
 });
 
-it('reads the live keys of another program’s LevelDB directory, and those of a node’s disk', async () => {
+it('the importer reads the live keys of a node’s disk and of another program’s LevelDB directory', async () => {
   const disk = diskFromFiles([]);
   const engine = openEngineSync(disk);
   const put = (key: string, value: Uint8Array) => ({ key: utf8(key), value });

@@ -1,4 +1,4 @@
-// Grading LMS downloads as they come, and filling in grade sheets.
+// Tests grading unmodified Canvas and Moodle downloads, and filling in their grade sheets.
 import { zipSync } from 'fflate';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -44,11 +44,11 @@ it.each([
   ['doejane_1234_5_Bo_7_assignsubmission_file_a.json', 'Canvas', '1234'],
   ['hw_1_2_x/Zoë Li_7_assignsubmission_file_/bo_1_2_a.json', 'Moodle', '7'],
   ['Participant_7_assignsubmission_file_bo_1_2_a.json', 'Moodle', '7'],
-])('extracts the uploader from the path %s', (path, lms, id) => {
+])('the uploader is extracted from the path %s', (path, lms, id) => {
   expect(participantOf(path)).toMatchObject({ lms, id });
 });
 
-it('does not merge students whose file names merely resemble one Canvas account', async () => {
+it('two students stay separate even if their file names look like uploads from one Canvas account', async () => {
   const files = { 'hw_3_1001_ann.json': solvedBy('Ann', 'a1'), 'hw_3_1002_bo.json': solvedBy('Bo', 'b2') };
   expect(buildRoster(ASSIGNMENT, await collect(zip(files))).students).toHaveLength(2);
 });
@@ -66,7 +66,7 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('reports every file and distinguishes students with the same name', () => {
+  it('has every file reported, and students with the same name kept apart', () => {
     expect(gradebook.files.map(({ status }) => status).join(' ')).toBe(
       'graded superseded graded ignored graded unreadable ignored',
     );
@@ -78,13 +78,13 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('writes feedback, and escapes formulas in student text', () => {
+  it('yields feedback in which spreadsheet formulas from students are escaped', () => {
     const [, late, eve] = Papa.parse(gradesCsv(gradebook), { header: true }).data;
     expect(late).toMatchObject({ late: 'late', 'lms id': '2', points: '3' });
     expect(eve).toMatchObject({ student: "'=cmd()\nEve", feedback: expect.stringContaining('Use the key cart:') });
   });
 
-  it('changes only the grade cells of the sheet', () => {
+  it('fills in only the grade cells of the sheet', () => {
     const sheet = (first: string, second: string) =>
       `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,${first}\r\n\r\n"Lee, Ann",1,"",,${second}\r\nEve,3,,,EX\r\nBo,4,,,2`;
     const { text, notes } = fill(sheet('', '1'), gradebook);
@@ -96,7 +96,7 @@ describe('a Canvas download', () => {
   });
 });
 
-it('fills in Moodle sheets in the sheet’s language, with points scaled to its maximum', async () => {
+it('a Moodle sheet is filled in using its own language, with points scaled to its maximum', async () => {
   const assignment = assignmentOf(LESSON, { ...LESSON, name: 'replication', points: 2 });
   const gradebook = await grade(
     { 'Ann_7_assignsubmission_file/a.json': solvedSubmission(assignmentOf(LESSON), '<b>Ann', 'a1') },
@@ -111,7 +111,7 @@ it('fills in Moodle sheets in the sheet’s language, with points scaled to its 
   expect(fill('First name,ID number,Assignment: Quorums (Real)\nAnn,A1,-\n', gradebook).text).toContain('Ann,A1,1\n');
 });
 
-it('flags 59 copies of one file, and a copy with renamed keys and nodes', { tags: 'long' }, async () => {
+it('grading flags 59 copies of one file, and a copy with renamed keys and nodes', { tags: 'long' }, async () => {
   const original = solvedBy('Ann', 'a1');
   const copies = Array.from({ length: 59 }, (_, i) => [`student_${i}_1_a.json`, original]);
   const { students } = await grade({ 'eve_99_1_a.json': solvedBy('Eve', 'e', 'a1'), ...Object.fromEntries(copies) });
@@ -119,7 +119,7 @@ it('flags 59 copies of one file, and a copy with renamed keys and nodes', { tags
   expect(students.filter(({ flags }) => flags[0]?.startsWith('Same student id'))).toHaveLength(59);
 });
 
-it('takes the rules from the teacher’s file and limits an attempt’s length', async () => {
+it('grading uses the rules in the teacher’s file, not the student’s, and limits an attempt to an hour', async () => {
   const lenient = assignmentOf(exerciseItem('bring-it-home', { points: 99 }));
   const strict = assignmentOf(exerciseItem('bring-it-home', { allow: ['cut'] }), exerciseItem('two-truths'));
   const { students } = await grade(
@@ -134,7 +134,7 @@ it('takes the rules from the teacher’s file and limits an attempt’s length',
   expect(students[1]?.items[1]?.reason).toContain('60 minutes');
 });
 
-it('grades coding exercises', { tags: 'long' }, async () => {
+it('coding exercises in a submission are graded', { tags: 'long' }, async () => {
   const assignment = assignmentOf({ kind: 'code', name: CODING_EXERCISES[0]?.name ?? '', points: 5 });
   const looping = solvedSubmission(assignment, 'Bo', 'b').replace(/"source": .*/, '"source": "() => { for (;;); }"');
   const { students } = await grade(
@@ -144,13 +144,13 @@ it('grades coding exercises', { tags: 'long' }, async () => {
   expect(students.map(({ points }) => points)).toEqual([5, 0]);
 });
 
-it('fails if no file is a submission for this assignment', async () => {
+it('grading fails if no file is a submission for this assignment', async () => {
   await expect(grade({ 'a.json': solvedBy('Ann', 'a').replace('week-3', 'week-2') })).rejects.toThrow(
     /No readable.*another assignment/s,
   );
 });
 
-it('reports oversized, nested and damaged zips without stopping', async () => {
+it('oversized, nested and damaged zips are reported without stopping the grading', async () => {
   const zipDeclaringSize = (sizeBytes: number) => {
     const bytes = Buffer.from(zip({ 'a.json': new Uint8Array(100_000) }));
     bytes.writeUInt32LE(sizeBytes, bytes.lastIndexOf('PK\x01\x02') + 24);
@@ -173,7 +173,7 @@ it('reports oversized, nested and damaged zips without stopping', async () => {
   );
 });
 
-it('keeps the better submission if a later one has a different student id, and reports this', async () => {
+it('the better submission is kept and flagged if a later upload has a different student id', async () => {
   const later = submissionText(ASSIGNMENT, { name: 'Ann Lee', id: '1a' }, {}, 2000);
   const { students, files } = await grade({
     'leeann_1_10_a.json': solvedBy('Ann Lee', 'a1'),
@@ -185,7 +185,7 @@ it('keeps the better submission if a later one has a different student id, and r
   expect(files.map(({ status }) => status)).toEqual(['graded', 'superseded']);
 });
 
-it('fills in each member’s row when an older Moodle repeats a group’s submission per member', async () => {
+it('every group member gets a grade when an older Moodle repeats the submission per member', async () => {
   const file = solvedBy('Ann', 'a1');
   const gradebook = await grade({
     'Pair-Ann_1_assignsubmission_file_/a.json': file,
@@ -195,14 +195,14 @@ it('fills in each member’s row when an older Moodle repeats a group’s submis
   expect(fill(sheet, gradebook).text).toBe(sheet.replaceAll(',\n', ',3\n'));
 });
 
-it('matches a Moodle account number if the path names the author, but not if it names a group', async () => {
+it('the number in a Moodle path is matched to an account only if the path names a student, not a group', async () => {
   const file = solvedBy('Zoë', 'z1');
   const sheet = 'Identifier,Full name,Grade\nParticipant 3,???,';
   expect(fill(sheet, await grade({ 'Zoë Roe_3_assignsubmission_file/a.json': file })).filled).toBe(1);
   expect(fill(sheet, await grade({ 'Pair One_3_assignsubmission_file/a.json': file })).filled).toBe(0);
 });
 
-it('applies an encoding only to submissions that are not in UTF-8', async () => {
+it('the given encoding is applied only to submissions that are not in UTF-8', async () => {
   const entries = (['utf8', 'latin1'] as const).map((encoding) => ({
     path: `${encoding}.json`,
     sizeBytes: 1,
@@ -215,7 +215,7 @@ it.each([
   ['the-ring', 'the-ring'],
   ['the-ring', 'consistent-hashing'],
   ['consistent-hashing', 'the-ring'],
-])('grades a renamed lesson that was assigned as %s and submitted as %s', async (assigned, submitted) => {
+])('a renamed lesson is graded when assigned as %s and submitted as %s', async (assigned, submitted) => {
   const submission = solvedSubmission(assignmentOf({ ...LESSON, name: submitted }), 'Ann', 'a1');
   const gradebook = await grade({ 'a.json': submission }, assignmentOf({ ...LESSON, name: assigned }));
   expect(gradebook.students[0]?.points).toBe(1);

@@ -1,4 +1,4 @@
-// Generates classes with the mistakes and collisions of real ones, and checks that every grade reaches its own row.
+// Generates classes with realistic mistakes and id collisions, and checks that every grade lands in its student's row.
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
@@ -14,7 +14,10 @@ import { parseSheet } from './sheet';
 
 type Random = ReturnType<typeof randomStream>;
 
-/** The items are worth 0.5, 1, 2, … points, so that each file has its own total, which identifies it in the sheet. */
+/**
+ * The items are worth 0.5, 1, 2, 4, … points. Each submission completes a different subset, so a grade in the sheet
+ * identifies the file that it came from.
+ */
 const ASSIGNMENT = assignmentOf(
   ...CATALOGUE.lesson.slice(0, 6).map(({ name }, bit) => ({ kind: 'lesson', name, points: 2 ** bit / 2 }) as const),
 );
@@ -34,7 +37,7 @@ function generateClass(random: Random) {
   const pick = <Value>(values: readonly Value[]) => random.sample(values, 1)[0] as Value;
   const download = pick(DOWNLOADS);
   const hasGroups = download.endsWith('groups');
-  // Accounts, groups, attachments and student ids share one small range, so that they collide.
+  // Draw account, group, attachment and student ids from one small range, to provoke collisions between them.
   const numbers = () => random.sample([...Array(16).keys()], CLASS_SIZE).map((number) => number + 1);
   const [accounts, groups, ids] = [numbers(), numbers(), numbers()];
   const students = accounts.map((account, i) => ({
@@ -51,7 +54,8 @@ function generateClass(random: Random) {
   const uploaders = hasGroups ? students.filter((_, i) => i % 3 === 0) : students;
   for (const { account, first, last, id, group, behaviour } of uploaders) {
     const name = `${first} ${last}`;
-    // Avoid namesakes: without an account, a file with a namesake's id looks exactly like the namesake's own.
+    // Pick another student whose id may be typed by mistake. Avoid equal names: a file with the same name and id would
+    // be indistinguishable from that student's own.
     const other = pick(students.filter((each) => each.group !== group && each.first !== first && each.last !== last));
     const otherId = other?.id ?? 'none';
     const upload = (typed: { name: string; id: string }, counts: boolean, order = 1): void => {
@@ -84,7 +88,10 @@ function generateClass(random: Random) {
 
 type Class = ReturnType<typeof generateClass>;
 
-/** Excel drops leading zeros, and uses Windows-1252, semicolons and decimal commas. */
+/**
+ * Generates the class's grade sheet, half the time as Excel would save it: without leading zeros, in Windows-1252, with
+ * semicolons and decimal commas.
+ */
 function generateSheet({ download, isCanvas, hasGroups, students }: Class, random: Random) {
   const isExcel = random.integer(0, 1) === 1;
   const listsGroups = !isCanvas && hasGroups && random.integer(0, 3) > 0;
@@ -136,12 +143,13 @@ async function checkClass(seed: number): Promise<void> {
     if (grade === '') expect(notes.filter((note) => note.startsWith('Not filled in')).join(), where).toContain(label);
     else expect(own.map(gradeOf), where).toContain(grade);
 
-    // An implementation that left every row empty would pass the checks above.
+    // Unambiguous students must get their grade; otherwise leaving every row empty would pass the checks above.
     const uploader = course.students.find(({ group }) => group === student.group) ?? student;
     const isHonest = !['absent', 'mistypes', 'borrows'].includes(uploader.behaviour);
     const isIdentified = course.hasGroups && !course.isCanvas ? listsGroups : uploader === student;
     const isClear = !uploader.isRenamed && sameNumber(uploader.id).length === 1;
-    const hasTwoIds = course.download === 'Canvas groups' && uploader.behaviour === 'mistypes later'; // may be two students
+    // The two ids could belong to two group members.
+    const hasTwoIds = course.download === 'Canvas groups' && uploader.behaviour === 'mistypes later';
     if (isHonest && isIdentified && isClear && !hasTwoIds)
       expect([grade], `${where}\n${notes.join('\n')}`).toEqual(own.filter(({ counts }) => counts).map(gradeOf));
     const showsIds = course.download !== 'Moodle blind';
@@ -150,7 +158,7 @@ async function checkClass(seed: number): Promise<void> {
   }
 }
 
-it('puts every grade into its own row, changes no other cell and explains every empty row', {
+it('fillSheet puts each grade in its student’s row, changes no other cell and explains each empty row', {
   tags: 'long',
 }, async () => {
   for (let seed = 1; seed <= 500; seed++) await checkClass(seed);

@@ -3,7 +3,9 @@ import { parseHistory } from './history-file';
 
 const check = (text: string) => parseHistory({ format: 'jepsen', text }).check?.() ?? expect.unreachable();
 
-/** Sequential operations, such as `add 1`, `add 2 info` and `read [1]`. Each has its own process. */
+/**
+ * Builds a Jepsen history from sequential operations such as `add 1`, `add 2 info` and `read [1]`, one process each.
+ */
 const history = (operations: readonly string[], prefix = '') =>
   operations
     .map((operation, i) => {
@@ -30,7 +32,7 @@ it.each([
   [['add 2', 'add -3 info', 'read -1', 'read 2'], true, 'Valid counter'],
   [['add 2', 'add -3', 'read 2'], false, 'between -1 and -1'],
   [['add 1', 'read "one"'], undefined, 'Not checked'],
-])('checks that %j has validity %s', (operations, valid, message) => {
+])('the set or counter history %j gets the verdict valid = %s', (operations, valid, message) => {
   expect(check(history(operations)).verdict).toMatchObject({
     valid,
     linearizable: undefined,
@@ -38,7 +40,7 @@ it.each([
   });
 });
 
-it('accepts a read that misses a concurrent add', () => {
+it('a counter read may include or miss a concurrent add', () => {
   const concurrentHistory = (value: string) =>
     `0 :invoke :read nil\n1 :invoke :add 1\n1 :ok :add 1\n0 :ok :read ${value}\n`;
   expect(['0', '1', '2', '[]'].map((value) => check(concurrentHistory(value)).verdict.valid)).toEqual([
@@ -49,7 +51,7 @@ it('accepts a read that misses a concurrent add', () => {
   ]);
 });
 
-it('reports the lost add and the final read as the counterexample', () => {
+it('the counterexample for a lost element consists of its add and the final read', () => {
   expect([...check(history(['add 1', 'add 2', 'read [1]'])).counterexamples]).toMatchObject([{ rows: [2, 3, 4, 5] }]);
 });
 
@@ -57,7 +59,7 @@ it.each([
   [2, true],
   [4, false],
   [7, true],
-])('checks only the final read of a Maelstrom counter: %i', (value, valid) => {
+])('only the final read of a Maelstrom counter is checked (final value %i)', (value, valid) => {
   const prefix = 'INFO [2026-01-01] jepsen worker - jepsen.util ';
   const log = `INFO maelstrom.net Starting\n${history(['add 2', 'add 5 info', 'read 0'], prefix)}INFO Waiting for recovery...\n${history([`read ${value}`], prefix)}`;
   const edn = `{:process 0 :type :invoke :f :add :value 2} {:process 0 :type :ok :f :add :value 2}

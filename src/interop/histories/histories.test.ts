@@ -39,7 +39,7 @@ const STALE = `; a comment
 {:type :ok, :process 1, :f :read, :value 1}
 `;
 
-it('minimises a stale-read counterexample to the read and two writes', () => {
+it('a stale-read counterexample is minimised to the read and two writes', () => {
   expect(check(STALE).verdict).toMatchObject({
     linearizable: false,
     message: expect.stringMatching(/^Not linearizable\. Process 1 read 1: /),
@@ -50,7 +50,7 @@ it('minimises a stale-read counterexample to the read and two writes', () => {
   expect(textsOf(STALE.replaceAll(/^\{/gm, '#jepsen.history.Op{'))).toEqual(all);
 });
 
-it('checks keys independently and lets an indeterminate write take effect', () => {
+it('the checker treats keys independently and lets an indeterminate write take effect', () => {
   const text = `{:type :invoke, :process 0, :f :write, :value [a 1]}
 {:type :info, :process 0, :f :write, :value [a 1]}
 {:type :invoke, :process 1, :f :read, :value [b nil]}
@@ -88,16 +88,16 @@ it.each<[string, string, boolean | undefined]>([
     false,
   ],
   ['a missing invocation', `1 :ok :write 2\n${sequentialHistory('read 2', 'write 1')}`, undefined],
-])('gives the right verdict, or none, for %s', (_what, text, linearizable) => {
+])('the checker gives the right verdict, or none, for %s', (_what, text, linearizable) => {
   expect(check(text).verdict.linearizable).toBe(linearizable);
 });
 
-it('treats nil as an ordinary value when the initial value is something else', () => {
+it('the checker treats nil as an ordinary value when the initial value is not nil', () => {
   expect(check(sequentialHistory('cas [0 nil]', 'read nil'), '0').verdict.linearizable).toBe(true);
   expect(check(sequentialHistory('read nil', 'write 1'), '0').verdict.linearizable).toBe(false);
 });
 
-it('keeps a valid counterexample when minimisation is cancelled', async () => {
+it('cancelling minimisation still returns a valid counterexample', async () => {
   const { counterexamples } = check(STALE);
   const controller = new AbortController();
   const result = await runMinimisation(async () => counterexamples.next().value, {
@@ -114,11 +114,11 @@ it.each([
   ['INFO [main] jepsen.core: Running test\n', 'no Jepsen operations'],
   ['(?<host>.*) (?<clock>.*) (?<event>\n\nx', 'header is not valid'],
   ['(?<host>.*) (?<clock>.*) (?<event>.*)\n\na {"b":1} x', 'includes its host “a”'],
-])('rejects malformed input %#', (text, message) => {
+])('a malformed history is rejected (case %#)', (text, message) => {
   expect(() => parse(text)).toThrow(message);
 });
 
-it('splits a ShiViz log at its own delimiter', () => {
+it('a ShiViz log is split at the delimiter that it declares', () => {
   const { executions } = parse(
     '(?<event>.*)@(?<host>\\w+)(?<clock>.*)\nrun (?<trace>.*)\nrun A\nx@a{"a":1}\nrun B\ny@a{"a":1}\n',
   ).file;
@@ -128,7 +128,7 @@ it('splits a ShiViz log at its own delimiter', () => {
   ]);
 });
 
-it('reads GoVector’s timestamped log with and without its header', () => {
+it('GoVector’s timestamped log is read with and without its header', () => {
   const text = readFileSync(fixturePath('cases/b12e556/govector-timestamps.log'), 'utf8');
   for (const log of [text, text.replace(/.*\n\n/, ''), text.replace('\n\n', '\n'), text.replaceAll('}\n', '} \n')])
     expect(diagramOf(log)).toMatchObject({ hosts: ['east', 'west'], rows: [{ text: 'ask' }, { text: 'hear' }] });
@@ -138,7 +138,7 @@ it.each([
   ['the event first', 'ask\nalice {"alice":1}\nanswer\nbob {"alice":1,"bob":1}\n'],
   ['the clock first, grouped by host', 'bob {"alice":1, "bob":1}\nanswer\nalice {"alice":1}\nask\n'],
   ['one line each', 'alice {"alice":1} ask\nbob {"alice":1,"bob":1} answer\n'],
-])('reads a ShiViz log with %s', (_form, text) => {
+])('a ShiViz log with %s is parsed', (_form, text) => {
   expect(detectHistory(text)).toBe('shiviz');
   const { hosts, rows, arrows } = diagramOf(text);
   expect(rows.map((row) => `${hosts[row.host]} ${row.text}`.replace(/^(\w+) \1/, '$1'))).toEqual([
@@ -166,7 +166,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-it('imports Ringside’s own exports and rejects siblings as register values', async () => {
+it('Ringside’s own exports can be imported, and a read that returns siblings is not linearizable', async () => {
   const jepsen = check(String(await exportTrace('jepsen', lab.events(), 0)));
   expect(jepsen.verdict).toMatchObject({ linearizable: false, message: expect.stringContaining('siblings') });
   expect(jepsen.verdict?.message).toContain(MARKUP);
@@ -179,7 +179,7 @@ it('imports Ringside’s own exports and rejects siblings as register values', a
 });
 
 const CORPUS = thirdPartyPath('corpora/porcupine');
-it.runIf(existsSync(CORPUS))('agrees with Porcupine on its Jepsen etcd logs', () => {
+it.runIf(existsSync(CORPUS))('the checker agrees with Porcupine on Porcupine’s Jepsen etcd logs', () => {
   const read = (name: string): string => readFileSync(`${CORPUS}/${name}`, 'utf8');
   for (const [name, expected] of Object.entries(JSON.parse(read('verdicts.json')).linearizable))
     if (read(name) !== '') expect(check(read(name)).verdict.linearizable, name).toBe(expected);

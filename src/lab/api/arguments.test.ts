@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../node-lab';
 
-describe('invalid input is rejected with a message before anything is sent', () => {
+describe('argument validation', () => {
   it.each([
     ['an empty key', (lab) => lab.put('', 'v'), 'non-empty'],
     ['a key above 1 KiB', (lab) => lab.get('x'.repeat(1025)), '1024 bytes'],
@@ -25,7 +25,7 @@ describe('invalid input is rejected with a message before anything is sent', () 
     string,
     (lab: Awaited<ReturnType<typeof create>>) => Promise<unknown>,
     string,
-  ])[])('%s', async (_what, call, message) => {
+  ])[])('a call is rejected before it has any effect: %s', async (_what, call, message) => {
     const lab = await create();
     const events = lab.trace.length;
     await expect(call(lab)).rejects.toThrow(message);
@@ -39,19 +39,11 @@ describe('invalid input is rejected with a message before anything is sent', () 
     [{}, { seed: '7' }, 'The seed must be a whole number of at most 15 digits; got "7".'],
     [{}, { executor: 'inprocess' }, `The executor must be 'workers' or 'in-process'; got "inprocess".`],
     [{}, { executor: 'workers' }, 'needs a browser'],
-  ])('create rejects %j, %j', async (config, options, message) => {
+  ])('create rejects the settings %j with the options %j', async (config, options, message) => {
     await expect(create(config, options as never)).rejects.toThrow(message);
   });
 
-  it('heal accepts a single node in either argument position', async () => {
-    const lab = await create({ nodes: 3 });
-    await lab.partition([['n1'], ['n2'], ['n3']]);
-    await lab.heal(undefined, 'n2');
-    expect([...lab.view('links').cut.keys()].sort()).toEqual(['n1>n3', 'n3>n1']);
-    await lab.close();
-  });
-
-  it('rule 9: a context is accepted only for the key that it came from', async () => {
+  it('a context is accepted only for the key that it came from (rule 9)', async () => {
     const lab = await create();
     const { context = '' } = await lab.put('cart:alice', 'milk');
     await expect(lab.put('cart:bob', 'milk', { context })).rejects.toMatchObject({
@@ -63,7 +55,7 @@ describe('invalid input is rejected with a message before anything is sent', () 
     await lab.close();
   });
 
-  it('names the dead node when a put is sent through it', async () => {
+  it('a put through a dead node fails with an error that names the node', async () => {
     const lab = await create();
     await lab.kill('n3');
     const put = await lab.put('k', 'v', { via: 'n3' });
@@ -71,4 +63,12 @@ describe('invalid input is rejected with a message before anything is sent', () 
     expect(put.reason).toContain('n3 is down');
     await lab.close();
   });
+});
+
+it('heal with only a second node argument heals all of that node’s links', async () => {
+  const lab = await create({ nodes: 3 });
+  await lab.partition([['n1'], ['n2'], ['n3']]);
+  await lab.heal(undefined, 'n2');
+  expect([...lab.view('links').cut.keys()].sort()).toEqual(['n1>n3', 'n3>n1']);
+  await lab.close();
 });

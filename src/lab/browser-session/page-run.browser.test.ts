@@ -23,7 +23,7 @@ async function aRun(): Promise<Run> {
   return run;
 }
 
-describe('a run on the page', () => {
+describe('a run replayed in the browser', () => {
   it('reproduces the trace on workers, pauses at the end and deletes its disks on close', async () => {
     const run = await aRun();
     const seen: number[] = [];
@@ -59,7 +59,7 @@ describe('a run on the page', () => {
 });
 
 describe('the temporary disks of replayed runs', () => {
-  it('are removed when their tab is gone, and only then', async () => {
+  it('are removed only once the tab that created them has closed', async () => {
     const mine = await allocateRunDisks();
     const databases = [
       `ringside/${mine.name}/n1`,

@@ -5,7 +5,7 @@ import { settingsFrom } from '../../protocol/settings';
 import { ConductorService } from './conductor-service';
 import { createInProcessExecutor } from './in-process';
 
-it('applies backpressure: a run pauses until the page consumes its events', async () => {
+it('the conductor applies backpressure: a run pauses until the page consumes its events', async () => {
   let take = (): void => {};
   const taken = new Promise<void>((resolve) => {
     take = resolve;
@@ -23,7 +23,8 @@ it('applies backpressure: a run pauses until the page consumes its events', asyn
     },
   );
   const ran = service.call('runUntil', labTime(200_000_000));
-  for (let turns = 0; turns < 1000; turns++) await realClock.yieldToEventLoop(); // enough event loop turns for the whole run, at one per lab second
+  // Enough turns to finish the run (one per lab second) if nothing held it back.
+  for (let turns = 0; turns < 1000; turns++) await realClock.yieldToEventLoop();
   expect(fed).toBeLessThan(1500);
   take();
   await ran;

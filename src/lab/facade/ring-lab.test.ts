@@ -1,4 +1,4 @@
-// Tests how the façade orders calls to the conductor and settles them when the feed ends.
+// Tests how `RingLab` orders calls to the conductor and settles them when the event feed ends.
 import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import { realClock } from '../../cluster/wall-clock';
@@ -11,7 +11,7 @@ const CLUSTER = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } 
 const OPTIONS = { name: 'silent', cluster: CLUSTER };
 const OPENED = { cluster: CLUSTER, created: 0, session: 1, unreadable: undefined };
 
-/** A fake conductor that responds to every call but never emits a feed part. */
+/** A fake conductor that responds to every call but never emits a batch of events. */
 const silentConductor = {
   opening: { value: OPENED, part: 0 },
   call: async () => ({ value: undefined, part: 7 }),
@@ -48,8 +48,8 @@ describe('RingLab.close', () => {
   });
 });
 
-describe('calls to an on-demand lab', () => {
-  it('reject instead of waiting for a paused node, and the request runs when the node resumes', async () => {
+describe('calls to a lab whose clock advances on demand', () => {
+  it('reject instead of waiting for a paused node, which still runs the request when it resumes', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.pauseNode('n2');
     await expect(lab.put('k', 'v', { via: 'n2' })).rejects.toMatchObject({ code: 'paused' });
@@ -85,17 +85,20 @@ describe('calls to an on-demand lab', () => {
     await lab.close();
   });
 
-  it.each([0, 1, 2, 3, 5, 8, 13, 21])('complete when another call is made %i ticks after the first', async (ticks) => {
-    const lab = await create();
-    const first = lab.put('a', 1);
-    void first.then(() => undefined);
-    for (let i = 0; i < ticks; i++) await Promise.resolve();
-    const second = await lab.put('b', 2);
-    expect([(await first).outcome, second.outcome]).toEqual(['ok', 'ok']);
-    await lab.close();
-  });
+  it.each([0, 1, 2, 3, 5, 8, 13, 21])(
+    'both complete when the second is made %i microtasks after the first',
+    async (ticks) => {
+      const lab = await create();
+      const first = lab.put('a', 1);
+      void first.then(() => undefined);
+      for (let i = 0; i < ticks; i++) await Promise.resolve();
+      const second = await lab.put('b', 2);
+      expect([(await first).outcome, second.outcome]).toEqual(['ok', 'ok']);
+      await lab.close();
+    },
+  );
 
-  it('preserve fields that setLink omits, per direction and within one tick', async () => {
+  it('keep the link settings that setLink omits, per direction, even when made in the same tick', async () => {
     const lab = await create();
     await lab.setLink('n3', 'n4', { latency: 50 }, { oneWay: true });
     await Promise.all([lab.setLink('n3', 'n4', { loss: 0.2 }), lab.setLink('n3', 'n4', { duplicate: 0.3 })]);

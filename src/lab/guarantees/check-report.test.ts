@@ -4,7 +4,7 @@ import { create } from '../node-lab';
 import { checkLab, formatCheckReport } from './check-report';
 
 describe('checkLab', () => {
-  it('passes a healed run and reports what ap does not guarantee', async () => {
+  it('passes a correct run and marks linearizability as not guaranteed in ap mode', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.put('k', 'left');
     await lab.put('k', 'right');

@@ -11,7 +11,7 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
 const RECORDS = { kind: 'Records', key: 'cart', nodes: NODES } as const;
 const valuesOf = (set: VersionSet | undefined) => set?.siblings.map(({ value }) => value && plainOf(value));
 
-describe('inspection', () => {
+describe('lab inspection', () => {
   it('returns full values and hints, from running and from stopped nodes', async () => {
     const lab = await create({ memtableBytes: 1024 });
     const long = 'x'.repeat(2000);

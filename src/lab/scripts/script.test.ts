@@ -69,18 +69,18 @@ describe('an invalid script', () => {
       'at line 3, column 21: 12345678901234567890 exceeds number precision and would become 12345678901234567000: write it as text, "12345678901234567890".',
     ],
     ['{ "steps": [], // none\n}', 'Invalid script at line 1, column 16: JSON has no comments: remove this one.'],
-  ])('says why: %s', (text, message) => {
+  ])('is rejected with the reason: %s', (text, message) => {
     expect(() => parseScript(text)).toThrow(message);
   });
 
-  it('reports a JSON path when there is no source text', () => {
+  it('is reported with a JSON path when there is no source text to give a line number', () => {
     expect(() => validateScript({ steps: [{ get: 'k' }, { runfor: 1 }] })).toThrow(
       'Invalid script at steps.1.runfor: there is no step',
     );
   });
 });
 
-it('stores every field of a value, regardless of the field’s name', async () => {
+it('a script’s put stores every field of a value, even one named __proto__', async () => {
   const { script } = parseScript(
     withSteps('{ "put": ["k", { "__proto__": { "a": 1 }, "b": 1.50 }] }', '{ "get": "k" }'),
   );
@@ -88,7 +88,7 @@ it('stores every field of a value, regardless of the field’s name', async () =
   expect(JSON.stringify(read?.result?.siblings)).toBe('[{"__proto__":{"a":1},"b":1.5}]');
 });
 
-it('reports the step at which a script fails', async () => {
+it('a failing script reports the step that failed', async () => {
   const { script, where } = parseScript(withSteps('{ "get": "k" }', '{ "kill": "n9" }'));
   const refused = {
     code: 'no-such-node',
@@ -97,8 +97,8 @@ it('reports the step at which a script fails', async () => {
   await expect(runScript(await create(script.config), script, where)).rejects.toMatchObject(refused);
 });
 
-describe('steps with named clients', () => {
-  it("write with each client's own context, or blindly", async () => {
+describe('script steps with named clients', () => {
+  it('write with each client’s own context, unless marked as blind', async () => {
     const lab = await create();
     const outcomes = await runScript(
       lab,
@@ -122,7 +122,7 @@ describe('steps with named clients', () => {
   });
 });
 
-it('each result has a request id that can be looked up in the trace', async () => {
+it('each step’s result has a request id that can be looked up in the trace', async () => {
   const lab = await create({});
   const [first, second] = await Promise.all([lab.put('k', 1), lab.put('k', 2)]);
   const { recent } = lab.view('requests');

@@ -46,7 +46,7 @@ describe('an unknown option', () => {
     );
   });
 
-  it('is not reported when a whole result is passed as the options', async () => {
+  it('causes no warning when a get’s whole result is passed as a put’s options', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.put('k', 'first');
       await lab.put('k', 'second', await lab.get('k'));
@@ -56,7 +56,7 @@ describe('an unknown option', () => {
   });
 });
 
-it('warns about non-object options and unknown event names', async () => {
+it('the lab warns about non-object options and unknown event names', async () => {
   const warnings = await collectWarnings(async (lab) => {
     const { context = '' } = await lab.put('k', 'first');
     await lab.put('k', 'second', context as never);
@@ -70,7 +70,7 @@ it('warns about non-object options and unknown event names', async () => {
   ]);
 });
 
-describe('a node that was added', () => {
+describe('a newly added node', () => {
   it('causes no warning while it joins', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n1');
@@ -81,7 +81,7 @@ describe('a node that was added', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('waits and warns while most members have lost their disks and another member is down', async () => {
+  it('waits with a warning while most members have lost their disks and another member is down', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n5');
       for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);

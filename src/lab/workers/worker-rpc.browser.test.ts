@@ -12,26 +12,26 @@ function connect(
   return client;
 }
 
-it('preserves error codes, and keeps serving calls and callbacks after an error', async () => {
+it('worker RPC preserves error codes, and keeps serving calls and callbacks after an error', async () => {
   const { call } = connect();
   await expect(call('reject')).rejects.toMatchObject({ code: 'bad-key', message: 'The key is empty.' });
   await expect(call('bug')).rejects.toMatchObject({ code: 'unexpected', message: 'a bug' });
   expect(await call('double', async () => 21)).toBe(42);
 });
 
-it('rejects pending and later calls when the worker crashes', async () => {
+it('worker RPC rejects pending and later calls when the worker crashes', async () => {
   const { call, isStopped } = connect();
   await expect(call('crash')).rejects.toThrow('a crash');
   await expect(call('hang')).rejects.toMatchObject({ code: 'worker-error' });
   expect(isStopped()).toBe(true);
 });
 
-it('rejects calls when the script is missing', async () => {
+it('worker RPC rejects calls when the worker’s script is missing', async () => {
   const { call } = connect(undefined, new Worker('/missing.js', { type: 'module' }));
   await expect(call('hang')).rejects.toMatchObject({ code: 'worker-error' });
 });
 
-it('rejects calls when the signal aborts, or has already aborted', async () => {
+it('worker RPC rejects calls when the abort signal fires or has already fired', async () => {
   const controller = new AbortController();
   const pending = connect(controller.signal).call('hang');
   controller.abort();

@@ -46,7 +46,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the fold of the events up to any time, in any query order', { tags: 'long' }, () => {
+  it('returns the view built from the events up to a given time, in any query order', { tags: 'long' }, () => {
     fc.assert(
       fc.property(randomTrace({ maxLength: 120 }), fc.array(fc.nat(150), { maxLength: 20 }), (events, times) => {
         const log = new TraceLog(ROOMY);
@@ -62,7 +62,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the same views for retained events after trimming, however they were batched', { tags: 'long' }, () => {
+  it('returns correct views after dropping old events, however the events were batched', { tags: 'long' }, () => {
     const questions = fc.array(fc.nat(240), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(
@@ -86,7 +86,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('keeps a historical view stable during appends, and drops the oldest quarter at the limit', () => {
+  it('keeps a past view stable during appends, and drops the oldest quarter of events at the limit', () => {
     const events = heartbeats(60);
     const log = new TraceLog(TIGHT);
     log.append(events.slice(0, 40));
@@ -107,7 +107,7 @@ describe('TraceLog', () => {
     expect(log.at(0).counts.events).toBe(20);
   });
 
-  it('applies a large backlog of events on arrival without mutating a view still in use', () => {
+  it('applies a large backlog of events as they arrive, without mutating a view still in use', () => {
     const log = new TraceLog({ ...ROOMY, checkpoints: { ...ROOMY.checkpoints, spacing: 1000 } });
     const events = heartbeats(200);
     log.append(events.slice(0, 1));

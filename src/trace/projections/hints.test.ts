@@ -38,7 +38,7 @@ describe('the hints view', () => {
     expect(held(trace)).toBe(0);
   });
 
-  it('records why a hint is kept beyond the window, and dates it by its oldest version', () => {
+  it('records why an expired hint is kept, and measures a hint’s age from its oldest version', () => {
     const trace = new TraceBuilder().at(1).by('n3', hintStored('k', 1, 'n3:1'));
     const primaries = [node('n2')];
     trace.at(9).by('n3', { kind: 'HintKept', key: 'k', owner, ageMs: 8, primaries, needed: 2, held: 1 });

@@ -9,7 +9,7 @@ const settings = sampleSettings(5);
 const slow = { ...settings.link, latency: { minMs: 100, maxMs: 200 } };
 
 describe('the links view', () => {
-  it('lists each cut direction with the time of its first cut until it heals', () => {
+  it('lists each cut direction until it heals, keeping the original time if it is cut again', () => {
     const trace = new TraceBuilder()
       .at(1)
       .by('lab', { kind: 'LinkCut', from: n1, to: n2 })

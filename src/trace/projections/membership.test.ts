@@ -66,7 +66,7 @@ describe('the membership view', () => {
     expect(membership.get(node('n3'))?.get(node('n3'))).toMatchObject({ incarnation: 2, heartbeat: 8, status: 'up' });
   });
 
-  it('rule 23: does not credit locally collected confirmations when a failure is learned through gossip', () => {
+  it('discards local confirmations when a failure is learned through gossip (rule 23)', () => {
     const trace = start()
       .at(6001)
       .by('n1', { kind: 'NodeSuspected', of: node('n3'), lastRoseAt: ms(1) })
@@ -75,7 +75,7 @@ describe('the membership view', () => {
     expect(memberStatus(trace)).toMatchObject({ status: 'down', confirmers: [], needed: 0 });
   });
 
-  it('rule 32: drops a node that was removed while down', () => {
+  it('drops a node that was removed while down (rule 32)', () => {
     const changes = [{ kind: 'remove', node: node('n3') }] as const;
     const ring = { term: 0, epoch: 2, claimant: node('n1'), changes, change: undefined, queue: [] };
     const trace = suspected().by('n2', { kind: 'RingAdopted', ...ring });

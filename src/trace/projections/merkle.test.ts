@@ -31,8 +31,8 @@ const ended = (round: string, outcome: 'agreed' | 'exchanged' | 'silent'): Event
 const merkle = (trace: TraceBuilder) => foldOf(trace.events).merkle;
 const roundOf = (trace: TraceBuilder) => merkle(trace).latest.get(pairKey(node('n1'), peer, range));
 
-describe('rule 30: the merkle view', () => {
-  it("records a round's tree comparison by level, with its buckets and keys", () => {
+describe('the Merkle view', () => {
+  it('records a round’s tree comparison by level, with its buckets and keys (rule 30)', () => {
     const trace = new TraceBuilder()
       .at(1)
       .by('n1', started('n1.1.1'))
@@ -67,7 +67,7 @@ describe('rule 30: the merkle view', () => {
     expect([...merkle(trace).differed.keys()]).toEqual(['n1.1.1']);
   });
 
-  it('keeps only the latest round of a pair whose replicas agree', () => {
+  it('keeps only the latest round for two replicas that agree (rule 30)', () => {
     const trace = new TraceBuilder().by('n1', started('n1.1.1'));
     const nodes = [{ index: 0, mine: 'a', theirs: 'a' }];
     trace.by('n1', { kind: 'MerkleLevelCompared', round: 'n1.1.1', peer, range, level: 0, nodes });
@@ -77,13 +77,13 @@ describe('rule 30: the merkle view', () => {
     expect(merkle(trace).differed.size).toBe(0);
   });
 
-  it('counts a timed-out round as neither agreeing nor differing', () => {
+  it('counts a timed-out round as neither agreeing nor differing (rule 30)', () => {
     const trace = new TraceBuilder().by('n1', started('n1.1.1')).by('n1', ended('n1.1.1', 'silent'));
     trace.by('n1', started('n1.1.2')).by('n1', ended('n1.1.2', 'exchanged'));
     expect(merkle(trace)).toMatchObject({ rounds: 2, agreed: 0, walked: 1, fullCopyBytes: 9000 });
   });
 
-  it('ends a running round when its node goes down', () => {
+  it('ends a running round when its node goes down (rule 30)', () => {
     const trace = new TraceBuilder()
       .by('n1', started('n1.1.1'))
       .by('n1', compared('n1.1.1', 0, 0))
@@ -96,12 +96,12 @@ describe('rule 30: the merkle view', () => {
     expect(merkle(trace).differed.get('n1.1.1')?.outcome).toBe('cut-short');
   });
 
-  it('ignores events from a superseded round', () => {
+  it('ignores events from a superseded round (rule 30)', () => {
     const trace = new TraceBuilder().by('n1', started('n1.1.2')).by('n1', compared('n1.1.1', 0, 0));
     expect(roundOf(trace)?.levels).toEqual([]);
   });
 
-  it('keeps the last 100 rounds that differed', () => {
+  it('keeps the last 100 rounds that found differences (rule 30)', () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_DIFFERED; i++) {
       trace
@@ -113,8 +113,8 @@ describe('rule 30: the merkle view', () => {
   });
 });
 
-describe('rule 28: a purged tombstone', () => {
-  it("removes the node from the key's holders", () => {
+describe('purging a tombstone', () => {
+  it('removes the node from the list of nodes that hold the key (rule 28)', () => {
     const stored: EventBody = {
       kind: 'VersionStored',
       key: 'k',

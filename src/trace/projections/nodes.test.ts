@@ -40,7 +40,7 @@ describe('the nodes view', () => {
     ).toMatchObject({ state: 'live', reason: undefined, incarnation: 2 });
   });
 
-  it('shows a node as rebuilding after a disk replacement, across kills, until all ranges are compared', () => {
+  it('shows a node with a replaced disk as rebuilding, even if killed, until the rebuild ends', () => {
     const replaced = started()
       .at(6)
       .by('lab', { kind: 'DiskPutAside', subject: n1, damage: 'log 3 has a hole', files: 3, bytes: 90 });
@@ -80,7 +80,7 @@ describe('the nodes view', () => {
     expect(view(trace.by('lab', { kind: 'DiskWiped', subject: n1 }))).toMatchObject({ keys: 0, hintsHeld: 0 });
   });
 
-  it('shows a pause until resume or kill, and disk latency while it differs from the default', () => {
+  it('shows a node as paused until it resumes or dies, and shows non-default disk latency', () => {
     const paused = started().at(3).by('lab', { kind: 'NodePaused', subject: n1 });
     expect(view(paused)).toMatchObject({ state: 'live', paused: true, since: 3000 });
     const resumed = paused.at(4).by('lab', { kind: 'NodeResumed', subject: n1 });
@@ -93,7 +93,7 @@ describe('the nodes view', () => {
     expect(view(slow.by('lab', { kind: 'DiskChanged', subject: n1, latency: defaultLatency }))?.disk).toBeUndefined();
   });
 
-  it('rule 18: shows data loss until the node has rebuilt or stopped', () => {
+  it('shows a node that lost data as rebuilding until it has finished or stopped (rule 18)', () => {
     const lost = started().at(2).by('n1', { kind: 'CopiesForgotten', because: 'disk-lost' });
     expect(view(lost)?.rebuilding).toEqual({ because: 'disk-lost', since: 2000 });
     const killed = lost.at(3).by('lab', { kind: 'NodeKilled', subject: n1 });
@@ -106,7 +106,7 @@ describe('the nodes view', () => {
     expect(view(rebuilt)?.rebuilding).toBeUndefined();
   });
 
-  it('tracks refutations and nodes that consider themselves isolated', () => {
+  it('tracks refuted suspicions and nodes that consider themselves isolated', () => {
     const trace = started()
       .by('n1', { kind: 'SelfDoubted', lastHeardAt: 0 })
       .by('n1', { kind: 'SuspicionRefuted', incarnation: 4, heardFrom: node('n2') });
@@ -114,7 +114,7 @@ describe('the nodes view', () => {
     expect(view(trace.by('n1', { kind: 'SelfDoubtEnded', heardFrom: node('n2') }))?.selfDoubt).toBe(false);
   });
 
-  it('gives each node a stable number, and reuses the lowest free number only after all have been used', () => {
+  it('gives each node a stable number, and reuses a departed node’s number only when no unused one is left', () => {
     const trace = opened();
     const add = (name: string) =>
       trace.by('lab', {

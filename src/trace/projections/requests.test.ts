@@ -100,7 +100,7 @@ describe('the requests view', () => {
     expect(view(trace)?.skipped).toEqual([{ node: 'n3', because: 'suspected', since: 2000, standIn: 'n4' }]);
   });
 
-  it('rules 18, 33: records that a replica rejected a request for lost data or a newer ring', () => {
+  it('records whether a replica rejected a request because it lost data or has a newer ring (rules 18, 33)', () => {
     const trace = coordinated(received('n1'), 'n1')
       .by('n1', { kind: 'ReadRefused', request: req(1), replica: node('n2') })
       .by('n1', { kind: 'RequestOutdated', request: req(1), replica: node('n4'), ring: '1.2' });
@@ -112,7 +112,7 @@ describe('the requests view', () => {
     ]);
   });
 
-  it('rule 20: shows the reachable nodes of a rejected request, and that none was contacted', () => {
+  it('shows which nodes a rejected request could reach, and that none was contacted (rule 20)', () => {
     const trace = received('n1').by('n1', {
       kind: 'RequestRefused',
       request: req(1),
@@ -165,7 +165,7 @@ describe('the requests view', () => {
     expect(states(trace)?.[1]).toEqual(['n2', 'primary', 'timed-out', undefined, undefined]);
   });
 
-  it("takes a forwarded write's outcome from the entry node, or from the lab if that node died", () => {
+  it('takes a forwarded write’s outcome from the node that forwarded it, or from the lab if it died', () => {
     const forwarded = () =>
       coordinated(
         received('n5')
@@ -210,7 +210,7 @@ describe('the requests view', () => {
     ]);
   });
 
-  it('ignores late acknowledgements at an abandoned coordinator', () => {
+  it('ignores late acknowledgements to a coordinator that has been replaced', () => {
     const trace = coordinated(coordinated(received('n5'), 'n1').at(200), 'n2');
     acked(trace, 'n2', 'n2', 1);
     acked(trace, 'n2', 'n4', 2);
@@ -254,7 +254,7 @@ describe('the requests view', () => {
     ]);
   });
 
-  it("rule 9: tracks each client's last response", () => {
+  it("tracks each client's last response (rule 9)", () => {
     const responseEvents = (request: number, client: string, of: string) =>
       [
         {

@@ -55,7 +55,7 @@ describe('the storage view', () => {
     ]);
   });
 
-  it('lists a corruption once, and a lost key until it is repaired', () => {
+  it('lists a repeated corruption once, and records when an unreadable key is repaired', () => {
     const found: EventBody = { kind: 'CorruptionFound', where: 'block 2 of table 4', detail: 'is wrong' };
     const unreadable = (what: 'copy' | 'hint'): EventBody => ({ kind: 'RecordUnreadable', key: 'k', what, reason: '' });
     const trace = new TraceBuilder().at(1).by('n1', found).by('n1', found).by('n1', unreadable('hint'));
@@ -103,7 +103,7 @@ describe('the storage view', () => {
     });
   });
 
-  it('counts a pre-existing log once towards bytes written', () => {
+  it('adds a recovered log to the bytes written only once, however often the node restarts', () => {
     const trace = new TraceBuilder().by('n1', RECOVERED).by('n1', appended(50));
     expect(view(trace)?.written.logBytes).toBe(350);
     expect(view(trace.by('n1', RECOVERED))?.written.logBytes).toBe(350);
@@ -131,7 +131,7 @@ describe('the storage view', () => {
     expect(view(trace)?.lastRead).toMatchObject({ isOutdated: false });
   });
 
-  it("shows an import's summary until the engine opens the disk", () => {
+  it('shows the summary of an imported disk until the engine opens it', () => {
     const subject = node('n1');
     const trace = new TraceBuilder()
       .by('n1', appended(60))

@@ -14,7 +14,7 @@ const suspected = () =>
     .by('n1', { kind: 'SuspicionDenied', of: node('n3'), by: node('n4') });
 
 describe('the suspicions view', () => {
-  it('rule 23: records each confirming and denying peer once, and the verdict', () => {
+  it('records each confirming and denying peer once, and the verdict (rule 23)', () => {
     const trace = suspected()
       .at(7020)
       .by('n1', { kind: 'SuspicionConfirmed', of: node('n3'), by: node('n5'), count: 2, needed: 2 })
@@ -45,7 +45,7 @@ describe('the suspicions view', () => {
     ]);
   });
 
-  it('rule 24: ends a suspicion on refutation and starts a new one at the next timeout', () => {
+  it('ends a suspicion on refutation and starts a new one at the next timeout (rule 24)', () => {
     const trace = suspected()
       .at(8000)
       .by('n3', { kind: 'SuspicionRefuted', incarnation: 2, heardFrom: node('n1') })
@@ -58,7 +58,7 @@ describe('the suspicions view', () => {
     expect(refutations).toEqual([{ node: 'n3', at: 8_000_000, incarnation: 2, heardFrom: 'n1' }]);
   });
 
-  it('rule 24: an isolated node suspects itself until it hears from a peer', () => {
+  it('records that a node considers itself isolated until it hears from a peer (rule 24)', () => {
     const trace = new TraceBuilder()
       .at(6000)
       .by('n1', { kind: 'SelfDoubted', lastHeardAt: ms(900) })
@@ -69,7 +69,7 @@ describe('the suspicions view', () => {
     ]);
   });
 
-  it("closes a node's suspicions when it restarts, and evicts the oldest at the limit", () => {
+  it('ends the suspicions that a node holds when it restarts, and evicts the oldest at the limit', () => {
     const restarted = suspected()
       .at(9000)
       .by('lab', { kind: 'NodeStarted', subject: node('n1'), incarnation: 2, freshDisk: false });

@@ -121,7 +121,7 @@ describe('the version graph', () => {
     expect(versions.filter(({ request }) => request === undefined)).toEqual([]);
   });
 
-  it('applies the per-key limit to untraced versions too, but keeps every version that a node holds', () => {
+  it('limits versions whose write was not traced too, but keeps every version that a node holds', () => {
     const trace = new TraceBuilder();
     for (let i = 1; i < 500; i++) mint(trace, `k${i}`, 'n1:1');
     for (let i = 1; i <= 300; i++)
@@ -168,7 +168,7 @@ describe('the versions view', () => {
     expect([...(cart(trace)?.holders.keys() ?? [])]).toEqual(['n1']);
   });
 
-  it('rule 37: drops a node’s keys in a corrupt block, whether a read or start-up finds the corruption', () => {
+  it('drops the keys that a node lost to a corrupt block, found by a read or at start-up (rule 37)', () => {
     const copy = (key: string, cause: 'replicated' | 'recovered') => stored(key, 'n1:1', [sibling('n1:1', 'v')], cause);
     const trace = new TraceBuilder().at(1);
     for (const key of ['a', 'b', 'c']) trace.by('n1', copy(key, 'replicated'));
@@ -187,7 +187,7 @@ describe('the versions view', () => {
     expect(held()).toEqual(['c', 1]);
   });
 
-  it('still lists keys that a truncated start-up report omits', () => {
+  it('keeps a node’s known keys when it has too many keys to report them all at start-up', () => {
     const trace = new TraceBuilder().by('n1', stored('z', 'n1:1', [sibling('n1:1', 'v')])).at(9);
     for (let i = 0; i < MAX_TRACED_KEYS_AT_START; i++)
       trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')], 'recovered'));
@@ -196,7 +196,7 @@ describe('the versions view', () => {
     expect(nodes.get(node('n1'))).toMatchObject({ keys: 2001, hasMoreKeys: true });
   });
 
-  it('rule 14: marks false siblings when clock truncation hides ancestry', () => {
+  it('marks false siblings when clock truncation hides ancestry (rule 14)', () => {
     const trace = new TraceBuilder();
     put(trace, { request: 1, at: 'n1', key: 'cart', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     put(trace, { request: 2, at: 'n2', key: 'cart', text: 'b', dot: 'n2:1', context: 'n1:1', clock: 'n2:1' });
@@ -204,12 +204,13 @@ describe('the versions view', () => {
     put(trace, { request: 4, at: 'n4', key: 'cart', text: 'd', dot: 'n4:1', clock: 'n4:1' });
     const all = [sibling('n1:1', 'a'), sibling('n3:1', 'c'), sibling('n4:1', 'd')];
     trace.by('n5', stored('cart', 'n1:1 n3:1 n4:1', all));
-    // n3:1 descends from n1:1 only through n2:1, which no node still holds. n4:1 is a true sibling.
+    // n1:1 is a false sibling: n3:1 descends from it via n2:1, but the truncated clocks hide that. n4:1 is a true
+    // sibling.
     expect(cart(trace)?.holders.get(node('n5'))?.falseSiblings).toEqual(['n1:1']);
     expect(cart(trace)?.holders.get(node('n3'))?.falseSiblings).toEqual([]);
   });
 
-  it('shows a version that predates the trace with no request and an inferred context, and links its parents later', () => {
+  it('infers the context of a version written before the trace began, and links its parents later', () => {
     const recovered = (clockText: string, siblings: readonly [string, string][]) =>
       ({
         ...stored(

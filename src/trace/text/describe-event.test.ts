@@ -30,11 +30,14 @@ const EXAMPLES: readonly Example[] = [
 ];
 
 describe('describeEvent', () => {
-  it.each(EXAMPLES.map(([source, body, message]) => [message, event(source, body)] as const))('%s', (message, one) => {
-    expect(describeEvent(one)).toBe(message);
-  });
+  it.each(EXAMPLES.map(([source, body, message]) => [message, event(source, body)] as const))(
+    'returns: %s',
+    (message, one) => {
+      expect(describeEvent(one)).toBe(message);
+    },
+  );
 
-  it('has an example of every kind', () => {
+  it('is tested with an example of every event kind', () => {
     const kinds = EXAMPLES.map(([, body]) => body.kind);
     expect([...new Set(kinds)].sort()).toEqual([...EVENT_KINDS].sort());
   });
@@ -56,8 +59,8 @@ describe('describeEvent', () => {
   });
 });
 
-describe('event classes', () => {
-  it('classify heartbeats and messages as noise, and faults and failed requests as warnings', () => {
+describe('event classification', () => {
+  it('treats heartbeats and messages as noise, and faults and failed requests as warnings', () => {
     const kinds = EXAMPLES.map(([source, body]) => event(source, body));
     const noise = new Set(kinds.filter((one) => severityOf(one) === 'noise').map((one) => one.kind));
     expect([...noise]).toEqual([

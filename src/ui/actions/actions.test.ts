@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createSingleFlight } from './actions';
 
-it('concurrent callers share one call, and a later caller starts a new call after it settles', async () => {
+it('createSingleFlight shares one call among concurrent callers, and starts a new one after it settles', async () => {
   const once = createSingleFlight();
   let count = 0;
   const countCall = async () => {

@@ -15,7 +15,7 @@ function startLoad() {
   };
 }
 
-it('reopens the dismissed error dialog only for a load that started after the dismissal', async () => {
+it('a dismissed load-error dialog reopens only for a load that started after the dismissal', async () => {
   const [failFirst, failSecond] = [startLoad(), startLoad()];
   await failFirst();
   cancelFailedLoads();

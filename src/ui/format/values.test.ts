@@ -46,7 +46,7 @@ describe('parsing a value input', () => {
     });
   });
 
-  it('adds a note when JSON parsing rewrites a nested number', () => {
+  it('adds a note when a nested number is normalised, such as 1.10 to 1.1', () => {
     const price = { ok: true, value: { price: 1.1 }, as: 'JSON object', note: '1.10 is stored as 1.1.' };
     expect(parseValueInput('{"price": 1.10}', 'auto')).toEqual(price);
     expect(parseValueInput('{"price": 1.10}', 'json')).toEqual(price);
@@ -64,7 +64,7 @@ describe('parsing a value input', () => {
     });
   });
 
-  it('returns the original value when given its formatted text', () => {
+  it('restores the original value from the text that toValueInput produces', () => {
     for (const value of ['text', '30', 30, { a: [1, null] }, Uint8Array.of(0, 255)]) {
       const { text, type } = toValueInput(value);
       expect(parseValueInput(text, type)).toMatchObject({ ok: true, value });

@@ -20,8 +20,8 @@ const view = (...hints: HintView[]): HintsView => ({
   refused: 0,
 });
 
-describe('rule 26: hint descriptions', () => {
-  it('name the nodes that hold hints for a recipient', () => {
+describe('hint descriptions', () => {
+  it('name the nodes that hold hints for a recipient (rule 26)', () => {
     expect(describePendingHints(view(hint('n4', 'n3')), nodeId('n3'))).toBe('1 hint is pending for n3 at n4');
     expect(describePendingHints(view(hint('n4', 'n3'), hint('n5', 'n3'), hint('n5', 'n3')), nodeId('n3'))).toBe(
       '3 hints are pending for n3: 2 at n5, 1 at n4',
@@ -30,7 +30,7 @@ describe('rule 26: hint descriptions', () => {
     expect(hintsHeldBy(view(hint('n4', 'n3'), hint('n5', 'n3')), nodeId('n5'))).toHaveLength(1);
   });
 
-  it('show the age, and an expiry set by the shorter of the hint window and the tombstone grace period', () => {
+  it('show the age, and expiry at the hint window or tombstone grace period if shorter (rule 26)', () => {
     const settings = { ...defaultSettings(), hintWindowMs: 10_000 };
     expect(hintAge(hint('n4', 'n3'), 4_500_000, settings)).toEqual({ age: '3.5 s', expiresIn: 'expires in 6.5 s' });
     expect(hintAge(hint('n4', 'n3'), 12_000_000, settings).expiresIn).toBe(

@@ -86,7 +86,7 @@ describe('key event descriptions', () => {
     expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 00:12.480250, D3 00:12.480251');
   });
 
-  it('rule 14: name the false siblings caused by clock truncation', () => {
+  it('name the false siblings caused by clock truncation (rule 14)', () => {
     const trace = traceWithFork().by('n4', {
       kind: 'ClockTruncated',
       key: 'k',
@@ -99,7 +99,7 @@ describe('key event descriptions', () => {
     expect(messages(trace)[0]).toMatch(/^n4 truncated the vector clock to 2 entries and dropped n1:1/);
   });
 
-  it('rule 28: report purged tombstones and resurrected values', () => {
+  it('report purged tombstones and resurrected values (rule 28)', () => {
     const trace = traceWithFork()
       .by('n4', { kind: 'TombstoneReaped', key: 'k', dots: [dot('n3:1')], because: 'confirmed' })
       .by('n4', { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: ms(20) });

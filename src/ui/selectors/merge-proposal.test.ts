@@ -11,7 +11,7 @@ const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({
 });
 const CARTS = [['ink'], ['pen', 'ink', 'cup']];
 
-it('proposes the three-way merge, and offers the union as an alternative that lists what it resurrects', () => {
+it('proposeMerge prefers the three-way merge, and offers the union with the items it would resurrect', () => {
   const proposal = proposeMerge(CARTS, ancestryOf(['pen', 'ink'], ['ink', 'cup']));
   expect(safeMergeValue(proposal)).toEqual(['ink', 'cup']);
   expect(alternativeProposal(proposal)).toEqual({
@@ -20,7 +20,7 @@ it('proposes the three-way merge, and offers the union as an alternative that li
   });
 });
 
-it('warns about a union that resurrects items and never applies it automatically', () => {
+it('a proposed union that resurrects items comes with a warning and is never applied automatically', () => {
   const penItem = (qty: number) => ({ sku: 'pen', qty });
   const proposal = proposeMerge(
     [{ items: [] }, { items: [penItem(1), { sku: 'cup', qty: 1 }] }],
@@ -31,14 +31,14 @@ it('warns about a union that resurrects items and never applies it automatically
   expect(safeMergeValue(proposeMerge(CARTS, undefined))).toEqual(['ink', 'pen', 'cup']);
 });
 
-it('finds the removed items that any given merge result brings back', () => {
+it('findResurrected lists the removed items that a merge result brings back', () => {
   const base = { items: ['pen', 'ink'], city: 'Rome' };
   const siblings = [{ items: ['ink'], city: 'Rome' }, { items: ['pen', 'ink'] }];
   expect(findResurrected(base, siblings, { items: ['ink', 'pen'], city: 'Rome' })).toEqual(['"pen"', 'city']);
   expect(findResurrected(base, siblings, { items: ['ink'] })).toEqual([]);
 });
 
-it('describes the changes made by a sibling', () => {
+it('a sibling’s changes from the common ancestor are described in words', () => {
   expect(changesText(['pen', 'ink'], ['ink', 'cup'])).toBe('adds "cup", removes "pen"');
   expect(changesText({ qty: 1, city: 'Rome' }, { qty: 2, city: 'Rome' })).toBe('changes qty');
   expect(changesText([{ id: 1, n: 1 }], [{ id: 1, n: 2 }])).toBe('changes 1');

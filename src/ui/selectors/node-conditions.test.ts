@@ -25,7 +25,7 @@ describe('node condition text', () => {
     );
   });
 
-  it('rule 32: identifies joining and leaving nodes in active, queued and completed changes', () => {
+  it('identifies joining and leaving nodes in active, queued and completed ring changes (rule 32)', () => {
     expect(ringRole(ring(), nodeId('n1'))).toBe('member');
     expect(ringRole(ring({ joining: [nodeId('n4')] }), nodeId('n4'))).toBe('joining');
     expect(ringRole(ring({ change: { kind: 'remove', node: nodeId('n1') } }), nodeId('n1'))).toBe('leaving');

@@ -1,4 +1,4 @@
-// Explanations of requests that have their own quorum levels, from real runs.
+// Tests the explanations of requests that override the cluster's quorums, using real runs.
 import { expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -13,7 +13,7 @@ function explain(lab: ObservableLab, result: OperationResult) {
   return { ...request, anomaly: anomalyOf(request, view), shortfall: shortfallOf(request, view) };
 }
 
-it('explains a stale read using the read’s and the write’s own quorums, not the cluster’s', async () => {
+it('a stale read is explained by the quorums of the read and the write, not the cluster’s defaults', async () => {
   const lab = await create(TWO_REGIONS);
   await lab.isolateDatacenter('west');
   await lab.put('k', 1, { via: 'n1', w: 'local_quorum' });
@@ -24,7 +24,7 @@ it('explains a stale read using the read’s and the write’s own quorums, not 
   await lab.close();
 });
 
-it('counts only local replicas when local_quorum fails, and suggests the other datacenter', async () => {
+it('a failed local_quorum read counts only local replicas and suggests the other datacenter', async () => {
   const lab = await create(TWO_REGIONS);
   for (const node of ['n2', 'n3', 'n4']) await lab.kill(node);
   const { shortfall } = explain(lab, await lab.get('k', { via: 'n1', r: 'local_quorum' }));
@@ -33,7 +33,7 @@ it('counts only local replicas when local_quorum fails, and suggests the other d
   await lab.close();
 });
 
-it('does not count fallbacks towards PW', async () => {
+it('the explanation of a missed PW quorum does not count fallbacks', async () => {
   const lab = await create();
   const [via = '', down = ''] = explain(lab, await lab.get('k')).preference;
   await lab.kill(down);

@@ -8,7 +8,7 @@ async function lastShortfall(lab: Awaited<ReturnType<typeof create>>) {
 }
 
 describe('advice for a missed quorum', () => {
-  it('rule 18: reports required and reached replicas in cp, and suggests the majority side', async () => {
+  it('reports required and reached replicas in cp mode, and suggests the majority side (rule 18)', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 3 });
     const { replicas } = await lab.put('cart:alice', 'one');
     const [first, second, third] = replicas.map(({ node }) => node);
@@ -30,7 +30,7 @@ describe('advice for a missed quorum', () => {
     await lab.close();
   });
 
-  it('rule 19: in ca, suggests starting the dead replica and warns that the write may be stored', async () => {
+  it('suggests starting the dead replica in ca mode, and warns that the write may be stored (rule 19)', async () => {
     const lab = await create({ consistency: 'ca' }, { seed: 19 });
     const { replicas } = await lab.put('cart:alice', 'one');
     const last = replicas.at(-1)?.node ?? '';
@@ -46,7 +46,7 @@ describe('advice for a missed quorum', () => {
     await lab.close();
   });
 
-  it('rule 18: does not suggest a node that has lost data, and says when to retry', async () => {
+  it('does not suggest a node that has lost data, and says when to retry (rule 18)', async () => {
     const lab = await create({ consistency: 'cp', nodes: 3, antiEntropy: false }, { seed: 18 });
     await lab.put('k', 'kept');
     await lab.kill('n1');
@@ -66,7 +66,7 @@ describe('advice for a missed quorum', () => {
     await lab.close();
   });
 
-  it('gives no advice for successful requests', async () => {
+  it('is omitted for successful requests', async () => {
     const lab = await create();
     await lab.put('cart:alice', 'one');
     expect(await lastShortfall(lab)).toBeUndefined();

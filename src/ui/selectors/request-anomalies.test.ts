@@ -9,8 +9,8 @@ const anomalies = (lab: ObservableLab) => {
   return [...view.requests.recent.values()].map((request) => anomalyOf(request, view));
 };
 
-describe('anomalies of successful requests', () => {
-  it('a stale read’s explanation names the replicas that responded and notes R + W ≤ N', async () => {
+describe('anomaly detection for successful requests', () => {
+  it('explains a stale read by naming the replicas that responded and noting R + W ≤ N', async () => {
     const lab = await create({ r: 1, w: 1, readRepair: false }, { seed: 3 });
     await lab.put('k', 'old');
     const [first, , third] = lab.view('requests').recent.values().next().value?.preference ?? [];
@@ -29,7 +29,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('the explanation of a stale read of all replicas names the unreachable replicas', async () => {
+  it('names the unreachable replicas when a read of all replicas is stale', async () => {
     const lab = await create({ r: 1, w: 1 }, { seed: 3 });
     await lab.put('k', 'old');
     const [first = '', ...others] = lab.view('requests').recent.values().next().value?.preference ?? [];
@@ -42,7 +42,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('the explanation of a write lost to clock skew names the winning write', async () => {
+  it('names the winning write when a write is lost to clock skew', async () => {
     const lab = await create({ conflicts: 'last-write-wins' }, { seed: 3 });
     await lab.put('k', 'first', { via: 'n1' });
     await lab.whenIdle();
@@ -60,7 +60,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('a blind put creates siblings, while a put with context does not', async () => {
+  it('flags a blind put that creates siblings, but not a put with a context', async () => {
     const lab = await create();
     await lab.put('k', 'one');
     await lab.put('k', 'two');
@@ -70,7 +70,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('a delete removes the value only if it carries a causal context', async () => {
+  it('flags a delete that leaves the value in place because it has no causal context', async () => {
     const lab = await create();
     await lab.put('k', 'one');
     expect((await lab.delete('k')).note).toMatch(/^A value is still there: /);
@@ -80,7 +80,7 @@ describe('anomalies of successful requests', () => {
     await lab.close();
   });
 
-  it('reports no stale read in cp or after a tombstone is purged', async () => {
+  it('flags no stale read in cp mode or after a tombstone is purged', async () => {
     const strict = await create({ consistency: 'cp' }, { seed: 5 });
     for (const value of [1, 2, 3]) {
       await strict.put('k', value, { via: `n${value}` });

@@ -137,11 +137,11 @@ describe('the replica table', () => {
     const replicas = [fallback(n1, n3, { state: 'acknowledged', ms: 9, found: false })];
     expect(rows({ op: 'get', replicas })).toEqual(['n1 | fallback for n3 | ✓ 9 ms, not found']);
   });
+});
 
-  it('describes coordinator failover', () => {
-    const search = { silent: [n1, n3], handedTo: n4, coordinator: undefined };
-    expect(failoverText(request(search))).toBe('No response from n1, n3; forwarding to n4.');
-    expect(failoverText(request({ ...search, coordinator: n4 }))).toBe('No response from n1, n3, so n4 coordinates.');
-    expect(failoverText(request({ ...search, handedTo: n3 }))).toBe('No response from n1, n3.');
-  });
+it('the failover text names the nodes that did not respond and the one that took over', () => {
+  const search = { silent: [n1, n3], handedTo: n4, coordinator: undefined };
+  expect(failoverText(request(search))).toBe('No response from n1, n3; forwarding to n4.');
+  expect(failoverText(request({ ...search, coordinator: n4 }))).toBe('No response from n1, n3, so n4 coordinates.');
+  expect(failoverText(request({ ...search, handedTo: n3 }))).toBe('No response from n1, n3.');
 });

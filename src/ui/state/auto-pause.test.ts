@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { autoPause, autoResume } from './auto-pause';
 
-it('resumes an auto-paused lab even after the user rapidly switches away and back', async () => {
+it('an auto-paused lab resumes even after the user rapidly switches away and back', async () => {
   const lab = await create();
   const transport = async () => {
     await lab.speed('auto'); // waits for earlier calls, which execute in order

@@ -8,7 +8,7 @@ const responseWith = (...siblings: PlainValue[]): OperationResult =>
 const KEY = DEFAULT_FORM.key;
 const valueField = ({ text, type }: typeof DEFAULT_FORM) => [text, type];
 
-describe('the value field', () => {
+describe('the client form’s value field', () => {
   it('shows the value read, formatted as the user would type it', () => {
     expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'])))).toEqual(['["pen"]', 'auto']);
     expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('Alice')))).toEqual(['Alice', 'auto']);
@@ -19,7 +19,7 @@ describe('the value field', () => {
     ]);
   });
 
-  it('shows the merge of siblings, but is unchanged if a read returns unmerged siblings or nothing', () => {
+  it('shows merged siblings, but stays unchanged if a read returns unmerged siblings or nothing', () => {
     expect(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
     expect(afterRead(DEFAULT_FORM, KEY, responseWith('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
     expect(afterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);

@@ -18,24 +18,24 @@ describe('undoing a link fault', () => {
     const { length } = lab.commandLog();
     await restoreLinks(lab, new Set());
     expect(cutLinks()).toEqual([]);
-    expect(lab.commandLog()).toHaveLength(length + 1); // healing link by link would take minutes in a large cluster
+    expect(lab.commandLog()).toHaveLength(length + 1); // one command heals all links; one per link would be very slow
     await lab.close();
   });
+});
 
-  it('keeps a bounded history per lab', async () => {
-    const lab = await create();
-    const other = await create();
-    for (let i = 0; i < 60; i++) faultHistory.push(lab, `fault ${i}`, () => Promise.resolve());
-    expect(faultHistory.last(lab)?.label).toBe('fault 59');
-    for (let i = 0; i < 50; i++) faultHistory.pop(lab);
-    expect(faultHistory.last(lab)).toBeUndefined();
-    faultHistory.push(lab, 'kill n1', () => Promise.resolve());
-    expect(faultHistory.last(other)).toBeUndefined();
-    faultHistory.push(other, 'kill n2', () => Promise.resolve());
-    expect(faultHistory.last(lab)?.label).toBe('kill n1');
-    await lab.close();
-    await other.close();
-  });
+it('the undo history has a size limit and is kept separately for each lab', async () => {
+  const lab = await create();
+  const other = await create();
+  for (let i = 0; i < 60; i++) faultHistory.push(lab, `fault ${i}`, () => Promise.resolve());
+  expect(faultHistory.last(lab)?.label).toBe('fault 59');
+  for (let i = 0; i < 50; i++) faultHistory.pop(lab);
+  expect(faultHistory.last(lab)).toBeUndefined();
+  faultHistory.push(lab, 'kill n1', () => Promise.resolve());
+  expect(faultHistory.last(other)).toBeUndefined();
+  faultHistory.push(other, 'kill n2', () => Promise.resolve());
+  expect(faultHistory.last(lab)?.label).toBe('kill n1');
+  await lab.close();
+  await other.close();
 });
 
 describe('undoing a disk fault', () => {

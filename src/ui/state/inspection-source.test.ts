@@ -8,7 +8,10 @@ import { type InspectedPosition, InspectionSource } from './inspection-source';
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Every event of the trace has this kind. Each inspection takes 300 ms and returns the lab time that it queried. */
+/**
+ * Creates an InspectionSource over a fake lab whose events all have this `kind`. Each inspection takes 300 ms and
+ * returns the lab time that it queried.
+ */
 function sourceOver(kind: LabEvent['kind']) {
   const asked: number[] = [];
   let now = 0;
@@ -34,24 +37,27 @@ function sourceOver(kind: LabEvent['kind']) {
   return { source, asked, moveTo, play };
 }
 
-it.each([true, false])('queries once a second while playing, then once when paused (live: %s)', async (live) => {
-  const { source, asked, moveTo, play } = sourceOver('VersionStored');
-  await play({ live });
-  expect(asked).toHaveLength(3);
-  moveTo(25, { live });
-  expect(source.snapshot().pending).toBe(true);
-  await vi.runAllTimersAsync();
-  expect(source.snapshot()).toEqual({ at: 25, result: 25, pending: false, problem: undefined });
-});
+it.each([true, false])(
+  'InspectionSource queries once a second while playing, then once when paused (live: %s)',
+  async (live) => {
+    const { source, asked, moveTo, play } = sourceOver('VersionStored');
+    await play({ live });
+    expect(asked).toHaveLength(3);
+    moveTo(25, { live });
+    expect(source.snapshot().pending).toBe(true);
+    await vi.runAllTimersAsync();
+    expect(source.snapshot()).toEqual({ at: 25, result: 25, pending: false, problem: undefined });
+  },
+);
 
-it('queries an idle cluster only once, unless a load is running', async () => {
+it('InspectionSource queries an idle cluster only once, but keeps querying under generated load', async () => {
   const [idle, loaded] = [sourceOver('HeartbeatRaised'), sourceOver('HeartbeatRaised')];
   await idle.play();
   await loaded.play({ hasLoad: true });
   expect([idle.asked.length, loaded.asked.length]).toEqual([1, 3]);
 });
 
-it('discards a result if the playhead has moved since the query, and sends no query after being stopped', async () => {
+it('InspectionSource discards a result if the playhead has moved, and sends no query after stop()', async () => {
   const { source, asked, moveTo } = sourceOver('VersionStored');
   const seen = new Set<unknown>();
   source.subscribe(() => seen.add(source.snapshot().result));
@@ -64,7 +70,7 @@ it('discards a result if the playhead has moved since the query, and sends no qu
   expect([asked, [...seen]]).toEqual([[9, 5], [5]]);
 });
 
-it('reports the reason when an inspection has no result', async () => {
+it('InspectionSource reports the error when a query fails', async () => {
   const { source, moveTo } = sourceOver('VersionStored');
   moveTo(-1);
   await vi.runAllTimersAsync();

@@ -6,7 +6,7 @@ afterEach(() => {
   useUiStore.getState().choose({ projector: false });
 });
 
-it('persists a changed preference without overwriting changes from another tab', () => {
+it('the UI store saves a changed preference without overwriting changes from another tab', () => {
   const stored = new Map([['ringside.choices', '{"theme":"dark","clients":["Ada","Bob"]}']]);
   vi.stubGlobal('localStorage', {
     getItem: (name: string) => stored.get(name) ?? null,

@@ -29,7 +29,7 @@ class Resolver {
   }
 }
 
-describe('a module', () => {
+describe('a merge module passed to the checker', () => {
   it.each<[string, object, string]>([
     ['mergeCard', { mergeCard, limit: 3 }, '(base, ours, theirs)'],
     ['mergeCard', { mergeCard, pick }, '(base, ours, theirs)'],
@@ -41,12 +41,12 @@ describe('a module', () => {
       { default: ({ base, mine, theirs }: Record<'base' | 'mine' | 'theirs', Card>) => mergeCard(base, mine, theirs) },
       '({ base, mine, theirs })',
     ],
-  ])('has its %s called directly (%#)', async (name, module, signature) => {
+  ])('has its function %s detected and called directly (%#)', async (name, module, signature) => {
     const { verdict, call, text } = await runMergeCheck(CARD, { module });
     expect([verdict, call], text).toEqual(['passed', { name, signature, isDirect: true }]);
   });
 
-  it('gets a counterexample that lists the edits but has no link to a run', async () => {
+  it('gets a counterexample that lists the edits but has no replay link', async () => {
     const { counterexample } = await runMergeCheck(CARD, { module: (_base: Card, a: Card, _b: Card) => a });
     expect(counterexample).toMatchObject({
       link: undefined,
@@ -54,7 +54,7 @@ describe('a module', () => {
     });
   });
 
-  it('gets times as Date objects if it needs them', async () => {
+  it('receives timestamps as Date objects if its function needs them', async () => {
     const input = {
       base: '2026-01-01T10:00:00Z',
       siblings: ['2026-01-02T10:00:00Z', '2026-01-03T10:00:00Z'],
@@ -76,16 +76,16 @@ describe('a module', () => {
     [{ limit: 3 }, undefined, 'exports no function'],
     [{ mergeCard, mergeDeck: pick }, undefined, 'Name the export to check: mergeCard, mergeDeck'],
     [{ mergeCard }, 'mergCard', 'has no function "mergCard"'],
-  ])('is rejected if it is ambiguous which function to call (%#)', async (module, name, message) => {
+  ])('is rejected if the function to check is missing or ambiguous (%#)', async (module, name, message) => {
     await expect(runMergeCheck(CARD, { module, export: name })).rejects.toThrow(message);
   });
 
-  it('cannot be named by the input file', async () => {
+  it('cannot be specified in the input file', async () => {
     await expect(runMergeCheck({ ...CARD, module: './merge.js' })).rejects.toThrow('module');
   });
 });
 
-describe('a framework', () => {
+describe('given a framework’s conflict handler, the checker', () => {
   type States = Record<'assumedMasterState' | 'newDocumentState' | 'realMasterState', Row>;
   const resolve = (input: States) => ({
     ...input.realMasterState,
@@ -95,12 +95,12 @@ describe('a framework', () => {
   it.each<[string, object]>([
     ['rxdb', { handler: { isEqual: () => false, resolve: (input: States) => resolve(input) } }],
     ['rxdb', async (input: States) => ({ isEqual: false, documentData: resolve(input), from: input.realMasterState })],
-  ])('%s passes (%#)', async (signature, module) => {
+  ])('accepts a correct %s handler (%#)', async (signature, module) => {
     const { verdict, call, text } = await runMergeCheck(CARD, { module });
     expect([verdict, call.signature], text).toEqual(['passed', signature]);
   });
 
-  it('calls an RxDB handler in the sandbox, with a deletion as a document', async () => {
+  it('calls an RxDB handler in the sandbox and passes a deletion as a `_deleted` document', async () => {
     const mergeFunction =
       'export const handler = { isEqual: () => false, async resolve(i) { return i.newDocumentState._deleted ? i.newDocumentState : i.realMasterState; } };';
     const model = { fields: { $: 'register' }, winner: 'remote' };
@@ -114,14 +114,14 @@ describe('a framework', () => {
     expect([verdict, conflict.merged], text).toEqual(['passed', undefined]);
   });
 
-  it('suggests a fixed winner for a handler that keeps the server’s document', async () => {
+  it('suggests the winner “remote” for a handler that keeps the server’s document', async () => {
     const module = (input: States) => input.realMasterState;
     const { verdict, suggestion } = await runMergeCheck(CARD, { module });
     expect([verdict, suggestion?.model.winner]).toEqual(['inconclusive', 'remote']);
     expect((await runMergeCheck({ ...CARD, ...suggestion }, { module })).verdict).toBe('passed');
   });
 
-  it('suggests a fixed winner for WatermelonDB, whose default keeps the local columns', async () => {
+  it('suggests the winner “local” for WatermelonDB’s default, which keeps the local columns', async () => {
     const module = (table: string, local: Row, _remote: Row, resolved: Row) =>
       table === 'records' && typeof local._changed === 'string' ? resolved : undefined;
     const { verdict, suggestion } = await runMergeCheck(CARD, { module });
@@ -129,7 +129,7 @@ describe('a framework', () => {
     expect((await runMergeCheck({ ...CARD, ...suggestion }, { module })).verdict).toBe('passed');
   });
 
-  it('lets a PouchDB resolver decline some conflicts, but not all', async () => {
+  it('lets a PouchDB resolver leave some conflicts unresolved, but not all', async () => {
     const input = {
       base: { done: 1 },
       siblings: [{ done: 2 }, { done: 3 }],
@@ -154,7 +154,7 @@ it.each<[string, object, RegExp]>([
   ['(base, [a, b]) => (a > b ? "local" : "remote")', {}, /does not look like your data/],
   ['(base, [a, b]) => (a === b ? a : sum(a, b) - base)', {}, /cannot run in the sandbox.*--module/],
   ['(base, [a, b]) => a + b - base.valueOf()', { base: undefined }, /Without a base/],
-])('reports no counterexample for %s when the signature is wrong', async (mergeFunction, input, question) => {
+])('the checker is inconclusive when %s is called with the wrong signature', async (mergeFunction, input, question) => {
   const { verdict, text } = await runMergeCheck({
     base: 10,
     siblings: [7, 12],
@@ -166,7 +166,7 @@ it.each<[string, object, RegExp]>([
   expect([verdict, text]).toEqual(['inconclusive', expect.stringMatching(question)]);
 });
 
-it('reports every violated law that is not waived, with data loss first', async () => {
+it('the checker lists every violated merge law that is not waived, with data loss first', async () => {
   const input = { ...CARD, mergeFunction: '(o, [a, b]) => ({ ...b, title: a.title === o.title ? b.title : a.title })' };
   const laws = async (model: object) => (await runMergeCheck({ ...input, model })).violations.map(({ law }) => law);
   expect(await laws({})).toEqual(['model', 'commutativity', 'idempotence']);

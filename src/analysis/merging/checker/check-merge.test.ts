@@ -17,22 +17,22 @@ const COUNTER = {
   model: { fields: { $: 'counter' } },
 } as const;
 
-describe('reported cases', { tags: 'long' }, () => {
-  /** Cases that are ambiguous because numbers alone do not show whether a field is a counter. */
+describe('regression cases', { tags: 'long' }, () => {
+  /** The field type to specify for cases in which the data alone does not show that a number is a counter. */
   const AMBIGUOUS: Record<string, string> = {
     'thousand-decimals.json': 'counter',
     'thousand-crdt.json': 'per-client-counter',
   };
   const cases: { file: string; run?: string; lost: boolean }[] = readCase('expected.json');
 
-  it.each(cases.filter(({ run }) => run === 'thousand'))('$file', async ({ file, lost }) => {
+  it.each(cases.filter(({ run }) => run === 'thousand'))('$file gets its expected verdict', async ({ file, lost }) => {
     const type = AMBIGUOUS[file];
     if (type !== undefined) expect((await check(readCase(file))).text).toMatch(/^Inconclusive.\nSpecify the type of/);
     const { verdict, text } = await check({ ...readCase(file), model: type && { fields: { $: type } } });
     expect(verdict, text).toBe(lost ? 'counterexample' : 'passed');
   });
 
-  it('cart-template.json', async () => {
+  it('the merge template generated for cart-template.json passes', async () => {
     const cart = readCase('cart-template.json');
     const mergeFunction = templateFor(resolveModel(cart, {}), cart, {});
     expect((await check({ ...cart, mergeFunction })).text).toMatch(
@@ -56,24 +56,24 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
   [/^Inconclusive.\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
   [/^Inconclusive.\nNot exercised: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
   [/^Counterexample.*overdrawn/, { model: { ...COUNTER.model, invariant: (n) => n >= 0 || 'overdrawn' } }],
-])('reports %s', async (expected, input) => {
+])('the checker’s report on a counter merge matches %s', async (expected, input) => {
   expect((await check({ ...COUNTER, ...input })).text).toMatch(expected);
 });
 
-describe('a number of unknown type', () => {
+describe('a merge function for a number of unknown type', () => {
   const MASK = { base: 5, siblings: [7, 4], mergeFunction: '(o, [a, b]) => (a & b) | ((a | b) & ~o)' };
 
-  it('does not get a counterexample merely because no built-in type describes the function', async () => {
+  it('is inconclusive if no built-in type describes the function', async () => {
     expect((await check(MASK)).text).toMatch(/^Inconclusive.\nSpecify the type of "\$".*model.edits/);
   });
 
-  it('gets a counterexample if the function loses a non-conflicting edit', async () => {
+  it('gets a counterexample if it loses a non-conflicting edit', async () => {
     const { verdict, counterexample } = await check({ ...MASK, mergeFunction: '(o, [a, b]) => a | b' });
     expect([verdict, counterexample?.siblings]).toEqual(['counterexample', [4, 5]]);
   });
 });
 
-it('lists the values that the model never generates', async () => {
+it('the report lists the kinds of value that were not checked because the model never generates them', async () => {
   const { notChecked } = await check({
     base: { owner: 'ann', due: 'May', low: -1, high: 3 },
     siblings: [
@@ -98,11 +98,11 @@ it.each<[string, object]>([
   ['a sibling lowered it', { model: { fields: { $: 'max' } } }],
   ['no option "key"', { model: { fields: { $: { type: 'counter', key: 'id' } } } }],
   ['The edit "bad" failed', { model: { edits: { bad: '(n) => n.a.b' } } }],
-])('rejects bad input: %s', async (message, input) => {
+])('the checker rejects bad input: %s', async (message, input) => {
   await expect(check({ ...COUNTER, ...input })).rejects.toThrow(message);
 });
 
-it('reproduces both results of a non-commutative merge on a cluster', async () => {
+it('the counterexample run of a non-commutative merge reproduces both results on a cluster', async () => {
   const { counterexample } = await check({
     base: 1,
     siblings: [2, 1],

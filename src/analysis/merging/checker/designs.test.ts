@@ -1,4 +1,5 @@
-// For each common design, checks that a correct merge passes after at most one suggestion and that a bug is found.
+// For each common data design, checks that a buggy merge fails and that a correct one passes, if necessary with the
+// model that the checker suggests.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';
@@ -22,7 +23,7 @@ interface Design {
   readonly values: readonly [base: unknown, ...siblings: unknown[]];
   /** The merge, as an expression over the base `o` and the siblings `a` and `b`. */
   readonly merge: string;
-  /** Part of the suggested model. Omitted if the inferred model is right. */
+  /** Text that the checker's suggested model must contain. Omitted if the inferred model is already right. */
   readonly suggests?: string;
   readonly bug: readonly [correct: string, wrong: string];
 }

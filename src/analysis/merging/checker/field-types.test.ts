@@ -6,7 +6,7 @@ import { templateFor } from '../model-template';
 import { runMergeCheck } from './check-merge';
 
 interface Shape extends ConflictExample {
-  /** Replacements in the source, each of which introduces a bug. */
+  /** Pairs of [correct text, replacement]. Applying any pair to the merge's source introduces a bug. */
   readonly bugs: readonly (readonly [string, string])[];
 }
 
@@ -141,7 +141,7 @@ const SHAPES: Record<string, Shape> = {
 describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
   const source = input.mergeFunction ?? templateFor(resolveModel(input, input.model), input, input.model);
 
-  it('passes the correct merge', { tags: ['long'] }, async () => {
+  it('the correct merge passes the check', { tags: ['long'] }, async () => {
     const { verdict, text } = await runMergeCheck({
       ...input,
       mergeFunction: source,
@@ -150,7 +150,7 @@ describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
     expect(verdict, text).toBe('passed');
   });
 
-  it.each(bugs)('finds the bug when %s becomes %s', { tags: ['long'] }, async (correct, wrong) => {
+  it.each(bugs)('the check finds the bug when %s is replaced by %s', { tags: ['long'] }, async (correct, wrong) => {
     const { verdict, text, counterexample } = await runMergeCheck({
       ...input,
       mergeFunction: source.replace(correct, wrong),

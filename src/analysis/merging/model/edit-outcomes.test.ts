@@ -33,18 +33,21 @@ it.each<[OptionalJson, OptionalJson[], OptionalJson, string[]]>([
     ['a 1 dropped', 'a 2 kept', 'c 2 dropped'],
   ],
   [{ a: 1 }, [{ a: 1 }, { a: 1 }], { a: 2 }, ['a changed by the merge']],
-])('%j, %j → %j', (base, siblings, value, expected) => {
-  const places = editedPlaces({ base, siblings }, { value });
-  expect(
-    places.flatMap(({ at, edits }) =>
-      edits.length === 0
-        ? `${at} changed by the merge`
-        : edits.map(({ sibling, outcome }) => `${at} ${sibling + 1} ${outcome}`),
-    ),
-  ).toEqual(expected);
-});
+])(
+  'editedPlaces classifies each edit for base %j, siblings %j and merged value %j',
+  (base, siblings, value, expected) => {
+    const places = editedPlaces({ base, siblings }, { value });
+    expect(
+      places.flatMap(({ at, edits }) =>
+        edits.length === 0
+          ? `${at} changed by the merge`
+          : edits.map(({ sibling, outcome }) => `${at} ${sibling + 1} ${outcome}`),
+      ),
+    ).toEqual(expected);
+  },
+);
 
-it('truncates a long value to the part that differs', () => {
+it('excerpt truncates a long value to the part that differs', () => {
   const text = (word: string) => `${'lorem '.repeat(99)}${word}${' ipsum'.repeat(99)}`;
   expect(excerpt(text('new'), text('old'))).toEqual(['…m lorem lorem lorem ', 'new', ' ipsum ipsum ipsum i…']);
 });

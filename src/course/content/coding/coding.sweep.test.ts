@@ -34,7 +34,7 @@ describe.each(CODING_EXERCISES)('$name', (exercise) => {
   });
 });
 
-// The cart merge has no built-in counterpart.
+// `mergeCarts` is skipped, because the protocol has no built-in version to compare it with.
 test.for(CODING_EXERCISES.filter(({ functionName }) => functionName !== 'mergeCarts'))(
   'the reference solution of $name behaves like the built-in protocol',
   { tags: 'long' },

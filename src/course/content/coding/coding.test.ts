@@ -8,12 +8,15 @@ import { EXERCISES } from '../exercises/index';
 import { CODING_EXERCISES } from './index';
 import { PREFERENCE_LIST } from './placement';
 
-test.each(CODING_EXERCISES)('$name has correct examples, failing starter code and a unique name', async (exercise) => {
-  const trial = await prepareTrial(exercise, exercise.solution);
-  for (const { args, expected } of exercise.examples) expect(trial.call(args).output).toEqual(expected);
-  expect((await gradeCode(exercise, starterCode(exercise))).feedback).toContain('missing return statement');
-  expect(EXERCISES.map(({ name }) => name)).not.toContain(exercise.name);
-});
+test.each(CODING_EXERCISES)(
+  'the exercise $name has correct examples, failing starter code and a unique name',
+  async (exercise) => {
+    const trial = await prepareTrial(exercise, exercise.solution);
+    for (const { args, expected } of exercise.examples) expect(trial.call(args).output).toEqual(expected);
+    expect((await gradeCode(exercise, starterCode(exercise))).feedback).toContain('missing return statement');
+    expect(EXERCISES.map(({ name }) => name)).not.toContain(exercise.name);
+  },
+);
 
 test.each([
   ['return (;', /Line 2: SyntaxError/],
@@ -30,13 +33,13 @@ test.each([
   ['return ["n1", "n9"]', /result\[1\] must be one of n1, n2, n3/],
   ['return Array(9999).fill("n1")', /longer than 20000 characters/],
   ['} { preferenceList = 1', /must declare a function named preferenceList/],
-])('explains the failure of `%s`', async (body, message) => {
+])('the feedback explains why a function with the body `%s` fails', async (body, message) => {
   const source = `function preferenceList(ring) {\n${body}\n}`;
   expect((await gradeCode(PREFERENCE_LIST, source)).feedback).toMatch(message);
   expect(await checkCode(PREFERENCE_LIST, source)).toMatchObject({ isPassed: false, failure: undefined });
 });
 
-test('code that hard-codes the examples fails in the first fault run', async () => {
+test('code that hard-codes the examples’ answers fails in the first cluster run with faults', async () => {
   const answers = JSON.stringify(
     Object.fromEntries(PREFERENCE_LIST.examples.map(({ args, expected }) => [args[1], expected])),
   );
@@ -51,7 +54,9 @@ test('code that hard-codes the examples fails in the first fault run', async () 
   });
 });
 
-test('an infinite loop that only a fault run triggers is stopped at most once per node', { tags: 'long' }, async () => {
+test('an infinite loop that occurs only in a cluster run has to be stopped at most once per node', {
+  tags: 'long',
+}, async () => {
   const { failure } = await checkCode(
     PREFERENCE_LIST,
     PREFERENCE_LIST.solution.replace('{', '{ while (ring.length > 4);'),
@@ -60,7 +65,7 @@ test('an infinite loop that only a fault run triggers is stopped at most once pe
   expect(failure?.wrongCalls).toBeLessThanOrEqual(4);
 });
 
-test('console.log is captured, and no state survives a call', async () => {
+test('console.log in student code is captured, and its global state is reset between calls', async () => {
   const trial = await prepareTrial(
     PREFERENCE_LIST,
     'let calls = 0; const preferenceList = (_, key) => console.log(++calls, { key })',
@@ -72,7 +77,7 @@ test('console.log is captured, and no state survives a call', async () => {
   ]);
 });
 
-test('a custom function is rejected with incompatible settings', () => {
+test('settings reject a custom reconcile function in cp mode', () => {
   expect(() => settingsFrom({ consistency: 'cp', customFunction: { name: 'reconcile', source: '' } })).toThrow(
     "requires consistency: 'ap'",
   );

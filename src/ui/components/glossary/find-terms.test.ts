@@ -25,9 +25,9 @@ describe('finding glossary terms in text', () => {
       foundTerms('the clock of the primary, 3 levels, a table, a log, a filter, a partition, concurrent clients'),
     ).toEqual([]);
   });
+});
 
-  it('keeps the glossary sorted and free of duplicates', () => {
-    const names = TERMS.map(({ name }) => name.toLowerCase());
-    expect(names).toEqual([...new Set(names)].sort());
-  });
+it('the glossary is sorted and has no duplicates', () => {
+  const names = TERMS.map(({ name }) => name.toLowerCase());
+  expect(names).toEqual([...new Set(names)].sort());
 });

@@ -7,7 +7,7 @@ import { paletteMatch } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 
 it.each(BUILT_IN_LESSONS)(
-  '$name has a takeaway and a reading reference, and links each of its terms to the glossary',
+  'the lesson $name has a takeaway and further reading, and links each of its terms to the glossary',
   (lesson) => {
     const spans = lesson.steps.flatMap(({ say, more = '' }) => splitTermLinks(say + more));
     const linked = spans.flatMap(({ term }) => term ?? []);
@@ -29,7 +29,7 @@ it.each([
   ['WAL', 'write-path'],
   ['false positive', 'read-path'],
   ['p99', 'tail-latency'],
-])('a search for %s ranks %s first', (search, name) => {
+])('a course search for %s ranks the lesson %s first', (search, name) => {
   const scores = BUILT_IN_LESSONS.map((lesson) => paletteMatch(lesson.title, search, lessonKeywords(lesson)));
   expect(BUILT_IN_LESSONS[scores.indexOf(Math.max(...scores))]?.name).toBe(name);
 });

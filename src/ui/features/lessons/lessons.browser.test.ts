@@ -7,9 +7,12 @@ import { validateLesson } from '../../../course/lessons/lesson';
 import { narrateLesson } from '../../../course/lessons/narrate-lesson';
 import { openPageRun } from '../../../lab/browser-session/page-run';
 
-it.each([consistentHashing, sloppyQuorums])('$title has the same trace on workers', async (written) => {
-  const { run } = await narrateLesson(validateLesson(written));
-  const { lab, isSame, close } = await openPageRun(run);
-  expect([lab.executor, isSame]).toEqual(['workers', true]);
-  await close();
-});
+it.each([consistentHashing, sloppyQuorums])(
+  'the lesson $title has the same trace on workers as in process',
+  async (written) => {
+    const { run } = await narrateLesson(validateLesson(written));
+    const { lab, isSame, close } = await openPageRun(run);
+    expect([lab.executor, isSame]).toEqual(['workers', true]);
+    await close();
+  },
+);

@@ -50,13 +50,13 @@ it.each<[string, string | readonly object[], string, readonly string[]]>([
     '',
     ['{"n":2}', '{"n":1}', '{"n":3}'],
   ],
-])('imports the base and the siblings from %s', (_, pasted, base, siblings) => {
+])('the conflict form imports the base and the siblings from %s', (_, pasted, base, siblings) => {
   expect(importConflict(typeof pasted === 'string' ? pasted : JSON.stringify(pasted))).toMatchObject({
     base,
     siblings,
   });
 });
 
-it('does not import a single pasted CouchDB revision as a whole conflict', () => {
+it('the conflict form does not mistake a single pasted CouchDB revision for a whole conflict', () => {
   expect(importConflict(JSON.stringify(revision('ba', { _deleted: true })))).toBeUndefined();
 });

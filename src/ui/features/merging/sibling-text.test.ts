@@ -24,8 +24,8 @@ it('sibling descriptions give the client, time and coordinator, including for to
   await lab.close();
 });
 
-describe('versions that would survive conflict resolution', () => {
-  it('are reported only if an unreachable node stores a version that the read missed', async () => {
+describe('the warning shown before resolving a conflict', () => {
+  it('names the versions that a read missed because their node was unreachable', async () => {
     const lab = await create({}, { seed: 1 });
     const warningAfterRead = async (via: string) => {
       const { request } = await lab.get('cart', { via, all: true });

@@ -50,7 +50,7 @@ describe('the settings form', () => {
     }
   });
 
-  it('passes an empty capacity to validation, which rejects it', () => {
+  it('is rejected by validation if a node’s capacity is left empty', () => {
     const nodes = resizedNodes([{ id: 'n1', capacity: '', rack: '' }], 5);
     expect(checkSettings(configFromForm(toFormValues(defaultSettings()), nodes), 'in-process').accepted).toBe(false);
   });

@@ -31,7 +31,7 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
   };
 }
 
-describe('the headline and the suspicion timeline', () => {
+describe('the gossip view’s headline and suspicion timeline', () => {
   it('describe each stage of a crash, from the first silence to the restart', async () => {
     const lab = await started();
     expect(shown(lab)).toMatchObject({ headline: 'All 5 nodes are running, and none is suspected', isQuiet: true });
@@ -53,7 +53,7 @@ describe('the headline and the suspicion timeline', () => {
     await lab.close();
   });
 
-  it('show that a partitioned node is running although marked down, until it refutes the suspicion', async () => {
+  it('show that a partitioned node is running although marked down, until it refutes this', async () => {
     const lab = await started();
     await lab.partition([['n1', 'n2']]);
     expect(shown(lab).headline).toBe('n1 is cut off from n3, n4 and n5, but no peer suspects it yet');
@@ -70,7 +70,7 @@ describe('the headline and the suspicion timeline', () => {
     await lab.close();
   });
 
-  it('explain a single cut link and a node that receives nothing', async () => {
+  it('explain a single cut link, and a node that receives no messages', async () => {
     const lab = await started();
     await lab.cut('n1', 'n5', { oneWay: true });
     expect(shown(lab).detail).toBe('The link from n1 to n5 is cut, but other nodes pass its heartbeats on.');
@@ -82,7 +82,7 @@ describe('the headline and the suspicion timeline', () => {
   });
 });
 
-it('the plotted heartbeats and gossip exchanges match the membership tables, seeking forwards or backwards', async () => {
+it('the plotted heartbeats and gossip exchanges match the membership tables in either seek direction', async () => {
   const lab = await started();
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(7000);

@@ -16,7 +16,7 @@ const belief = (change: Partial<MemberStatusView> = {}): MemberStatusView => ({
 const cellFor = (value: MemberStatusView | undefined, subject = 'n3') =>
   ({ believer: 'n1', subject, belief: value, believerState: 'live', at: 12_400_000 }) as const;
 
-describe('membership cell text', () => {
+describe('the text of a membership table cell', () => {
   it('shows the heartbeat age of a node that is up', () => {
     expect(describeMembership(cellFor(belief()))).toBe(
       'n1 considers n3 up: heartbeat 42 of incarnation 1 last increased 2.4 s ago.',

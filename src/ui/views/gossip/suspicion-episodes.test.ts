@@ -79,7 +79,7 @@ describe('suspicion episodes', () => {
     ]);
   });
 
-  it('include a node that suspects its own isolation', () => {
+  it('include a node that considers itself isolated', () => {
     const alone = { node: n1, at: at(6000), lastHeardAt: at(1000), ended: undefined };
     expect(episodesOf([], { selfDoubts: [alone] })[0]).toMatchObject({
       subject: 'n1',

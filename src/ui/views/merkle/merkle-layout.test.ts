@@ -46,7 +46,7 @@ describe('the Merkle layout', () => {
     expect(nodes.map(({ state }) => state)).toEqual(['matches', ...Array.from({ length: 6 }, () => 'unvisited')]);
   });
 
-  it('always reaches the chosen bucket, covers every bucket once, and keeps boxes apart and in bounds', () => {
+  it('always shows the selected bucket, covers each bucket once, and has no overlap or overflow', () => {
     const random = randomStream(1, 'merkle layout');
     for (let trial = 0; trial < 150; trial++) {
       const buckets = 2 ** random.integer(2, 10);

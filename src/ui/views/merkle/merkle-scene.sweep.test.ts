@@ -1,4 +1,5 @@
-// Under random faults, the displayed trees must be those that the nodes exchange, and inspection must leave no trace.
+// Under random faults, the displayed trees must be those that the nodes exchange, and inspecting them must not change
+// the run's trace.
 import { expect, inject, it } from 'vitest';
 import { addTime, type LabTime, type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
@@ -40,7 +41,7 @@ async function runWithFaults(seed: number, afterStep: (lab: ObservableLab) => Pr
 
 const SEEDS = inject('sweeps') === 'whole' ? [1, 2, 3, 4, 5, 6] : [6];
 
-it.each(SEEDS)('seed %i: the displayed hashes are those that the nodes exchange', async (seed) => {
+it.each(SEEDS)('the Merkle view shows the hashes that the nodes exchange: seed %i', async (seed) => {
   const taken: Inspected<ReturnType<typeof survey>>[] = [];
   const lab = await runWithFaults(seed, async (running) => {
     taken.push(await running.inspect(survey()));
@@ -49,7 +50,8 @@ it.each(SEEDS)('seed %i: the displayed hashes are those that the nodes exchange'
   const twin = await runWithFaults(seed, async () => undefined);
   expect(await lab.traceHash()).toBe(await twin.traceHash());
 
-  // The initiator reads its hashes when it sends a level. The peer reads its own when the request or a retry arrives.
+  // Find the times at which each side read its hashes: the initiator when it sent a tree level, and the peer when that
+  // request or a retry arrived.
   const events = lab.events();
   const checks = events.flatMap((event, index) => {
     if (event.kind !== 'MerkleLevelCompared') return [];
@@ -104,7 +106,7 @@ it.each(SEEDS)('seed %i: the displayed hashes are those that the nodes exchange'
   await Promise.all([lab.close(), twin.close()]);
 });
 
-it('builds the same tree from the disk of a stopped node as the node held in memory', async () => {
+it('the Merkle tree built from a stopped node’s disk equals the one that the node held in memory', async () => {
   const lab = await create({ nodes: 4, memtableBytes: 1024 });
   await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, 'x'.repeat(i))));
   await lab.partition([['n1']]);

@@ -25,7 +25,7 @@ describe('the ring heat map', () => {
     expect(shadeOf(0, 0)).toBe(0);
   });
 
-  it('finds the slice under the pointer, and none off the band', () => {
+  it('finds the slice under the pointer, and none when the pointer is off the ring', () => {
     const layout = layoutRing(800, 600, 300);
     const middle = (layout.inner + layout.outer) / 2;
     for (const index of [0, 31, SLICES - 1]) {

@@ -18,7 +18,7 @@ describe('the clockwise walk from a key', () => {
     { token: 9n, node: c },
   ].map(({ token, node }) => ({ token: token << 59n, node }));
 
-  it('stops at the first token of each node at or after the key', () => {
+  it('stops at each node’s first token at or after the key’s position', () => {
     const walk = walkOf(tokens, 2n << 59n, [a, b, c]);
     expect(walk.stops.map(({ node, rank }) => [node, rank])).toEqual([
       [a, 1],
@@ -29,7 +29,7 @@ describe('the clockwise walk from a key', () => {
     expect(walk.stops[2]?.angle).toBeGreaterThan(walk.stops[1]?.angle ?? Number.NaN);
   });
 
-  it('sorts by angle and keeps the ranks when rack awareness reorders nodes', () => {
+  it('lists nodes in ring order but keeps their preference ranks when racks reorder them', () => {
     const walk = walkOf(tokens, 2n << 59n, [a, c, b]);
     expect(walk.stops.map(({ node, rank }) => [node, rank])).toEqual([
       [a, 1],
@@ -45,8 +45,8 @@ describe('the clockwise walk from a key', () => {
   });
 });
 
-describe('spreading badges', () => {
-  it('preserves order, enforces the gap and moves only crowded badges', () => {
+describe('spreading replica rank badges around the ring', () => {
+  it('preserves their order, enforces a minimum gap and moves only crowded badges', () => {
     expect(spreadAngles([0, 1, 2], 0.5)).toEqual([0, 1, 2]);
     const spread = spreadAngles([1, 1.01, 1.02, 3], 0.2);
     expect(spread[3]).toBe(3);
@@ -54,7 +54,7 @@ describe('spreading badges', () => {
     expect(spread[1]).toBeCloseTo(1.01);
   });
 
-  it('keeps every badge at least the minimum gap from the key', () => {
+  it('keeps every badge at least the minimum gap from the key’s marker', () => {
     expect(spreadAfter(1, [1, 1, 1], 0.1).map((angle) => Number(angle.toFixed(3)))).toEqual([1.1, 1.2, 1.3]);
   });
 });
@@ -62,7 +62,7 @@ describe('spreading badges', () => {
 describe("the selected key's label", () => {
   const long = 'tenant:7f3a/region:eu-west-1/user:1234567890/cart';
 
-  it('avoids the ring, badges and edges for any key position and name length', () => {
+  it('avoids the ring, the badges and the container’s edges for any key position and name length', () => {
     for (const [width, height] of [
       [735, 640],
       [390, 640],

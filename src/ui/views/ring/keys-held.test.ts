@@ -3,7 +3,7 @@ import { foldOf } from '../../../trace/testing/plain-view';
 import { node, sibling, stored, TraceBuilder } from '../../../trace/testing/trace-builder';
 import { keysHeld } from './keys-held';
 
-it('lists keys held in replicas or hints, and counts siblings that exist only in a hint', () => {
+it('keysHeld lists keys stored in replicas or hints, and counts siblings that exist only in a hint', () => {
   const trace = new TraceBuilder()
     .by('n1', stored('reaped', 'n1:1', [sibling('n1:1')]))
     .by('n1', stored('torn', 'n1:1', [sibling('n1:1', 'left')]))

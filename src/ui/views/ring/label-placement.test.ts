@@ -6,8 +6,8 @@ import { layoutRing, nodePoints } from './ring-geometry';
 const bounds = { x: 0, y: 0, width: 100, height: 100 };
 const nothing = { boxes: [], discs: [], band: undefined };
 
-describe('label placement', () => {
-  it('takes the first free candidate inside the bounds', () => {
+describe('label placement on the ring', () => {
+  it('takes the first unobstructed position inside the bounds', () => {
     const outside = { box: boxAround({ x: 0, y: 50 }, 20, 20) };
     const taken = { box: boxAround({ x: 50, y: 50 }, 20, 20) };
     const free = { box: boxAround({ x: 80, y: 50 }, 20, 20) };

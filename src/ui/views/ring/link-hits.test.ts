@@ -13,13 +13,13 @@ const flat = line('n1', 'n2', 0, 0, 200, 0);
 const steep = line('n1', 'n3', 100, -100, 100, 100);
 
 describe('the link under a pointer', () => {
-  it('is the nearest within the tolerance', () => {
+  it('is the nearest link within the hit tolerance', () => {
     expect(nearestLink({ x: 40, y: 5 }, [flat, steep], 12)?.line).toBe(flat);
     expect(nearestLink({ x: 98, y: 40 }, [flat, steep], 12)?.line).toBe(steep);
     expect(nearestLink({ x: 40, y: 30 }, [flat, steep], 12)).toBeUndefined();
   });
 
-  it('selects both directions mid-link, and one direction near an end or with a modifier key', () => {
+  it('is selected in both directions mid-link, and in one near an end or with a modifier key', () => {
     expect(directionOf({ line: flat, along: 0.5 }, false)).toBe('both');
     expect(directionOf({ line: flat, along: 0.95 }, false)).toBe('forth');
     expect(directionOf({ line: flat, along: 0.05 }, false)).toBe('back');

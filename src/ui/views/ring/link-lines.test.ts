@@ -5,14 +5,17 @@ import { TraceBuilder } from '../../../trace/testing/trace-builder';
 import { linksToShow } from './link-lines';
 import { layoutRing, nodePoints } from './ring-geometry';
 
-/** Required clearance by node count. On crowded rings only the marker's centre can stay clear. */
+/**
+ * Pairs of [node count, minimum distance from a cut marker to any node]. On crowded rings only the marker's centre can
+ * stay clear of the nodes.
+ */
 const CLEARANCES = [
   [5, 8.5],
   [12, 8.5],
   [24, 0],
 ] as const;
 
-describe('cut markers', () => {
+describe('the markers on cut links', () => {
   it('avoid all nodes, including those that the link passes under', () => {
     for (const [count, room] of CLEARANCES) {
       const nodes = Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));

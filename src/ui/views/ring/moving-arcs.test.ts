@@ -14,8 +14,8 @@ const settings = defaultSettings();
 const member = { id: nodeId('n6'), capacity: 1, rack: undefined };
 const add = { kind: 'add', member } as const;
 
-describe('rule 5: ranges moved by a ring change', () => {
-  it('transfers the range before a new token from its previous owner', () => {
+describe('ranges moved by a ring change', () => {
+  it('are those just before each new token, taken from their previous owner (rule 5)', () => {
     const before = [token(0.25, 'n1'), token(0.75, 'n2')];
     const moves = movesBetween(before, [...before.slice(0, 1), token(0.5, 'n3'), ...before.slice(1)]);
     expect(moves).toHaveLength(1);
@@ -26,7 +26,7 @@ describe('rule 5: ranges moved by a ring change', () => {
     expect(movesBetween([], before)).toEqual([]);
   });
 
-  it('gives ranges only to an added node, and their share of the ring matches the share of keys moved', () => {
+  it('go only to the added node, and their share of the ring matches the share of keys moved (rule 5)', () => {
     const [before, after] = [ringOf(settings), ringOf(settings, [add])];
     const moves = movingArcs(before, after);
     expect(new Set(moves.map(({ to }) => to))).toEqual(new Set(['n6']));
@@ -36,7 +36,7 @@ describe('rule 5: ranges moved by a ring change', () => {
     expect(movedShare(before, after)).toBeCloseTo(share, 1);
   });
 
-  it('reports the share of keys that move, and the share that modulo placement would move', () => {
+  it('are reported as a share of keys, alongside the share that modulo placement would move (rule 5)', () => {
     expect(describeKeyMovement(settings, [], add)).toMatch(
       /^(1|2)\d\s% of the keys change owner; modulo would move [78]\d\s%\.$/,
     );

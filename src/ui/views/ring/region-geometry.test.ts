@@ -7,7 +7,7 @@ import { orderByGroup } from './node-groups';
 import { regionsOf } from './region-geometry';
 import { evenAngles, nodePoints } from './ring-geometry';
 
-/** `pattern` has one letter per node, which names its group. */
+/** Splits nodes into partition sides. Each letter of `pattern` gives one node's side, as in 'ABBA'. */
 function split(pattern: string) {
   const nodes = [...pattern].map((_, i) => nodeId(`n${i + 1}`));
   const groups = [...new Set(pattern)].map((name) => ({
@@ -25,13 +25,13 @@ const SIZES = [
   { width: 900, height: 260 },
 ];
 
-it('reorders nodes on the ring only if their group is not contiguous', () => {
+it('nodes are reordered on the ring only if their partition side is not contiguous', () => {
   expect(split('ABBCA').order).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   expect(split('ABABB').order).toEqual(['n1', 'n3', 'n2', 'n4', 'n5']);
 });
 
 it.each(['AB', 'ABABB', 'ABCAC', 'ABCDE', 'AAAAAAAAAAAB', 'ABABBCABCCAB'])(
-  'encloses exactly the nodes of each group and keeps the cards clear of the ring: %s',
+  'each partition region encloses only its own nodes, and its summary card does not overlap the ring: %s',
   (pattern) => {
     const { nodes, groups, order } = split(pattern);
     for (const size of SIZES) {

@@ -16,7 +16,7 @@ function shown(lab: ObservableLab, key?: string) {
   return [ringHeadline(view, frame, replicas), ...(replicas?.labels ?? []).map(({ node, text }) => `${node} ${text}`)];
 }
 
-it('says which version each replica holds and whether it is current, stale or a sibling', async () => {
+it('replica labels say which version each replica holds and whether it is current, stale or a sibling', async () => {
   const lab = await create({ hintedHandoff: false, antiEntropy: false, w: 1 }, { seed: 1 });
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   expect(shown(lab)).toEqual(['5 nodes: each colour marks the ranges of keys that one node owns']);

@@ -5,7 +5,7 @@ import { angleOf, layoutRing, linkSegment, nodePoints, rangeArcs, TURN } from '.
 const nodes = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
 const MIN = -(1n << 63n);
 
-describe('the ring in its container', () => {
+describe('the ring layout', () => {
   const sizes = [
     [735, 640],
     [390, 640],
@@ -13,7 +13,7 @@ describe('the ring in its container', () => {
     [1600, 1000],
   ] as const;
 
-  it('keeps every node inside the band and apart from its neighbours, at any size and number', () => {
+  it('keeps nodes inside the token band and apart, for any container size and node count', () => {
     for (const [width, height] of sizes) {
       for (const count of [1, 2, 3, 5, 12, 32, 64]) {
         const layout = layoutRing(width, height, count);
@@ -29,7 +29,7 @@ describe('the ring in its container', () => {
     }
   });
 
-  it('shows status labels for five nodes on a phone, and individual nodes up to 64', () => {
+  it('shows status labels for five nodes on a phone, and draws up to 64 nodes individually', () => {
     expect(layoutRing(390, 640, 5).size).toBe('full');
     expect(layoutRing(735, 640, 32).size).toBe('name');
     expect(layoutRing(735, 640, 64).size).not.toBe('heat');
@@ -52,7 +52,7 @@ describe('the ring in its container', () => {
   });
 });
 
-describe('the band', () => {
+describe('the ring’s token band', () => {
   it('starts at the smallest token and ends at the largest', () => {
     expect(angleOf(MIN)).toBe(0);
     expect(angleOf(0n)).toBeCloseTo(TURN / 2);
@@ -90,8 +90,8 @@ describe('the band', () => {
   });
 });
 
-describe('a link', () => {
-  it('runs from rim to rim, and is not drawn between nodes that touch', () => {
+describe('a link on the ring', () => {
+  it('runs between the edges of two nodes, and is not drawn if they touch', () => {
     const segment = linkSegment({ x: 0, y: 0 }, { x: 100, y: 0 }, 20);
     expect(segment).toEqual({ a: { x: 23, y: 0 }, b: { x: 77, y: 0 } });
     expect(linkSegment({ x: 0, y: 0 }, { x: 40, y: 0 }, 20)).toBeUndefined();

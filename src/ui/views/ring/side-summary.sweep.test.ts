@@ -1,4 +1,5 @@
-// Checks what the side cards claim against real requests, before and after the failure detectors notice the partition.
+// Checks the summary shown for each partition side against real requests, before and after the failure detectors notice
+// the partition.
 import { expect, it } from 'vitest';
 import { randomStream } from '../../../base/random';
 import { sweep } from '../../../base/testing/sweep';
@@ -18,50 +19,54 @@ function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
   return { ...annotations, sides, text: describeAnnotations({ sides, groups: sides }, annotations) };
 }
 
-it.each(['ap', 'cp', 'ca'] as const)('side cards agree with real requests in %s', async (consistency) => {
-  const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
-  const wrong: string[] = [];
-  for (const seed of sweep({ whole: 60, sample: 5 })) {
-    const random = randomStream(seed, 'sides');
-    const lab = await create(
-      {
-        nodes: seed % 4 === 0 ? 12 : 5,
-        consistency,
-        r: random.integer(1, 3),
-        w: random.integer(1, 3),
-        hintedHandoff: random.chance(0.8),
-        replication: random.chance(0.8) ? 'peer-to-peer' : 'primary-secondary',
-        antiEntropy: false,
-      },
-      { seed },
-    );
-    const nodes = lab.config.nodes.map(({ id }) => id);
-    const [a = '', b = '', c = '', ...rest] = random.sample(nodes, nodes.length);
-    const second = rest.splice(0, random.integer(1, rest.length));
-    await lab.partition(rest.length > 0 && random.chance(0.4) ? [second, rest] : [second]);
-    if (random.chance(0.25)) await lab.kill(a);
-    if (random.chance(0.25)) await lab.cut(b, c, { oneWay: true });
-    for (const waitMs of [1, 10_000]) {
-      await lab.runFor(waitMs);
-      for (const via of random.sample([b, c, ...second, ...rest], 4)) {
-        for (const op of ['write', 'read'] as const) {
-          const key = `key ${seed} ${waitMs} ${via}`;
-          const { sides, summaries } = shown(lab, key);
-          const claim = summaries[sides.findIndex((side) => side.nodes.some((node) => node === via))]?.[op] ?? 'maybe';
-          const { outcome } = await (op === 'write' ? lab.put(key, 1, { via }) : lab.get(key, { via }));
-          claims[claim]++;
-          if (claim === (outcome === 'ok' ? 'no' : 'yes')) wrong.push(`${key}: ${op} ${claim}, but ${outcome}`);
+it.each(['ap', 'cp', 'ca'] as const)(
+  'the read and write availability shown for each partition side matches real requests in %s mode',
+  async (consistency) => {
+    const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
+    const wrong: string[] = [];
+    for (const seed of sweep({ whole: 60, sample: 5 })) {
+      const random = randomStream(seed, 'sides');
+      const lab = await create(
+        {
+          nodes: seed % 4 === 0 ? 12 : 5,
+          consistency,
+          r: random.integer(1, 3),
+          w: random.integer(1, 3),
+          hintedHandoff: random.chance(0.8),
+          replication: random.chance(0.8) ? 'peer-to-peer' : 'primary-secondary',
+          antiEntropy: false,
+        },
+        { seed },
+      );
+      const nodes = lab.config.nodes.map(({ id }) => id);
+      const [a = '', b = '', c = '', ...rest] = random.sample(nodes, nodes.length);
+      const second = rest.splice(0, random.integer(1, rest.length));
+      await lab.partition(rest.length > 0 && random.chance(0.4) ? [second, rest] : [second]);
+      if (random.chance(0.25)) await lab.kill(a);
+      if (random.chance(0.25)) await lab.cut(b, c, { oneWay: true });
+      for (const waitMs of [1, 10_000]) {
+        await lab.runFor(waitMs);
+        for (const via of random.sample([b, c, ...second, ...rest], 4)) {
+          for (const op of ['write', 'read'] as const) {
+            const key = `key ${seed} ${waitMs} ${via}`;
+            const { sides, summaries } = shown(lab, key);
+            const claim =
+              summaries[sides.findIndex((side) => side.nodes.some((node) => node === via))]?.[op] ?? 'maybe';
+            const { outcome } = await (op === 'write' ? lab.put(key, 1, { via }) : lab.get(key, { via }));
+            claims[claim]++;
+            if (claim === (outcome === 'ok' ? 'no' : 'yes')) wrong.push(`${key}: ${op} ${claim}, but ${outcome}`);
+          }
         }
       }
+      await lab.close();
     }
-    await lab.close();
-  }
-  expect(wrong).toEqual([]);
-  expect(Math.min(claims.yes, claims.no)).toBeGreaterThan(0);
-  expect(claims.maybe).toBeLessThan((claims.yes + claims.no) / 4);
-});
+    expect(wrong).toEqual([]);
+    expect(Math.min(claims.yes, claims.no)).toBeGreaterThan(0);
+    expect(claims.maybe).toBeLessThan((claims.yes + claims.no) / 4);
+  },
+);
 
-it('shows the value, hints and client of each side, also at an earlier time', async () => {
+it('the partition summary shows each side’s value, hints and client, also at an earlier time', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
@@ -83,7 +88,7 @@ it('shows the value, hints and client of each side, also at an earlier time', as
   await lab.close();
 });
 
-it('marks a stale read, and finds the read and write quorums that did not overlap', async () => {
+it('the partition summary marks a stale read and finds the read and write quorums that did not overlap', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.runFor(100);
@@ -101,7 +106,7 @@ it('marks a stale read, and finds the read and write quorums that did not overla
   await lab.close();
 });
 
-it('detects partition sides only when no message can pass between their live nodes', async () => {
+it('partition sides are detected only when no message can pass between their live nodes', async () => {
   const lab = await create({ nodes: 3 });
   await lab.cut('n1', 'n2');
   await lab.cut('n1', 'n3', { oneWay: true });
@@ -111,7 +116,7 @@ it('detects partition sides only when no message can pass between their live nod
   await lab.close();
 });
 
-it('does not promise availability over a lossy link', async () => {
+it('a partition side with lossy links shows its write availability as “maybe”', async () => {
   const lab = await create({ link: { loss: 0.2 } });
   await lab.partition([['n1']]);
   expect(shown(lab).summaries.map(({ write }) => write)).toEqual(['no', 'maybe']);

@@ -5,7 +5,7 @@ import { regionsOf } from './region-geometry';
 import { angleOf, layoutRing, nodePoints, TURN } from './ring-geometry';
 import { tokenAngles } from './token-positions';
 
-/** Places one node at each fraction of a turn. */
+/** Places one node at each given fraction of the way around the ring. */
 function placed(fractions: readonly number[]) {
   const tokens = fractions.map((at, i) => ({ node: nodeId(`n${i + 1}`), token: BigInt((at - 0.5) * 2 ** 64) }));
   const nodes = tokens.map(({ node }) => node);
@@ -14,12 +14,12 @@ function placed(fractions: readonly number[]) {
   return { tokens, nodes, layout, angles, points: nodePoints(layout, nodes, angles) };
 }
 
-it('draws each node at its token', () => {
+it('each node is drawn at its token’s position on the ring', () => {
   const { tokens, angles } = placed([0.1, 0.3, 0.55, 0.9]);
   for (const { node, token } of tokens) expect(angles.get(node)).toBeCloseTo(angleOf(token));
 });
 
-it('separates close nodes, also across twelve o’clock, and leaves the others in place', () => {
+it('nodes with close tokens are spread apart, even across the top of the ring, and others stay in place', () => {
   const { layout, angles, points } = placed([0.001, 0.002, 0.5, 0.998, 0.999]);
   expect(angles.get(nodeId('n3'))).toBeCloseTo(TURN / 2);
   for (const a of points.values())
@@ -27,7 +27,7 @@ it('separates close nodes, also across twelve o’clock, and leaves the others i
       if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2.4 * layout.nodeRadius);
 });
 
-it('gives a partition side several regions if its nodes are not adjacent', () => {
+it('a partition side gets several regions if its nodes are not adjacent', () => {
   const { nodes, layout, angles, points } = placed([0.01, 0.02, 0.4, 0.7, 0.99]);
   const side = (name: string, members: readonly number[]) => ({
     name,

@@ -8,7 +8,7 @@ it.each([
   ['m/ring', 'metadata: ring'],
   ['m/forgotten', 'metadata: counter floor'],
   ['something else', 'something else'],
-])('names the record %s', (key, label) => {
+])('recordText labels the storage key %s as “%s”', (key, label) => {
   expect(recordText(key)).toBe(label);
 });
 
@@ -17,6 +17,6 @@ it.each([
   ['d/a', 'd/zebra', 'a', 'zebra'],
   ['d/cart:alice', 'm/ring', 'cart:alice', 'metadata'],
   ['a/cart', 'h/n3/cart', 'metadata', 'hints'],
-])('labels the range %s to %s', (smallest, largest, first, last) => {
+])('rangeText gives short labels for the key range %s to %s', (smallest, largest, first, last) => {
   expect(rangeText(smallest, largest)).toEqual([first, last]);
 });

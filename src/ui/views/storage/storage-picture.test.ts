@@ -28,7 +28,7 @@ async function diskOf(lab: Lab, node: NodeId) {
     files
       .filter(([name]) => pattern.test(name))
       .map(([name, bytes]) => [Number.parseInt(name, 10), Buffer.from(bytes)] as const);
-  // A running compaction's outputs are on disk before they become live.
+  // Keep only live tables: a running compaction's output files are already on disk but not yet in use.
   const live = lab
     .view('storage')
     .get(node)
@@ -39,7 +39,10 @@ async function diskOf(lab: Lab, node: NodeId) {
   };
 }
 
-/** Checks that a card lists consecutive entries of a file and correctly reports whether the file has more. */
+/**
+ * Checks that a card in the Storage view lists consecutive entries of a file and correctly shows whether there are
+ * more.
+ */
 function expectListing(
   card: Card | undefined,
   file: readonly FileEntry[],
@@ -65,7 +68,10 @@ function expectListing(
 const newestByKey = (log: readonly FileEntry[] = []): FileEntry[] =>
   [...new Map(log.map((entry) => [entry.key, entry])).values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 
-/** Checks the picture against the disk and returns the features that it had. Skips `corrupted` tables. */
+/**
+ * Checks the displayed storage state against the disk, skipping `corrupted` tables. Returns labels for the cases seen
+ * (such as 'shadowed'), so that the caller can check coverage.
+ */
 async function expectEqualsDisk(lab: Lab, node: NodeId, picture: StoragePicture, corrupted: ReadonlySet<number>) {
   const disk = await diskOf(lab, node);
   const cards = picture.levels.flatMap(({ tables }) => tables);
@@ -166,7 +172,7 @@ describe('the Storage view', () => {
     expect([...seen]).toEqual(expect.arrayContaining(wanted));
   });
 
-  it('distinguishes a false positive from a miss, and a real read from a simulated one', async () => {
+  it('distinguishes a Bloom filter false positive from a miss, and a real read from a simulated one', async () => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
     for (let i = 1; i <= 11; i++) {
       await lab.put(`cart ${i}`, `In this cart are ${i} pens, a bottle of ink, and paper for letters.`);
@@ -189,7 +195,7 @@ describe('the Storage view', () => {
     await lab.close();
   });
 
-  it('picks a replica of the latest get, and ignores the internal read of a put', async () => {
+  it('defaults to a replica that served the latest get, and ignores the internal read of a put', async () => {
     const lab = await create({ nodes: 4, n: 1, r: 1, w: 1 });
     for (const key of ['a', 'b', 'c', 'd\\\n']) await lab.put(key, 1);
     expect(NODES.map((node) => currentRead(lab.trace.latest(), node))).toEqual(NODES.map(() => undefined));

@@ -30,16 +30,21 @@ beforeAll(async () => {
 });
 
 describe('a crowded timeline', () => {
-  it.each(['n1', 'n3'])('counts each message and loss of %s once, in a histogram column or as an arrow', (node) => {
-    const columns = scene().bursts.flatMap((burst) => burst.columns.filter((column) => column.node === node));
-    const single = new Set(singles(scene()));
-    const rest = tracks.arrows.filter((arrow) => arrow.from === node && arrow.type !== 'Gossip' && !single.has(arrow));
-    const lost = rest.filter((arrow) => arrow.lost !== undefined);
-    expect(lost.length).toBeGreaterThan(0);
-    expect(single.size).toBeLessThan(200);
-    expect(sum(columns.map((column) => column.sent))).toBe(rest.length);
-    expect(sum(columns.map((column) => column.lost))).toBe(lost.length);
-  });
+  it.each(['n1', 'n3'])(
+    'counts each message that %s sent or lost once, in a histogram column or as an arrow',
+    (node) => {
+      const columns = scene().bursts.flatMap((burst) => burst.columns.filter((column) => column.node === node));
+      const single = new Set(singles(scene()));
+      const rest = tracks.arrows.filter(
+        (arrow) => arrow.from === node && arrow.type !== 'Gossip' && !single.has(arrow),
+      );
+      const lost = rest.filter((arrow) => arrow.lost !== undefined);
+      expect(lost.length).toBeGreaterThan(0);
+      expect(single.size).toBeLessThan(200);
+      expect(sum(columns.map((column) => column.sent))).toBe(rest.length);
+      expect(sum(columns.map((column) => column.lost))).toBe(lost.length);
+    },
+  );
 
   it('does not mark messages as lost before they are dropped', () => {
     expect(scene({ knownUntil: CUT_AT - 1 }).bursts.map(({ lost }) => lost)).toEqual([0]);
@@ -55,7 +60,7 @@ describe('a crowded timeline', () => {
     }
   });
 
-  it('includes every request in a bar that has the request’s outcome', () => {
+  it('merges requests into bars without omitting a request or changing its outcome', () => {
     const { spans, joined } = scene();
     const bars = [...spans, ...joined];
     const x = (at = 0) => xOf(at, window, layout.plot);
@@ -77,7 +82,7 @@ describe('a crowded timeline', () => {
   });
 });
 
-it('shows an in-flight burst, and each of its requests when zoomed in', async () => {
+it('a zoomed-in timeline draws every request and message of a burst that is still in flight', async () => {
   const lab = await create();
   await Promise.all(Array.from({ length: 600 }, (_, i) => lab.put(`key ${i}`, i)));
   const burst = new TimelineTracks();

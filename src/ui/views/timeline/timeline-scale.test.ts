@@ -16,13 +16,13 @@ import {
 const plot = { left: 50, right: 1050 };
 const window = { from: 1_000_000, to: 2_000_000 };
 
-describe('time and pixels', () => {
+describe('times and timeline pixel positions', () => {
   it('convert back and forth without loss', () => {
     for (const x of [50, 333, 1050]) expect(xOf(timeOf(x, window, plot), window, plot)).toBeCloseTo(x);
   });
 });
 
-describe('the window', () => {
+describe('the timeline’s visible time window', () => {
   it('follows the current time with a margin and never starts before zero', () => {
     expect(followWindow(10_000_000, 8_000_000)).toEqual({
       from: 10_000_000 - NOW_AT * 8_000_000,
@@ -38,14 +38,14 @@ describe('the window', () => {
     expect(spanAtPace(Number.POSITIVE_INFINITY)).toBe(32_000_000);
   });
 
-  it('eases to a new length and settles', () => {
+  it('animates gradually to a new length and reaches it exactly', () => {
     let length = 8_000_000;
     for (let frame = 0; frame < 120; frame++) length = easedLength(length, 160_000);
     expect(length).toBe(160_000);
     expect(easedLength(8_000_000, 160_000)).toBeLessThan(8_000_000);
   });
 
-  it('zooms around a fixed time, within bounds', () => {
+  it('zooms within its limits while keeping the anchor time in place', () => {
     const near = zoomWindow(window, 0.5, 1_250_000);
     expect(near.to - near.from).toBe(500_000);
     expect(xOf(1_250_000, near, plot)).toBeCloseTo(xOf(1_250_000, window, plot));
@@ -61,7 +61,7 @@ describe('the window', () => {
     });
   });
 
-  it('pans, and reveals a time only if it is out of view', () => {
+  it('pans, and scrolls to a given time only if that time is out of view', () => {
     expect(panWindow(window, -5_000_000)).toEqual({ from: 0, to: 1_000_000 });
     expect(revealTime(window, 1_500_000)).toBe(window);
     for (const time of [200_000, 5_000_000]) {
@@ -72,7 +72,7 @@ describe('the window', () => {
   });
 });
 
-describe('ticks', () => {
+describe('time axis ticks', () => {
   it('fall on round times with the minimum spacing', () => {
     const ticks = ticksOf(window, plot, 90);
     expect(ticks.map(({ text }) => text)).toEqual([
@@ -95,7 +95,7 @@ describe('ticks', () => {
   });
 });
 
-it('keeps a playing window still until the playhead nears its right edge', () => {
+it('during playback, the visible time window stays still until the playhead nears its right edge', () => {
   const window = { from: 1000, to: 2000 };
   expect(pageWindow(window, 1950, 1000)).toBe(window);
   expect(pageWindow(window, 1990, 1000)).toEqual({ from: 1390, to: 2390 });

@@ -39,7 +39,7 @@ function tracksOf(events: readonly LabEvent[]): TimelineTracks {
 }
 
 describe('timeline tracks', () => {
-  it('have one arrow per message, with its end once known', () => {
+  it('have one arrow per message, with its arrival time once known', () => {
     const events = [sent(0, 'n1', 'n2', 1, 10_000), sent(0, 'n1', 'n3', 1, 12_000), delivered(10_000, 'n1', 'n2', 1)];
     const tracks = tracksOf(events);
     expect(tracks.arrows.map(({ to, endedAt }) => [to, endedAt])).toEqual([
@@ -49,7 +49,7 @@ describe('timeline tracks', () => {
     expect(tracks.longestFlightUs).toBe(12_000);
   });
 
-  it('end pending activity at a page reload but keep cuts that persist', () => {
+  it('end pending requests at a page reload, but continue the link cuts that survive it', () => {
     const opened = (at: number, session: number) =>
       event(at, 'lab', { kind: 'LabOpened', settings: sampleSettings(3), seed: 1, session });
     const cut = (at: number, to: string) => event(at, 'lab', { kind: 'LinkCut', from: n1, to: nodeId(to) });
@@ -88,7 +88,7 @@ describe('timeline tracks', () => {
     expect(timelineTooltipText({ kind: 'downtime', downtime })).toBe('n2 read-only (disk full) for 4 ms');
   });
 
-  it('mark a replaced disk until it is rebuilt, without affecting other bars', () => {
+  it('mark a replaced disk until it is rebuilt, without ending a later “disk full” bar', () => {
     const tracks = tracksOf([
       event(0, 'lab', {
         kind: 'LabOpened',
@@ -144,7 +144,7 @@ describe('timeline tracks', () => {
     expect([tracks.spans.length, tracks.arrows.length]).toEqual([1, 1]);
   });
 
-  it('process only new events', () => {
+  it('process each event only once when catching up with the trace', () => {
     const events = [sent(0, 'n1', 'n2', 1, 10_000)];
     const tracks = new TimelineTracks();
     const trace = {
@@ -163,7 +163,7 @@ describe('timeline tracks', () => {
     expect(tracks.arrows[0]?.endedAt).toBe(10_000);
   });
 
-  it('mark only nodes that remain dead after the lab reopens', () => {
+  it('mark downtime only for nodes that remain dead after the lab reopens', () => {
     const tracks = tracksOf([
       event(7, 'lab', { kind: 'LabOpened', settings: { nodes: [{ id: n1 }, { id: n2 }] }, seed: 1, session: 2 }),
       event(7, 'lab', { kind: 'NodeStarted', subject: n1 }),
@@ -201,7 +201,7 @@ describe('timeline tracks', () => {
   });
 });
 
-describe('a node that has left', () => {
+describe('on the timeline, a node that has left', () => {
   const tracks = tracksOf([
     sent(0, 'n1', 'n2', 1, 10),
     event(2, 'lab', { kind: 'LinkCut', from: n1, to: n2 }),
@@ -227,7 +227,7 @@ describe('a node that has left', () => {
   });
 });
 
-describe('cuts', () => {
+describe('link cuts on the timeline', () => {
   const bar = (from: string, to: string, since: number, until?: number) => ({
     from: nodeId(from),
     to: nodeId(to),
@@ -235,7 +235,7 @@ describe('cuts', () => {
     until: until === undefined ? undefined : labTime(until),
   });
 
-  it('form one interval when simultaneous', () => {
+  it('are merged into one interval when simultaneous', () => {
     const stretches = cutIntervals([bar('n1', 'n2', 10), bar('n2', 'n1', 10), bar('n1', 'n3', 20, 30)], 0, 100);
     expect(stretches.map(({ from, to, links }) => [from, to, links.length])).toEqual([
       [10, 20, 2],
@@ -268,7 +268,7 @@ describe('the timeline scene', () => {
     expect(half?.y2).toBeCloseTo(((laneY(layout, 'n1', 0) ?? 0) + (laneY(layout, 'n2', 0) ?? 0)) / 2);
   });
 
-  it('supports hit testing', () => {
+  it('finds the arrow near the pointer, and none farther away', () => {
     const scene = sceneOf(tracks, moment);
     const arrow = scene.arrows[0];
     if (arrow === undefined) throw new Error('no arrow');

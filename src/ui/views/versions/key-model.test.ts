@@ -77,7 +77,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('uses dots to show that two versions are concurrent when one clock only looks newer', async () => {
+  it('uses dots to show that two versions are concurrent although one clock looks newer', async () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['a', 'b']) await lab.put('k', value, { via: 'n1' });
     const { relation, causes } = story(model());
@@ -100,7 +100,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('rule 14: attributes a false sibling to clock truncation', async () => {
+  it('attributes a false sibling to clock truncation (rule 14)', async () => {
     const { lab, model } = await open({ ...QUIET, r: 3, clockLimit: 1, readRepair: true });
     await lab.client('phone').put('k', 'pen', { via: 'n1' });
     await lab.whenIdle();
@@ -166,7 +166,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('reports a read that is older than the one before it, although no write was acknowledged', async () => {
+  it('reports a read older than an earlier read, even if the newer write was never acknowledged', async () => {
     const { lab, model } = await open(QUIET);
     await lab.client('shop').put('k', 10, { via: 'n1' });
     await lab.whenIdle();
@@ -196,7 +196,7 @@ describe('the explanation of a key’s versions', () => {
   });
 });
 
-describe('replica lanes', () => {
+describe('the replica lanes of the Versions view', () => {
   const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
   const onDisk = (records: readonly NodeRecords[]) =>
     Object.fromEntries(
@@ -218,7 +218,7 @@ describe('replica lanes', () => {
   const MODES = [{}, { conflicts: 'last-write-wins' }, { consistency: 'cp' }, { tombstoneGraceMs: 1000 }] as const;
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
-    'equal the stored records under faults (seed %i)',
+    'match the stored records under faults (seed %i)',
     { tags: 'long' },
     async (seed) => {
       const { lab, model, select } = await open({ antiEntropyIntervalMs: 1000, ...MODES[seed % MODES.length] }, seed);
@@ -256,7 +256,7 @@ describe('replica lanes', () => {
     },
   );
 
-  it('use inspected records to stay correct under a metrics-only load', async () => {
+  it('stay correct under a metrics-only load by using records read from the nodes', async () => {
     const { lab, select } = await open({}, 1, 'k1');
     await lab.put('k1', 'traced');
     await lab.load({ keys: 1, prefix: 'k', durationMs: 100, reads: 0, clients: 2, trace: 'counts' });

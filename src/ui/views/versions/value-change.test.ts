@@ -9,7 +9,7 @@ const of = (value: unknown): ValueText => ({
 const changes = (value: unknown, parents: readonly unknown[], rivals: readonly unknown[] = []) =>
   changesOf(of(value), parents.map(of), rivals.map(of), 16).map(({ text }) => text);
 
-describe('what a version changed', () => {
+describe('the summary of what a version changed', () => {
   it.each([
     [['pen', 'cup'], [['pen', 'ink']], ['+ "cup"', '− "ink"']],
     [['pen', 'pen'], [['pen']], ['+ "pen"']],
@@ -21,11 +21,11 @@ describe('what a version changed', () => {
     [['a', 'c'], [['a'], ['c']], ['["a","c"]']],
     [12, [10], ['12']],
     [{ a: 1 }, [['a']], ['{"a":1}']],
-  ])('%j after %j', (value, parents, expected) => {
+  ])('describes the value %j relative to its parents %j', (value, parents, expected) => {
     expect(changes(value, parents)).toEqual(expected);
   });
 
-  it('shows where unrelated values differ, even in the middle', () => {
+  it('shows where values without a common parent differ, even in the middle', () => {
     const both = [
       ['pen', 'ink', 'cup', 'hat'],
       ['pen', 'ink', 'book', 'hat'],

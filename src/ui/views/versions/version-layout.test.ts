@@ -5,7 +5,7 @@ import { summarizeKey } from '../../selectors/key-summary';
 import { fitGraph, layoutGraph, MERGE } from './version-layout';
 import { mergedClock } from './version-text';
 
-describe('the version graph', () => {
+describe('the version graph layout', () => {
   it('places descendants after ancestors, with no box on another box or on an edge', () => {
     fc.assert(
       fc.property(fc.array(fc.array(fc.nat(30), { maxLength: 3 }), { maxLength: 14 }), (picks) => {
@@ -28,7 +28,7 @@ describe('the version graph', () => {
     );
   });
 
-  it('shows only what fits: the compared versions, the newest siblings, then the latest history', async () => {
+  it('keeps the compared versions, then the newest siblings, then recent history when space is short', async () => {
     const lab = await create({ nodes: 3 }, { seed: 1 });
     const labels = (pinned: number) => {
       const { key, siblings } = summarizeKey(lab.trace.latest(), 'k');
@@ -42,12 +42,9 @@ describe('the version graph', () => {
     expect(labels(0)).toBe('D38 D39 D40 merge');
     await lab.close();
   });
+});
 
-  it('merges vector clocks by taking the maximum counters', () => {
-    const clock = (actor: string, counter: number) => [{ actor, counter, timeMs: 0 }];
-    expect(mergedClock([clock('n1', 2), clock('n2', 5), clock('n1', 3)])).toEqual([
-      ...clock('n1', 3),
-      ...clock('n2', 5),
-    ]);
-  });
+it('mergedClock takes the maximum of each actor’s counters', () => {
+  const clock = (actor: string, counter: number) => [{ actor, counter, timeMs: 0 }];
+  expect(mergedClock([clock('n1', 2), clock('n2', 5), clock('n1', 3)])).toEqual([...clock('n1', 3), ...clock('n2', 5)]);
 });

@@ -17,7 +17,7 @@ function waterfallFor(lab: ObservableLab, { request }: OperationResult, until = 
 const marksOf = ({ rows }: ReturnType<typeof waterfallOf>, node: string | undefined) =>
   rows.find((row) => row.node === node)?.marks.map(({ what }) => what);
 
-describe('a request as a waterfall', () => {
+describe('a request’s waterfall diagram', () => {
   it('shows the fan-out, the quorum time and late responses', async () => {
     const lab = await create();
     const [first, second, third] = preferenceListOf(lab.config, 'cart');
