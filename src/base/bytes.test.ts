@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { ByteWriter } from './byte-writer';
 import { hexOf, textOf, utf8 } from './bytes';
 
-describe('byte codecs', () => {
-  it('encodes short and long texts of any script as TextEncoder does', () => {
+describe('the byte codecs', () => {
+  it('encode short and long strings of any Unicode characters as TextEncoder does, and decode them back', () => {
     const texts = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 200 }),
       fc.string({ unit: 'binary-ascii', maxLength: 200 }),
@@ -17,7 +17,7 @@ describe('byte codecs', () => {
     );
   });
 
-  it('round-trips hex and accepts upper-case digits', () => {
+  it('round-trip hex and accept upper-case digits', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(new ByteWriter().hex(hexOf(bytes)).take()).toEqual(bytes);

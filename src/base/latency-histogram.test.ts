@@ -8,7 +8,7 @@ const histogramFrom = (times: readonly number[]) => {
   return histogramOf(counts);
 };
 
-it('returns quantiles within 1.6 % of the exact values, also after merging histograms', () => {
+it('a latency histogram returns quantiles within 1.6 % of the exact values, even after merging', () => {
   const random = randomStream(1, 'latencies');
   const times = Array.from({ length: 5000 }, () => random.integer(0, 2 ** random.integer(1, 31) - 1));
   const whole = addHistograms([histogramFrom(times.slice(0, 1000)), [], histogramFrom(times.slice(1000))]);

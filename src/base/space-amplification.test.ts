@@ -9,12 +9,12 @@ describe('the space amplification of tables', () => {
     expect(spaceAmplification([table('c', 'd', 5), table('a', 'b', 7), table('e', 'e', 1)])).toBe(1);
   });
 
-  it('assumes that overlapping tables hold versions of the same keys', () => {
+  it('counts overlapping tables as duplicates, because they may hold the same keys', () => {
     expect(spaceAmplification([table('a', 'z', 10), table('a', 'z', 10), table('a', 'z', 10)])).toBe(3);
-    expect(spaceAmplification([table('a', 'm', 10), table('m', 'z', 10)])).toBe(2); // both may hold only the key `m`
+    expect(spaceAmplification([table('a', 'm', 10), table('m', 'z', 10)])).toBe(2); // their ranges overlap at `m`
   });
 
-  it('counts the largest set of non-overlapping tables as live data', () => {
+  it('is the total size divided by the size of the largest set of non-overlapping tables', () => {
     const deep = [table('a', 'f', 40), table('g', 'p', 40), table('q', 'z', 40)];
     expect(spaceAmplification([table('b', 'y', 30), ...deep])).toBe(150 / 120);
     expect(spaceAmplification([table('b', 'y', 480), ...deep])).toBe(600 / 480);

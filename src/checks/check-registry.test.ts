@@ -1,4 +1,4 @@
-// Which checks a run must pass, and which are only reported.
+// Tests which checks are mandatory for a run ('must') and which are only informational ('report').
 import { describe, expect, it } from 'vitest';
 import type { LabEvent, Settings } from '../trace/events/event';
 import { answered, node, nodes, put, req } from '../trace/testing/trace-builder';
@@ -39,7 +39,7 @@ describe('checkRun', () => {
 
   it.each<[string, Partial<Settings>, string[]]>([
     [
-      'of cp it asks for registers',
+      'in cp mode, requires linearizability and the session guarantees',
       { consistency: 'cp' },
       [
         'contexts-shown: a register shows its newest version only',
@@ -47,7 +47,7 @@ describe('checkRun', () => {
       ],
     ],
     [
-      'of plain clocks nothing that they cannot tell',
+      'with plain vector clocks, does not require the checks that depend on dots',
       { versioning: 'plain' },
       [
         'causal-maxima: plain clocks cannot tell which sibling a context covers',
@@ -142,7 +142,7 @@ describe('checkRun', () => {
     );
   });
 
-  it('does not require durability or linearizability after a quorum of disks was lost', () => {
+  it('stops requiring durability and linearizability once as many disks were lost as a quorum has nodes', () => {
     const wiped = opened({ consistency: 'cp' })
       .by('lab', { kind: 'DiskWiped', subject: node('n1') })
       .by('n1', { kind: 'RecordUnreadable', key: 'k', what: 'copy', reason: 'damaged' });
@@ -166,7 +166,7 @@ describe('checkRun', () => {
     expect(reported(run.events)).toContain(`linearizability: ${because} the smaller of R and W is 2`);
   });
 
-  it('requires linearizability during a ring change unless at least half of N disks are lost', () => {
+  it('requires linearizability during a ring change until at least N/2 disks are lost', () => {
     const changed = opened({ consistency: 'cp', r: 3, w: 3 }).by('n1', {
       kind: 'RingAdopted',
       term: 0,
@@ -185,7 +185,7 @@ describe('checkRun', () => {
     );
   });
 
-  it('keeps the first 100 violations, and separates failures from informational results', () => {
+  it('keeps only the first 100 violations of a check, and only a required check counts as failed', () => {
     const trace = opened();
     for (let i = 1; i <= MAX_VIOLATIONS + 1; i++) trace.by('n1', answered(i, 'k'));
     expect(failedVerdicts(checkRun(trace.events))).toMatchObject([

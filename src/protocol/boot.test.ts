@@ -21,8 +21,8 @@ function identityOf(spec: Pick<BootSpec, 'incarnation' | 'recovered'>): string {
   return record === undefined ? '' : decodeText(record);
 }
 
-describe('rule 15: counters are never reused', () => {
-  it('picks a new actor ID when a second log truncation loses the ID chosen after the first', () => {
+describe('a booting node (rule 15)', () => {
+  it('picks another new actor ID if a second log truncation has erased the ID that it chose after the first', () => {
     const recovered = [
       { key: INCARNATION_KEY, value: encodeNumber(1) },
       { key: IDENTITY_KEY, value: encodeText('n2') },

@@ -1,5 +1,5 @@
-// Steps through a node with a full disk. The node rejects writes or leaves their senders to retry, and attempts only
-// its deferred metadata writes.
+// Drives a single node with a full disk, one input at a time. The node must reject or ignore data writes. The only
+// writes that it attempts are retries of its own pending metadata.
 
 import { describe, expect, it } from 'vitest';
 import { type LabTime, labTime, nodeId, requestId, usFromMs } from '../base/ids';
@@ -57,7 +57,7 @@ class FullNode {
     this.started = this.node.start(labTime(0), reasonFor('disk-full'));
   }
 
-  /** Handles an input and the resulting storage completions, and returns all outputs. */
+  /** Delivers an input to the node, completes any reads and writes that it requests, and returns all outputs. */
   step(input: Input): readonly Output[] {
     this.#now = labTime(this.#now + 1000);
     const outputs = this.node.step(input, this.#now, this.#now / 1000);
@@ -96,7 +96,7 @@ const kindsSent = (outputs: readonly Output[]): readonly string[] => sentOf(outp
 const eventsOf = (outputs: readonly Output[]): readonly string[] =>
   outputs.flatMap((output) => (output.kind === 'Event' ? [output.event.kind] : []));
 
-describe('rule 34: acknowledged writes must be durable, so a node with a full disk', () => {
+describe('a node with a full disk (rule 34)', () => {
   const put = (hintFor?: string): Message => ({
     kind: 'ReplicatePut',
     request,
@@ -121,7 +121,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     { kind: 'RepairReplica', key: KEY, set: tombstone(2) },
     { kind: 'DeliverHint', key: KEY, set: tombstone(2) },
     { kind: 'HandOffKey', ring: { term: 0, epoch: 0 }, key: KEY, set: tombstone(2) },
-  ])('ignores $kind, so that the sender retries', (message) => {
+  ])('neither stores nor acknowledges a $kind message, so that the sender retries', (message) => {
     const full = new FullNode('n3');
     expect(kindsSent(full.take(message))).toEqual([]);
     expect(full.tried).toEqual([]);
@@ -131,7 +131,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(full.disk.has(dataKey(KEY))).toBe(true);
   });
 
-  it('rule 26: keeps every hint, even one that it delivered before restarting', () => {
+  it('keeps a hint even if the hint’s owner acknowledges it (rule 26)', () => {
     const full = new FullNode('n2');
     const hint = hintKey(nodeId('n4'), KEY);
     full.disk.set(hint, encodeHint({ storedAtMs: 0, set: tombstone(1) }));
@@ -139,7 +139,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(full.disk.has(hint)).toBe(true);
   });
 
-  it('rule 30: serves anti-entropy requests, but starts no round and reports no repairs', () => {
+  it('serves anti-entropy requests, but starts no round and reports no repairs (rule 30)', () => {
     const full = new FullNode('n3', {}, { [KEY]: tombstone(1) });
     const round = {
       kind: 'ExchangeCopies',
@@ -155,7 +155,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(tick).toMatchObject([{ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick' } }]);
   });
 
-  it('rule 37: keeps its actor ID when a replica is unreadable, and in cp records the loss later', () => {
+  it('in cp mode, records the data loss from an unreadable replica only once it has space (rule 37)', () => {
     const full = new FullNode('n3', { consistency: 'cp', antiEntropy: false }, { [KEY]: tombstone(1) });
     full.isDamaged = true;
     expect(kindsSent(full.take({ ...put(), ring: undefined } as Message))).toEqual(['RefuseWrite']);
@@ -166,7 +166,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(decodeText(full.disk.get(REBUILDING_KEY) ?? new Uint8Array())).toBe('unreadable');
   });
 
-  it('rule 18: does not start rebuilding until it has space', () => {
+  it('does not start rebuilding lost replicas until it has space (rule 18)', () => {
     const full = new FullNode('n3', { nodes: 3, consistency: 'cp', antiEntropy: false }, {}, 2);
     expect(eventsOf(full.started)).toContain('CopiesForgotten');
     const receiveGossip = (heartbeat: number): readonly Output[] => {
@@ -182,7 +182,7 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
     expect(kindsSent(full.tick())).toContain('StreamCopies');
   });
 
-  it('rule 28: neither confirms nor purges tombstones', () => {
+  it('neither confirms nor purges tombstones (rule 28)', () => {
     const full = new FullNode('n3', { tombstoneGraceMs: 1 }, { [KEY]: tombstone(1) });
     const settings = settingsFrom({ tombstoneGraceMs: 1 });
     const ring = sharedRing(settings);
@@ -196,13 +196,13 @@ describe('rule 34: acknowledged writes must be durable, so a node with a full di
   });
 });
 
-describe('rule 16: a node with a full disk stores no writes, and', () => {
+describe('a coordinator with a full disk (rule 16)', () => {
   const client = (): Input => ({
     kind: 'Client',
     request: { request, op: 'put', key: KEY, value: valueFrom('v'), context: undefined },
   });
 
-  it.each(['ap', 'cp'] as const)('rule 7: forwards a write to another home replica in %s', (consistency) => {
+  it.each(['ap', 'cp'] as const)('forwards a write to another home replica in %s mode (rule 7)', (consistency) => {
     const full = new FullNode('n1', { consistency });
     expect(full.step(client())).toContainEqual(
       expect.objectContaining({
@@ -237,7 +237,7 @@ describe('rule 16: a node with a full disk stores no writes, and', () => {
     expect(full.disk.has(dataKey(KEY))).toBe(false);
   });
 
-  it('rule 18: does not count towards the write-back quorum of a read', () => {
+  it('does not count itself towards the write-back quorum of a cp read (rule 18)', () => {
     const full = new FullNode('n1', { consistency: 'cp' }, { [KEY]: tombstone(1) });
     full.step({ kind: 'Client', request: { request, op: 'get', key: KEY } });
     const found: Message = { kind: 'ReturnReplica', request, key: KEY, set: tombstone(2) };
@@ -254,7 +254,7 @@ describe('rule 16: a node with a full disk stores no writes, and', () => {
   });
 });
 
-describe('rules 7, 16: a node that forwards a write to a node with a full disk', () => {
+describe('a node that forwards a write to a node with a full disk (rules 7, 16)', () => {
   const refusal = (from: string): Input => ({
     kind: 'Message',
     from: nodeId(from),
@@ -286,17 +286,17 @@ describe('rules 7, 16: a node that forwards a write to a node with a full disk',
     expect(play({ consistency: 'cp' }, [put, refusal('n1')])).toEqual({ handedTo: ['n1', 'n3'], answers: [] });
   });
 
-  it('reports failed if all nodes reject it', () => {
+  it("reports 'failed' if all nodes reject the write", () => {
     const inputs = [put, refusal('n1'), refusal('n3'), refusal('n4')];
     expect(play({ consistency: 'cp' }, inputs)).toEqual({ handedTo: ['n1', 'n3', 'n4'], answers: ['failed'] });
   });
 
   it.each<SettingsInput>([{ consistency: 'ca' }, { replication: 'primary-secondary' }])(
-    'reports failed if no other node may coordinate: %j',
+    "reports 'failed' if no other node may coordinate the write: %j",
     (config) => expect(play(config, [put, refusal('n1')])).toEqual({ handedTo: ['n1'], answers: ['failed'] }),
   );
 
-  it('reports unknown if an earlier node did not respond', () => {
+  it("does not report 'failed' if a node that it tried earlier never responded", () => {
     const config = { nodes: 4, n: 3, w: 3 };
     const { answers } = play(config, [put, silence('n1'), refusal('n3'), refusal('n4')]);
     expect(answers).not.toContain('failed');
@@ -307,11 +307,11 @@ describe('rules 7, 16: a node that forwards a write to a node with a full disk',
   });
 });
 
-describe('rule 33: a node with a full disk cannot persist ring state, so it', () => {
+describe('a node with a full disk cannot persist ring state, so it (rule 33)', () => {
   const settings = settingsFrom({});
   const next: RingConfiguration = { ...initialConfiguration(settings), epoch: 1, claimant: nodeId('n1') };
 
-  it('makes no election promise', () => {
+  it('does not vote in a claimant election', () => {
     const full = new FullNode('n3');
     expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual([]);
     full.hasRoom = true;
@@ -319,7 +319,7 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
     expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual(['PromiseRing']);
   });
 
-  it('does not adopt a newer ring, and replies as a non-voter', () => {
+  it('acknowledges a newer ring only as a non-voter until it has space', () => {
     const full = new FullNode('n3');
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toEqual([
       { kind: 'AcknowledgeRing', ring: { term: 0, epoch: 1 }, voting: false },
@@ -329,7 +329,7 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toMatchObject([{ voting: true }]);
   });
 
-  it('writes no epoch as claimant and starts no election', () => {
+  it('announces no new ring as the claimant, and starts no election', () => {
     const full = new FullNode('n1', {}, {}, 2);
     const outputs = [
       full.step({ kind: 'ChangeRing', change: { kind: 'remove', node: nodeId('n5') } }),
@@ -351,7 +351,7 @@ describe('rule 33: a node with a full disk cannot persist ring state, so it', ()
     expect(kindsSent(outputs)).not.toContain('ClaimRing');
   });
 
-  it('sends a proposed change to the claimant and defers persisting it', () => {
+  it('sends a proposed ring change to the claimant, and persists it once it has space', () => {
     const full = new FullNode('n3');
     expect(eventsOf(full.step({ kind: 'ChangeRing', change: { kind: 'remove', node: nodeId('n5') } }))).toEqual([
       'RingChangeProposed',
@@ -397,7 +397,7 @@ describe('a node waiting for disk space', () => {
     expect(full.tick().some(({ kind }) => kind === 'Write')).toBe(false);
   });
 
-  it('rule 24: persists the incarnation with which it refuted a suspicion as soon as there is space', () => {
+  it('persists the incarnation with which it refuted a suspicion as soon as there is space (rule 24)', () => {
     const full = new FullNode('n3');
     const doubt: Message = {
       kind: 'Gossip',

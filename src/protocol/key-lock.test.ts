@@ -1,4 +1,5 @@
-// The per-key queue of rule 12 is bounded: work that a slow disk cannot keep up with is rejected and traced.
+// Operations on a key wait in a bounded lock queue (rule 12). When a slow disk lets the queue fill up, further
+// operations are rejected and the rejection is traced.
 import { expect, it } from 'vitest';
 import { labTime, nodeId, requestId } from '../base/ids';
 import type { Message } from './messages';
@@ -10,7 +11,7 @@ import { EMPTY_SET } from './versions/version-set';
 
 const LIMIT = 1000;
 
-it('rule 12: rejects work for a key whose queue is full, and notifies the requester', () => {
+it('a node rejects operations on a key whose lock queue is full, and notifies the requester (rule 12)', () => {
   const node = freshNode('n3');
   node.start(labTime(0));
   const take = (message: Message): Output[] =>
@@ -46,7 +47,7 @@ it('rule 12: rejects work for a key whose queue is full, and notifies the reques
   );
 });
 
-it('rules 12, 30: anti-entropy skips a key whose queue is full', () => {
+it('anti-entropy skips a key whose lock queue is full (rules 12, 30)', () => {
   const node = freshNode('n3');
   node.start(labTime(0));
   const take = (message: Message): Output[] =>
@@ -63,7 +64,7 @@ it('rules 12, 30: anti-entropy skips a key whose queue is full', () => {
   expect(outputs.at(-1)).toMatchObject({ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick', number: 2 } });
 });
 
-it('rule 12: traces the number of rejections when the queue drains', () => {
+it('a node traces how many operations it rejected once a key’s full lock queue has drained (rule 12)', () => {
   const node = freshNode('n3');
   node.start(labTime(0));
   const copy: Message = { kind: 'RepairReplica', key: 'k', set: EMPTY_SET };
@@ -85,8 +86,8 @@ it('rule 12: traces the number of rejections when the queue drains', () => {
 
 it.each<[what: string, hintFor: string | undefined, found: Uint8Array | undefined, answer: Message['kind']]>([
   ['that changes nothing', undefined, encodeSet(EMPTY_SET), 'AcknowledgePut'],
-  ['that is refused', 'n1', undefined, 'RefuseHint'],
-])('rule 12: a put %s releases the key’s lock for the next put', (_, hintFor, found, answer) => {
+  ['that is rejected', 'n1', undefined, 'RefuseHint'],
+])('a put %s releases the key’s lock for the next put (rule 12)', (_, hintFor, found, answer) => {
   const hint = { key: hintKey(nodeId('n1'), 'other'), value: encodeHint({ storedAtMs: 0, set: EMPTY_SET }) };
   const node = freshNode('n3', { settings: settingsFrom({ hintLimit: 1 }), recovered: [hint] });
   node.start(labTime(0));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { settingsFrom } from './settings';
 
-describe('cluster settings', () => {
-  it('has the documented defaults', () => {
+describe('settingsFrom', () => {
+  it('fills in the documented defaults', () => {
     const settings = settingsFrom({});
     expect(settings.nodes.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
     expect([settings.n, settings.r, settings.w]).toEqual([3, 2, 2]);
@@ -51,7 +51,7 @@ describe('cluster settings', () => {
     [{ consistency: 'cp', n: 3, r: 3, w: 2 }, 3, 2],
     [{ consistency: 'ca', n: 3, r: 1, w: 1 }, 3, 3],
     [{ consistency: 'ap', n: 3, r: 1, w: 1 }, 1, 1],
-  ] as const)('rules 18 and 19: raises the quorums of %j to r = %i, w = %i', (given, r, w) => {
+  ] as const)('gives the settings %j the effective quorums r = %i, w = %i (rules 18, 19)', (given, r, w) => {
     expect(settingsFrom(given)).toMatchObject({ r, w });
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ByteWriter } from '../base/byte-writer';
 import { checkKey, decodeValue, encodeParts, plainOf, summarise, valueFrom, writeParts } from './value';
 
-describe('rule 1: keys and values', () => {
+describe('key and value handling (rule 1)', () => {
   it.each(['', 5, null, undefined, 'x'.repeat(1025), 'é'.repeat(513), '\ud800'])('rejects the key %j', (key) => {
     expect(() => checkKey(key)).toThrow(/key/);
   });
@@ -40,7 +40,7 @@ describe('rule 1: keys and values', () => {
     expect(() => valueFrom(given)).toThrow(message);
   });
 
-  it('copies bytes, including those of a Buffer', () => {
+  it('copies a byte value, so that later changes to the caller’s Buffer do not affect it', () => {
     const given = Buffer.from([1, 2]);
     const value = valueFrom(given);
     given[0] = 9;

@@ -27,7 +27,7 @@ describe('the version set codec', () => {
     });
   });
 
-  it('reads format 2, and orders its millisecond timestamps before later writes in the same millisecond', () => {
+  it('reads format 2, whose millisecond timestamps then compare correctly with microsecond ones', () => {
     // Format 2: n1:1 = "v", written at 4100 ms.
     const old = decodeSet(bytesOf('0201026e310107010001884003dee9beda41c6b7fa0176'));
     const dot = { actor: 'n1', counter: 1 };
@@ -50,7 +50,7 @@ describe('the version set codec', () => {
     expect(superseded?.map(({ writtenUs }) => writtenUs)).toEqual([4_100_000]);
   });
 
-  it('round-trips skewed timestamps and lineage', () => {
+  it('round-trips a set with negative timestamps, lineage and superseded versions', () => {
     const pair = (actor: string, counter: number) => ({ actor, counter, timeMs: 7 });
     const set: VersionSet = {
       clock: [pair('n1', 2), pair('n2', 1)],

@@ -1,4 +1,5 @@
-// Browsers give their workers stacks of different sizes. Node's worker threads let a test choose the size.
+// Browsers give their workers call stacks of different sizes. This test simulates that with Node worker threads, whose
+// stack size can be set.
 // @module-tag long
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -43,7 +44,7 @@ async function resultsWith(stackSizeMb: number): Promise<unknown> {
   return results;
 }
 
-it('reports runaway recursion identically on small and large host stacks', async () => {
+it('the sandbox reports runaway recursion identically whether the host’s call stack is small or large', async () => {
   const [small, medium, large] = await Promise.all([0.4, 1, 32].map(resultsWith));
   expect(large).toMatchObject(
     CASES.map(([, expected]) =>

@@ -15,27 +15,27 @@ async function runMerge(
 
 describe('a merge function', () => {
   it.each([
-    ['an arrow', '(base, siblings) => siblings[0]'],
-    ['a function, with a semicolon behind it', 'function merge(base, siblings) {\n  return siblings[0];\n};\n'],
+    ['an arrow function', '(base, siblings) => siblings[0]'],
+    ['a function declaration followed by a semicolon', 'function merge(base, siblings) {\n  return siblings[0];\n};\n'],
     [
-      'a file',
+      'a module with a named export',
       'const first = (all) => all[0];\nexport function mergeCarts(base, siblings) {\n  return first(siblings);\n}\n',
     ],
     [
-      'a file that exports it',
+      'a module with a default export',
       'const nth = (all, n) => all[n];\n\nexport default (base, siblings) => nth(siblings, 0);',
     ],
-    ['one line', 'const first = (all) => all[0]; function merge(b, s) { return first(s); }'],
-    ['an arrow after a helper', 'const first = (all) => all[0];\n(b, s) => first(s);'],
+    ['one line that also defines a helper', 'const first = (all) => all[0]; function merge(b, s) { return first(s); }'],
+    ['an arrow function after a helper', 'const first = (all) => all[0];\n(b, s) => first(s);'],
     [
       'a TypeScript file',
       '// @signature (a, b)\ninterface A { a: 1 }\nexport function pick<T>(a: T, b?: T): T { return a!; }',
     ],
     ['an anonymous TypeScript function', 'function (b: unknown, s: string[][]) { return s[0]; }'],
     ['TypeScript that parses as JavaScript', '(b, s) => [...new Set<string>(s[0])]'],
-    ['(siblings)', '(all) => all[0];\n// @signature (siblings)'],
+    ['a function with the signature (siblings)', '(all) => all[0];\n// @signature (siblings)'],
     [
-      'a user of structuredClone',
+      'a function that calls structuredClone',
       '(b, s) => { const copy = structuredClone(new Map([[1, s]])); s[0].pop(); return copy.get(1)[0]; }',
     ],
     ['an async function', 'async (b, s) => { await null; return s[0]; }'],
@@ -52,40 +52,49 @@ describe('a merge function', () => {
       'export const nth = (all, n) => all[n];\nfunction cart(b, s) { return nth(s, 0); }',
     ],
     [
-      'any order of arguments',
+      'a function whose @signature reorders the arguments',
       '(r, n, b, l) => n === 7 && b[0] === "pen" && !r[0] && l\n// @signature (remote, 7, base, local)',
     ],
-    ['an object of arguments', '({ mine }) => mine\n// @signature ({ mine, other: remote })'],
-    ['a wrapped result', '(a, b) => ({ merged: a, seen: new Set() })\n// @signature (a, b) => { merged }'],
-    ['one among others', 'const merge = (b, siblings) => siblings[0];\nconst other = () => 1;'],
-  ])('is accepted as %s', async (_, text) => {
+    [
+      'a function that takes its arguments in one object',
+      '({ mine }) => mine\n// @signature ({ mine, other: remote })',
+    ],
+    [
+      'a function that wraps its result in an object',
+      '(a, b) => ({ merged: a, seen: new Set() })\n// @signature (a, b) => { merged }',
+    ],
+    [
+      'a function named merge among other functions',
+      'const merge = (b, siblings) => siblings[0];\nconst other = () => 1;',
+    ],
+  ])('is accepted when written as %s', async (_, text) => {
     expect(await runMerge(text)).toEqual(['pen', 'ink']);
   });
 
   it.each([
-    ['nothing at all', ' ', 'no function was found: write one such as (base, siblings) => …'],
-    ['no function', '42', 'no function was found: write one such as (base, siblings) => …'],
+    ['empty source text', ' ', 'no function was found: write one such as (base, siblings) => …'],
+    ['source text without a function', '42', 'no function was found: write one such as (base, siblings) => …'],
+    ['a syntax error', '(b, s) => {\n  const all = ;\n}', "line 2: syntax error: unexpected token in expression: ';'"],
     [
-      'a slip of the pen',
-      '(b, s) => {\n  const all = ;\n}',
-      "line 2: syntax error: unexpected token in expression: ';'",
-    ],
-    [
-      'what it throws',
+      'an exception',
       '(b, s) => {\n\n  return b.items.length;\n}',
       "line 3: TypeError: cannot read property 'length' of undefined",
     ],
-    ['a mistake in TypeScript', '(b: B) => {\n  const all = ;\n}', 'line 2: syntax error: Unexpected token (2:15)'],
-    ['no return', '(b, s) => {\n  s.flat();\n}', 'it returns nothing: is a “return” missing?'],
     [
-      'NaN',
+      'a syntax error in TypeScript',
+      '(b: B) => {\n  const all = ;\n}',
+      'line 2: syntax error: Unexpected token (2:15)',
+    ],
+    ['a missing return statement', '(b, s) => {\n  s.flat();\n}', 'it returns nothing: is a “return” missing?'],
+    [
+      'a result that contains NaN',
       '(b, s) => {\n  return { sum: [1, s.sum - b.sum] };\n}',
       'line 2: it returns NaN at sum[1], which JSON cannot hold',
     ],
-    ['a function', '(b, s) => () => s', 'it returns a function, which JSON cannot hold'],
-    ['a set', '(b, s) => new Set(s)', 'it returns a Set, which JSON cannot hold'],
+    ['a result that is a function', '(b, s) => () => s', 'it returns a function, which JSON cannot hold'],
+    ['a result that is a Set', '(b, s) => new Set(s)', 'it returns a Set, which JSON cannot hold'],
     [
-      'a cycle',
+      'a circular result',
       '() => { const a = {}; a.me = a; return a; }',
       'line 1: it returns something that contains itself at me, which JSON cannot hold',
     ],
@@ -94,22 +103,26 @@ describe('a merge function', () => {
       '() => ({ merged: [NaN] })\n// @signature (a, b) => { merged }',
       'it returns NaN at result[0], which JSON cannot hold',
     ],
-    ['a class', 'export class Resolver {}', 'no function was found: write one such as (base, siblings) => …'],
+    [
+      'a class instead of a function',
+      'export class Resolver {}',
+      'no function was found: write one such as (base, siblings) => …',
+    ],
     [
       'a promise inside the result',
       '() => [Promise.resolve(1)]',
       'it returns a Promise at [0], which JSON cannot hold',
     ],
     ['a pending promise', '() => new Promise(() => {})', 'TypeError: the promise that it returns never settles'],
-    ['a rejection', 'async () => {\n  await 0;\n  throw new Error("no");\n}', 'line 3: Error: no'],
+    ['a rejected promise', 'async () => {\n  await 0;\n  throw new Error("no");\n}', 'line 3: Error: no'],
     [
-      'a loop after await',
+      'an infinite loop after await',
       'async () => { await 0; for (;;); }',
       'line 1: stopped after 3 million steps: check for an infinite loop',
     ],
-    ['a loop', '() => { for (;;); }', 'line 1: stopped after 3 million steps: check for an infinite loop'],
+    ['an infinite loop', '() => { for (;;); }', 'line 1: stopped after 3 million steps: check for an infinite loop'],
     [
-      'a call without end',
+      'infinite recursion',
       '() => { const f = () => f(); return f(); }',
       'line 1: stack overflow: check for infinite recursion',
     ],
@@ -124,7 +137,7 @@ describe('a merge function', () => {
       'line 1: stopped: it exceeded the memory limit of 64 MiB, or made one very large allocation',
     ],
     [
-      'the network',
+      'a call to fetch',
       '() => fetch("/")',
       "line 1: 'fetch' is not defined. The function runs in a sandbox and cannot use outside variables",
     ],
@@ -140,13 +153,21 @@ describe('a merge function', () => {
       '() => (Object.prototype.toJSON = () => {}, NaN)',
       'it returns NaN, which JSON cannot hold',
     ],
-    ['chance', '() => Math.random()', 'line 1: Math.random is unavailable: a merge function must be deterministic'],
-    ['the clock', '() => Date.now()', 'line 1: The clock is unavailable: a merge function must be deterministic'],
+    [
+      'a call to Math.random',
+      '() => Math.random()',
+      'line 1: Math.random is unavailable: a merge function must be deterministic',
+    ],
+    [
+      'a call to Date.now',
+      '() => Date.now()',
+      'line 1: The clock is unavailable: a merge function must be deterministic',
+    ],
   ])('reports an error for %s', async (_, text, message) => {
     expect(await runMerge(text)).toBe(message);
   });
 
-  it('still works after many host stack overflows', { tags: 'long' }, async () => {
+  it('still runs after many earlier calls have overflowed the host’s stack', { tags: 'long' }, async () => {
     for (let base = 0; base < 60; base++)
       for (const call of ['s.flat(Infinity)', 'String(s)'])
         expect(await runMerge(`(b, s) => { s.push(s); return ${call}; }`, base)).toBe(
@@ -165,7 +186,7 @@ describe('a merge function', () => {
     ]);
   });
 
-  it('may return a deletion only if a sibling is deleted', async () => {
+  it('may return undefined, meaning a delete, only if one of the siblings is a tombstone', async () => {
     const text = '(base, siblings) => siblings.find((one) => one === undefined)';
     expect(await runMerge(text, 1, [2, undefined])).toBeUndefined();
     expect(await runMerge(text, 1, [2, 3])).toContain('it returns nothing');

@@ -1,4 +1,4 @@
-// Mutation tests: the swarm must detect each deliberate bug within a few seeds.
+// Mutation tests: the randomised tests (the swarm) must detect each deliberately injected bug within MAX_SEEDS seeds.
 // @module-tag long
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -77,7 +77,7 @@ function findDetectingSeed({
 }
 
 describe('minimise', () => {
-  it('reduces a mutant’s failure to a few steps that fail the same check', () => {
+  it('reduces a plan that exposes an injected bug to a few steps that fail the same check', () => {
     const [{ name, config }] = MUTATIONS.filter(
       (one) => one.name === 'drops siblings that the context does not cover',
     ) as [Mutation];
@@ -102,8 +102,8 @@ describe('minimise', () => {
   });
 });
 
-describe('the swarm finds a store that', () => {
-  // `$name` would truncate long titles, and with them the rule numbers.
+describe('the swarm (randomised testing) detects a deliberately broken store that', () => {
+  // The title uses `%s` because Vitest would truncate `$name`, cutting off the rule numbers at its end.
   it.for(MUTATIONS.map((one) => [one.name, one] as const))('%s', async ([, mutation], { annotate }) => {
     const finder = findDetectingSeed(mutation);
     await annotate(finder ?? `not found in ${MAX_SEEDS} seeds`);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { generatePlan } from './generate-plan';
 import { planFrom } from './plan';
 
-it('parses generated plans back from their JSON', () => {
+it('planFrom parses a generated plan back from its JSON', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const plan = generatePlan(seed, { operations: 20 });
     expect(planFrom(JSON.parse(JSON.stringify(plan)))).toEqual(plan);
@@ -15,6 +15,6 @@ it.each([
   [{ command: { kind: 'Kill' } }, 'command.node must be a string'],
   [{ node: 'n1', disk: { kind: 'TearCommit', share: 2 } }, 'disk.share must be at most 1'],
   [{ node: 'n1', backup: 'lose' }, 'backup must be one of'],
-])('rejects the step %j and names the field', (step, message) => {
+])('planFrom rejects the step %j and names the invalid field', (step, message) => {
   expect(() => planFrom({ seed: 1, config: {}, mayLose: [], healAt: 9, steps: [{ at: 0, ...step }] })).toThrow(message);
 });

@@ -1,5 +1,5 @@
-// Runs swarm seeds (kills, pauses, cuts and ring changes) on workers with real databases and in process.
-// Disk faults are omitted, because only the in-process executor has them.
+// Runs the same random plans (kills, pauses, link cuts and ring changes) twice: on Web Workers with real databases, and
+// in process. Disk faults are omitted, because only the in-process executor supports them.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../base/testing/sweep';
@@ -28,7 +28,7 @@ async function play(executor: ExecutorName, seed: number, planOptions: Partial<P
   return { done, hash, events };
 }
 
-describe('swarm seeds behave identically on both executors', () => {
+describe('a swarm run has the same trace on Web Workers and in process', () => {
   it.each(SEEDS.slice(0, sweep({ whole: SEEDS.length, sample: 1 }).length))('seed %i', async (seed) => {
     const onWorkers = await play('workers', seed);
     const inProcess = await play('in-process', seed);

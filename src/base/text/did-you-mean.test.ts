@@ -12,15 +12,15 @@ it.each([
   ['whenIddle', 'whenIdle'],
   ['removeNodes', 'removeNode'],
   ['del', 'delete'],
-])('corrects %s to %s', (given, meant) => {
+])('suggestWord corrects %s to %s', (given, meant) => {
   expect(suggestWord(given, STEPS)).toBe(meant);
 });
 
-it.each(['set', 'wait', '', '-', 'x', 'checkpoint', '__proto__'])('suggests nothing for %j', (given) => {
+it.each(['set', 'wait', '', '-', 'x', 'checkpoint', '__proto__'])('suggestWord suggests nothing for %j', (given) => {
   expect(suggestWord(given, STEPS)).toBeUndefined();
 });
 
-it('expands an abbreviation only if it is unambiguous', () => {
+it('suggestWord expands an abbreviation only if it is unambiguous', () => {
   expect(suggestWord('ctx', ['context', 'via'])).toBe('context');
   expect(suggestWord('ctx', ['context', 'contextual'])).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parsesLosslessly } from './json-number';
 import { parseExactJson, parseJson } from './json-text';
 
-describe('invalid JSON', () => {
+describe('parseJson', () => {
   it.each([
     ['', 'line 1, column 1: the text is empty'],
     ['{\n  // seed\n  "a": 1 }', 'line 2, column 3: JSON has no comments'],
@@ -40,7 +40,7 @@ describe('invalid JSON', () => {
   });
 });
 
-describe('JSON that would lose data when parsed', () => {
+describe('parseExactJson', () => {
   it.each([
     [
       '{\n "id": 12345678901234567890 }',
@@ -50,7 +50,7 @@ describe('JSON that would lose data when parsed', () => {
     ['[1e400]', 'line 1, column 2: 1e400 is too large for a number'],
     ['[1e-400]', 'would become 0'],
     ['[{ "a": 1, "b": { "a": 2 }, "a": 3 }]', 'line 1, column 29: "a" appears twice in one object'],
-  ])('is rejected: %s', (text, message) => {
+  ])('rejects JSON that would lose data when parsed: %s', (text, message) => {
     expect(() => parseExactJson(text)).toThrow(message);
     expect(parseJson(text).lost?.advice).toBeDefined();
   });
@@ -61,7 +61,7 @@ describe('JSON that would lose data when parsed', () => {
     });
   });
 
-  it('reports the first number whose formatting changes', () => {
+  it('reports the first number that would be written back differently, such as 1.10 as 1.1', () => {
     expect(parseExactJson('[1, 1.10, 1e3]').respelt).toEqual({
       written: '1.10',
       becomes: '1.1',
@@ -71,7 +71,7 @@ describe('JSON that would lose data when parsed', () => {
   });
 });
 
-describe('number precision', () => {
+describe('parsesLosslessly', () => {
   it.each([
     '0',
     '-0',
@@ -82,7 +82,7 @@ describe('number precision', () => {
     '1e25',
     '9007199254740992',
     '0.10000000000000001',
-  ])('is preserved for %s', (written) => {
+  ])('is true for the number %s', (written) => {
     expect(parsesLosslessly(written)).toBe(true);
   });
 
@@ -93,11 +93,11 @@ describe('number precision', () => {
     '3.14159265358979323846',
     '0.100000000000000021',
     '-1e999',
-  ])('is lost for %s', (written) => {
+  ])('is false for the number %s', (written) => {
     expect(parsesLosslessly(written)).toBe(false);
   });
 
-  it('is preserved for any double, however many digits are printed', () => {
+  it('is true for any double, however many digits are printed', () => {
     const digits = fc.integer({ min: 17, max: 60 });
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), digits, (value, precision) => {
@@ -107,7 +107,7 @@ describe('number precision', () => {
     );
   });
 
-  it('is preserved for an integer if and only if the parsed value equals its BigInt value', () => {
+  it('is true for an integer exactly when the nearest double equals it or prints as it', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 69n), max: 2n ** 69n }), (value) => {
         const shortest = BigInt(Number(value)) === value || String(Number(value)) === String(value);
@@ -118,7 +118,7 @@ describe('number precision', () => {
   });
 });
 
-it('returns the line and column of a path', () => {
+it('the `where` function of parsed JSON returns the line and column of the value at a path', () => {
   const { where } = parseJson('{ "steps": [\n  { "put": ["k", 1] },\n  { "runfor": 3 }\n], "seed": "7" }');
   expect(where(['steps', 1])).toBe('line 3, column 3');
   expect(where(['steps', 1, 'runfor'])).toBe('line 3, column 5');

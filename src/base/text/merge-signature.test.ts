@@ -13,11 +13,11 @@ it.each([
   ['(b, s) => s[0]', undefined],
   ['(base) => base', undefined],
   ['() => 1', undefined],
-])('infers that %j has the signature %s', (source, likely) => {
+])('signatureWarning infers that the merge function %j has the signature %s', (source, likely) => {
   expect(signatureWarning(source)?.match(/look like (\(.*?\))/)?.[1]).toBe(likely);
 });
 
-it('choosing a signature replaces the previous one and suppresses the signature warning', () => {
+it('withSignature replaces an existing @signature comment, and the result causes no signature warning', () => {
   const source = withSignature('// @signature (a,b)\n(all) => all[0]', '(siblings)');
   expect([declaredSignature(source), signatureWarning(source)]).toEqual(['(siblings)', undefined]);
 });
@@ -34,8 +34,8 @@ it.each([
   '({ a: })',
   '(a, b) => merged',
   'couch',
-])('rejects the signature %j', (text) => expect(parseSignature(text)).toBeUndefined());
+])('parseSignature rejects %j', (text) => expect(parseSignature(text)).toBeUndefined());
 
-it('ignores a comment after the signature', () => {
+it('declaredSignature ignores text that follows the signature in a @signature comment', () => {
   expect(declaredSignature('// @signature (a,b) as in the app\nfunction merge(a, b) {}')).toBe('(a, b)');
 });

@@ -32,7 +32,7 @@ describe('checkAcknowledgedWritesPresent', () => {
     ).toEqual([]);
   });
 
-  it('rule 18: accepts an overwritten register write, but catches a missing write newer than the stored version', () => {
+  it('in cp mode, accepts a replica with a newer version than the write, but not an older one (rule 18)', () => {
     const cp = { consistency: 'cp' } as const;
     const overruled = written('n2 n3', cp);
     for (const holder of nodes('n1 n2 n3')) overruled.by(holder, stored('k', 'n1:1 n2:1', [sibling('n2:1', 'b')]));
@@ -49,12 +49,12 @@ describe('checkAcknowledgedWritesPresent', () => {
     ]);
   });
 
-  it('catches a write lost to a wipe', () => {
+  it('catches a home replica that lost the write when its disk was wiped', () => {
     const wiped = written('n2 n3').by('lab', { kind: 'DiskWiped', subject: node('n2') });
     expect(violationsIn(wiped, checkAcknowledgedWritesPresent).map((violation) => violation.node)).toEqual(['n2']);
   });
 
-  it('catches a lost update under last-write-wins, where the clock covers a dropped sibling', () => {
+  it('catches a concurrent write that replicas dropped although their clocks cover it (a lost update)', () => {
     const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent);
     expect(verdict.map((violation) => violation.node)).toEqual(['n1', 'n2', 'n3']);
     expect(verdict.map(({ sentence }) => sentence)[0]).toContain('put r1 of k (n1:1) was acknowledged');
@@ -91,14 +91,14 @@ describe('checkAcknowledgedWritesKept', () => {
     return trace;
   };
 
-  it('passes a write held by a single home replica or hint', () => {
+  it('passes if the write survives on just one home replica or in just one hint', () => {
     expect(violationMessages(withStartedNodes('n1', 'n2'), checkAcknowledgedWritesKept)).toEqual([]);
     expect(violationMessages(wiped(withStartedNodes('n1', 'n5').by('n5', kept)), checkAcknowledgedWritesKept)).toEqual(
       [],
     );
   });
 
-  it('catches a write lost with the last disk that held it', () => {
+  it('catches a write whose only copy was on a disk that was wiped', () => {
     expect(violationsIn(wiped(withStartedNodes('n1', 'n2')), checkAcknowledgedWritesKept)).toEqual([
       { at: 2000, key: 'k', sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more' },
     ]);

@@ -11,7 +11,7 @@ describe('checkContextsShown', () => {
     return put(trace, { request: 2, at: 'n1', key: 'k', text: 'b', dot: 'n1:2', clock: 'n1:2', siblings: both });
   };
 
-  it('passes when a read, a resolving put and a concurrent put return contexts covering only seen versions', () => {
+  it('passes when each returned context covers only versions that the client has seen', () => {
     const read = blind().by(
       'n1',
       answered(9, 'k', { op: 'get', context: clock('n1:2'), siblings: [sibling('n1:1', 'a'), sibling('n1:2', 'b')] }),
@@ -24,7 +24,7 @@ describe('checkContextsShown', () => {
     expect(violationMessages(blind().by('n1', answered(2, 'k')), checkContextsShown)).toEqual([]);
   });
 
-  it('assumes nothing about the ancestors of an untraced version left by a torn commit (swarm seed 9397)', () => {
+  it('accepts any context returned with a version whose creation is not in the trace (swarm seed 9397)', () => {
     const traceWithGet = (shown: string) =>
       blind().by('n1', answered(9, 'k', { op: 'get', context: clock(shown), siblings: [sibling(shown, 'c')] }));
     expect(violationMessages(traceWithGet('n1:3'), checkContextsShown)).toEqual([]);
@@ -48,7 +48,7 @@ describe('checkContextsShown', () => {
     ]);
   });
 
-  it('catches a read that hides a sibling', () => {
+  it('catches a get that omits a sibling although its context covers it', () => {
     const hiding = blind().by(
       'n1',
       answered(9, 'k', { op: 'get', context: clock('n1:2'), siblings: [sibling('n1:2', 'b')] }),

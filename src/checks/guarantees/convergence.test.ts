@@ -11,7 +11,7 @@ describe('checkConvergence', () => {
     expect(violationMessages(written('n2 n3 n4'), checkConvergence)).toEqual([]);
   });
 
-  it('rule 18: compares only the newest version of a register', () => {
+  it('in cp mode, compares only the replicas’ newest versions and ignores their clocks (rule 18)', () => {
     const knowsMore = stored('k', 'n1:1 n2:1', [sibling('n1:1', 'a')]);
     expect(violationMessages(written('n2 n3', { consistency: 'cp' }).by('n3', knowsMore), checkConvergence)).toEqual(
       [],
@@ -19,7 +19,7 @@ describe('checkConvergence', () => {
     expect(violationMessages(written('n2 n3').by('n3', knowsMore), checkConvergence)).toHaveLength(1);
   });
 
-  it('rule 37: treats an unreadable replica as absent until a peer repairs it', () => {
+  it('treats an unreadable replica as absent until a peer repairs it (rule 37)', () => {
     const unreadable: EventBody = {
       kind: 'RecordUnreadable',
       key: 'k',
@@ -35,7 +35,7 @@ describe('checkConvergence', () => {
     expect(violationMessages(written('n2 n3').by('n3', unreadable).by('n3', repaired), checkConvergence)).toEqual([]);
   });
 
-  it('does not report missing keys on a node whose start-up report was truncated', () => {
+  it('ignores a missing key on a node that recovered more keys at start-up than the trace can list', () => {
     const countViolations = (otherKeys: number): number => {
       const trace = put(opened({}, 2), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       for (const holder of ['n1', 'n2']) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));
@@ -45,7 +45,7 @@ describe('checkConvergence', () => {
     expect([countViolations(MAX_TRACED_KEYS_AT_START - 1), countViolations(MAX_TRACED_KEYS_AT_START)]).toEqual([1, 0]);
   });
 
-  it('catches a home replica that is stale, has an older clock, or has another value for the same dot', () => {
+  it('catches a home replica that lacks the key, has another clock, or has another value for the same dot', () => {
     const lagging = violationsIn(written('n2'), checkConvergence);
     expect(lagging.map(({ sentence }) => sentence)).toEqual([
       'the home replicas of k differ: n1 holds n1:1, clock [n1:1]; n2 holds n1:1, clock [n1:1]; n3 holds nothing',

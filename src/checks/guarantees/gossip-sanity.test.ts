@@ -51,8 +51,8 @@ const markedDown = (): TraceBuilder =>
     .by('n1', confirmed('n4', 2))
     .by('n1', declared('n2', 'n4'));
 
-describe('rules 22–24: gossipSanity', () => {
-  it('resets a member’s state when the ring that omitted it is superseded (swarm seed 565)', () => {
+describe('checkGossipSanity (rules 22–24)', () => {
+  it('allows a repeated heartbeat from a member that left the ring and was restored (swarm seed 565)', () => {
     const adopted = (epoch: number, changes: readonly RingChange[]): EventBody => ({
       kind: 'RingAdopted',
       term: 0,
@@ -72,7 +72,7 @@ describe('rules 22–24: gossipSanity', () => {
     ).toHaveLength(1);
   });
 
-  it('passes when a node is suspected, confirmed and marked down, then refutes this and is marked up', () => {
+  it('passes when a node is marked down after a confirmed suspicion, then refutes it and is marked up', () => {
     const trace = markedDown()
       .by('n4', { kind: 'VerdictLearned', of, incarnation: 1, from: node('n1') })
       .by('n3', { kind: 'SuspicionRefuted', incarnation: 2, heardFrom: node('n1') })
@@ -87,17 +87,17 @@ describe('rules 22–24: gossipSanity', () => {
 
   it.each<[string, TraceBuilder, string]>([
     [
-      'a heartbeat that falls',
+      'a heartbeat counter that does not increase',
       fourStartedNodes().by('n3', raised(1, 2)),
       'n3 regressed from incarnation 1, heartbeat 2 to incarnation 1',
     ],
     [
-      'a start with an old incarnation',
+      'a node that restarts with an incarnation that it has already used',
       fourStartedNodes().by('lab', started('n3', 1)),
       'n3 started with incarnation 1, but had 1',
     ],
     [
-      'an outdated heartbeat',
+      'an outdated heartbeat that is accepted as newer',
       fourStartedNodes().by('n1', heard(1, 1)),
       'n1 accepted incarnation 1, heartbeat 1 of n3 as newer, but already knew incarnation 1',
     ],
@@ -107,22 +107,22 @@ describe('rules 22–24: gossipSanity', () => {
       'n1 heard incarnation 1, heartbeat 9 of n3, but the latest that it had issued was',
     ],
     [
-      'a verdict without suspicion',
+      'a node that is declared down without being suspected first',
       fourStartedNodes().by('n1', declared('n2')),
       'n1 declared n3 down without having suspected it',
     ],
     [
-      'a verdict on one confirmation of two',
+      'a node that is declared down with only one of two required confirmations',
       fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 1)).by('n1', declared('n2', 'n2')),
       'n1 declared n3 down with 1 of 2 confirmations',
     ],
     [
-      'a confirmer that confirmed nothing',
+      'a node that is named as a confirmer but sent no confirmation',
       fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 2)).by('n1', declared('n2', 'n4')),
       'n1 declared n3 down and names n4, which had not confirmed it',
     ],
     [
-      'a verdict by an isolated node',
+      'an isolated node that declares another node down',
       fourStartedNodes()
         .by('n1', suspected)
         .by('n1', confirmed('n2', 1))
@@ -132,12 +132,12 @@ describe('rules 22–24: gossipSanity', () => {
       'n1 declared n3 down while it considered itself isolated',
     ],
     [
-      'a verdict learned from one that never held it',
+      'a down status learned from a peer that never had that status',
       markedDown().by('n4', { kind: 'VerdictLearned', of, incarnation: 1, from: node('n2') }),
       'n4 learned from n2 that n3 is down (incarnation 1), which n2 had never marked down',
     ],
     [
-      'a return with the incarnation that was marked down',
+      'a node that is marked up again without a higher incarnation',
       markedDown().by('n1', { kind: 'NodeSeenUp', of, incarnation: 1, was: 'down' }),
       'n1 sees n3 up again with incarnation 1, which its verdict of 1 still covers',
     ],

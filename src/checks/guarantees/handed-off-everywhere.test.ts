@@ -17,7 +17,7 @@ describe('checkHandedOffEverywhere', () => {
     held: 1,
   };
 
-  it('rule 32: passes when every owner has the handed-off key, and fails when one lacks it', () => {
+  it('passes when every owner has the handed-off key, and fails when one lacks it (rule 32)', () => {
     const both = opened()
       .by('n2', copy)
       .by('n1', copy)
@@ -35,7 +35,7 @@ describe('checkHandedOffEverywhere', () => {
     ]);
   });
 
-  it('rule 28: exempts an owner only if the tombstone it purged had deleted that version', () => {
+  it('lets an owner lack a handed-off version only if it purged a tombstone that deleted it (rule 28)', () => {
     const reaped: EventBody = {
       kind: 'TombstoneReaped',
       key: 'k',
@@ -52,7 +52,7 @@ describe('checkHandedOffEverywhere', () => {
     expect(violationMessages(deletedAt('n3:1').by('n2', given), checkHandedOffEverywhere)).toHaveLength(1);
   });
 
-  it('rule 32: exempts an owner that lost its disk only for versions it had acknowledged', () => {
+  it('lets a wiped owner lack a handed-off version only if it had stored and acknowledged it (rule 32)', () => {
     const acknowledged = (to: string): EventBody => ({
       kind: 'MessageSent',
       id: messageId(`n3>${to}#1`),
@@ -83,7 +83,7 @@ describe('checkHandedOffEverywhere', () => {
     ).toEqual(['n2 deleted k (n1:2) although n3 did not have it']);
   });
 
-  it('rules 18, 32: a later version of a register is enough, an earlier one is not', () => {
+  it('in cp mode, accepts an owner whose version is newer than the handed-off one, not older (rules 18, 32)', () => {
     const cut = (owned: string) =>
       opened({ consistency: 'cp', clockLimit: 1 })
         .by('n2', stored('k', 'n1:2', [sibling('n1:2', 'milk')]))

@@ -15,7 +15,7 @@ describe('checkHintAccounting', () => {
     hints: [{ key: 'k', owner, storedAtMs: 0, siblings: [sibling('n3:1', 'v')] }],
   };
 
-  it('passes a hint that is stored, recovered, sent and deleted, and a hint lost with its disk', () => {
+  it('passes a hint that is delivered and then deleted, or that disappears in a disk wipe', () => {
     const trace = opened()
       .by('n3', kept)
       .by('n3', recovered)
@@ -40,7 +40,7 @@ describe('checkHintAccounting', () => {
     expect(violationMessages(expired, checkHintAccounting)).toEqual([]);
   });
 
-  it('catches a hint that expires too early, or that a node keeps for itself', () => {
+  it('catches a hint that expires too early, and a node that stores a hint addressed to itself', () => {
     const early = opened()
       .by('n3', kept)
       .by('n3', { kind: 'HintExpired', key: 'k', owner, ageMs: 3400, heldBy: [], held: 0 });
@@ -57,7 +57,7 @@ describe('checkHintAccounting', () => {
     expect(verdict).toEqual([{ at: 4000, node: 'n3', key: 'k', sentence: 'n3 still keeps a hint of k for n1' }]);
   });
 
-  it('catches a hint that is deleted or sent twice, or lost in a restart', () => {
+  it('catches a node that deletes or sends a hint that it does not hold, or loses a hint in a restart', () => {
     expect(violationMessages(opened().by('n3', kept).by('n3', gone).by('n3', gone), checkHintAccounting)).toEqual([
       'n3 deleted a hint of k for n1 that it did not keep',
     ]);

@@ -9,51 +9,58 @@ import { checkLinearizability, linearizabilityOfHistory, linearizabilityOfKeys }
 
 describe('a register’s history is linearizable', () => {
   it.each([
-    ['one after the other', [operation('put a', 1, 2), operation('get a', 3, 4)]],
-    ['nothing is there before the first put', [operation('get -', 1, 2), operation('put a', 3, 4)]],
-    ['a get beside a put sees the old value', [operation('put a', 1, 4), operation('get -', 2, 3)]],
-    ['a get beside a put sees the new value', [operation('put a', 1, 4), operation('get a', 2, 3)]],
-    ['a delete leaves nothing', [operation('put a', 1, 2), operation('put -', 3, 4), operation('get -', 5, 6)]],
-    ['a put returns at the instant of a get’s call', [operation('put a', 1, 2), operation('get -', 2, 3)]],
+    ['a get follows a put and returns its value', [operation('put a', 1, 2), operation('get a', 3, 4)]],
+    ['a get before the first put finds nothing', [operation('get -', 1, 2), operation('put a', 3, 4)]],
+    ['a get concurrent with a put sees the old value', [operation('put a', 1, 4), operation('get -', 2, 3)]],
+    ['a get concurrent with a put sees the new value', [operation('put a', 1, 4), operation('get a', 2, 3)]],
     [
-      'an open write took effect much later',
+      'a get after a delete finds nothing',
+      [operation('put a', 1, 2), operation('put -', 3, 4), operation('get -', 5, 6)],
+    ],
+    ['a get misses a put that returns just as the get starts', [operation('put a', 1, 2), operation('get -', 2, 3)]],
+    [
+      'a write with an unknown outcome took effect much later',
       [operation('put a', 1, 2), operation('put b', 3), operation('get a', 4, 5), operation('get b', 6, 7)],
     ],
     [
-      'an open write never took effect',
+      'a write with an unknown outcome never took effect',
       [operation('put a', 1, 2), operation('put b', 3), operation('get a', 4, 5), operation('get a', 6, 7)],
     ],
     [
-      'open writes feed a compare-and-set',
+      'a compare-and-set depends on writes with unknown outcomes',
       [operation('put a', 1), operation('cas a b', 2), operation('cas b c ok', 3, 4), operation('get c', 5, 6)],
     ],
     [
-      'only an open write explains that a compare-and-set failed',
+      'only a write with an unknown outcome explains a failed compare-and-set',
       [operation('put a', 1, 2), operation('put b', 3), operation('cas a c no', 4, 5), operation('get b', 6, 7)],
     ],
-  ])('%s', (_what, history) => {
+  ])('when %s', (_what, history) => {
     expect(linearizabilityOfHistory(history)).toMatchObject([{ outcome: 'linearizable' }]);
   });
 });
 
 describe('a register’s history is not linearizable', () => {
   it.each([
-    ['stale read', [operation('put a', 1, 2), operation('put b', 3, 4), operation('get a', 5, 6)], 'get a'],
-    ['lost update', [operation('put a', 1, 2), operation('get -', 3, 4)], 'get -'],
+    ['a read is stale', [operation('put a', 1, 2), operation('put b', 3, 4), operation('get a', 5, 6)], 'get a'],
+    ['an update is lost', [operation('put a', 1, 2), operation('get -', 3, 4)], 'get -'],
     [
-      'both compare-and-sets of one value succeed',
+      'two compare-and-sets that expect the same value both succeed',
       [operation('put a', 1, 2), operation('cas a b ok', 3, 7), operation('cas a c ok', 4, 6)],
       'cas a b ok',
     ],
     [
-      'reads beside a put go back',
+      'reads during a put see the new value and then the old one',
       [operation('put a', 1, 8), operation('get a', 2, 3), operation('get -', 4, 5), operation('get a', 6, 7)],
       'get -',
     ],
-    ['a value from nowhere', [operation('put a', 1), operation('get b', 2, 3)], 'get b'],
-    ['an open write took effect before its call', [operation('get a', 1, 2), operation('put a', 3)], 'get a'],
+    ['a get returns a value that was never written', [operation('put a', 1), operation('get b', 2, 3)], 'get b'],
     [
-      'an open write took effect twice',
+      'a write with an unknown outcome took effect before it was called',
+      [operation('get a', 1, 2), operation('put a', 3)],
+      'get a',
+    ],
+    [
+      'a write with an unknown outcome took effect twice',
       [
         operation('put b', 1),
         operation('get b', 2, 3),
@@ -63,13 +70,13 @@ describe('a register’s history is not linearizable', () => {
       ],
       'get b',
     ],
-  ])('%s', (_what, history, blocked) => {
+  ])('when %s', (_what, history, blocked) => {
     const [verdict] = linearizabilityOfHistory(history);
     expect(verdict?.outcome).toBe('not-linearizable');
     expect(verdict?.violation?.sentence).toContain(`${blocked}: no order of the operations of k`);
   });
 
-  it('reports the first response that cannot be linearized', () => {
+  it('from the first response that no valid order explains, and the violation has that response’s time', () => {
     const history = [
       operation('put a', 1, 2),
       operation('put b', 3, 4),
@@ -80,7 +87,7 @@ describe('a register’s history is not linearizable', () => {
     expect(linearizabilityOfHistory(history)[0]?.violation?.at).toBe(6);
   });
 
-  it('if a get returns siblings', () => {
+  it('when a get returns siblings', () => {
     const [verdict] = linearizabilityOfHistory([
       operation('put a', 1),
       operation('put b', 2),
@@ -91,11 +98,11 @@ describe('a register’s history is not linearizable', () => {
   });
 });
 
-describe('linearizability of a trace', () => {
+describe('the linearizability check of a trace', () => {
   const opened = (session: number, more: Partial<Settings> = {}) =>
     new TraceBuilder().by('lab', { kind: 'LabOpened', settings: { ...sampleSettings(5), ...more }, seed: 1, session });
 
-  /** Adds a request through n1 that takes 1 ms: a put that writes `text`, or a get that returns `text`. */
+  /** Adds a request through n1 at `request` ms: a put that writes `text`, or a get that returns `text`. */
   const addRequest = (trace: TraceBuilder, request: number, op: 'put' | 'get', key: string, text: string) => {
     const [asked, siblings] = op === 'put' ? [value(text), undefined] : [undefined, [sibling('n1:1', text)]];
     return trace
@@ -110,7 +117,7 @@ describe('linearizability of a trace', () => {
     return addRequest(addRequest(trace, 3, 'get', 'good', 'a'), 4, 'get', 'bad', 'a').events;
   };
 
-  it('checks each key separately and reports the time, node and request', () => {
+  it('treats each key separately and reports the time, node and request of a violation', () => {
     expect(linearizabilityOfKeys(twoKeys()).map(({ key, outcome }) => [key, outcome])).toEqual([
       ['good', 'linearizable'],
       ['bad', 'not-linearizable'],
@@ -126,7 +133,7 @@ describe('linearizability of a trace', () => {
     ]);
   });
 
-  it('rule 28: with grace-only, checks a key up to its traced resurrection and ignores the rest', () => {
+  it('ignores violations that follow a key’s resurrection, but only with `grace-only` purging (rule 28)', () => {
     const withResurrection = (settings: Partial<Settings>, toldAt: number) => {
       const trace = addRequest(addRequest(opened(1, settings), 1, 'put', 'k', 'a'), 2, 'put', 'k', 'b');
       trace.at(toldAt).by('n2', { kind: 'KeyResurrected', key: 'k', dots: [], reapedAt: 0 });
@@ -137,7 +144,7 @@ describe('linearizability of a trace', () => {
     expect(withResurrection({ tombstoneReap: 'confirmed' }, 3)).toBe(1);
   });
 
-  it('is undecided if the history began before the trace', () => {
+  it('reports "undecided" if the trace starts after a reload, since earlier operations are missing', () => {
     expect(checkLinearizability(runOf(twoKeys(2))).map(({ sentence }) => sentence.slice(0, 46))).toEqual([
       'undecided: the trace begins after a reload, an',
       'undecided: the trace begins after a reload, an',

@@ -47,7 +47,7 @@ describe('checkMerkleAgreement', () => {
     ]);
   });
 
-  it('ignores rounds with concurrent writes, and runs with a ring change', () => {
+  it('ignores a comparison if a write arrived during the round or the trace starts after a reload', () => {
     const late = round()
       .by('n2', stored('k', 'n1:1', [A]))
       .by('n1', compared('aa', ''));

@@ -15,7 +15,7 @@ describe('checkPhantomValues', () => {
     expect(violationMessages(reloaded, checkPhantomValues)).toEqual([]);
   });
 
-  it('catches a value that was never written, was written to another key, or was written later', () => {
+  it('catches a get whose value was never written, belongs to another key, or was only written later', () => {
     const verdict = violationsIn(
       written('n2')
         .at(3)
@@ -37,7 +37,7 @@ describe('checkPhantomValues', () => {
     expect(violationMessages(later, checkPhantomValues)).toHaveLength(1);
   });
 
-  it('treats a value that is stored without a put as a phantom, unless the lab was reloaded', () => {
+  it('catches a get that returns a stored value that no put wrote', () => {
     const trace = opened()
       .by('n1', stored('k', 'n1:1', [sibling('n1:1', 'made up')]))
       .by('n1', read(sibling('n1:1', 'made up')));

@@ -16,10 +16,10 @@ const read = (): readonly (readonly [string, boolean])[] => {
   return Object.entries(linearizable);
 };
 
-describe('the etcd histories of Porcupine', () => {
+describe('Porcupine’s corpus of etcd histories', () => {
   const verdicts = read();
 
-  it('are present in the corpus folder', (test) => {
+  it('has 24 histories with reference verdicts', (test) => {
     if (verdicts.length === 0) {
       const reason = `SKIPPED: Porcupine's verdicts on etcd are not reproduced, for there is no ${VERDICTS}`;
       process.stderr.write(`${reason}\n`);
@@ -29,9 +29,12 @@ describe('the etcd histories of Porcupine', () => {
     expect(verdicts).toHaveLength(24);
   });
 
-  it.each(verdicts)('%s: linearizable is %s', (file, linearizable) => {
-    const history = porcupineHistory(readFileSync(join(CORPUS, file), 'utf8'));
-    expect(history.length).toBeGreaterThan(70);
-    expect(linearizabilityOfHistory(history)[0]?.outcome).toBe(linearizable ? 'linearizable' : 'not-linearizable');
-  });
+  it.each(verdicts)(
+    'gets the same verdict from our checker as from Porcupine: %s, linearizable = %s',
+    (file, linearizable) => {
+      const history = porcupineHistory(readFileSync(join(CORPUS, file), 'utf8'));
+      expect(history.length).toBeGreaterThan(70);
+      expect(linearizabilityOfHistory(history)[0]?.outcome).toBe(linearizable ? 'linearizable' : 'not-linearizable');
+    },
+  );
 });

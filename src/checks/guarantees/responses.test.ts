@@ -22,7 +22,7 @@ import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees';
 
 const A = sibling('n1:1', 'a');
 
-/** Request r1 puts `a` through n1, and the named nodes store it. */
+/** Builds a trace in which request r1 puts `a` through n1, and the nodes in `holders` store it. */
 const written = (holders = ''): TraceBuilder => {
   const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
   for (const holder of nodes(holders).filter((name) => name !== '')) trace.by(holder, stored('k', 'n1:1', [A]));
@@ -47,7 +47,7 @@ const asked = (request: number, op: 'put' | 'get' | 'delete'): EventBody => ({
   context: undefined,
 });
 
-describe('rules 16, 17, 20: quorumAccounting', () => {
+describe('checkQuorumAccounting (rules 16, 17, 20)', () => {
   it('passes a write acknowledged by two replicas, or by one replica and a fallback', () => {
     expect(violationMessages(written('n2').by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([]);
     expect(
@@ -55,7 +55,7 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
     ).toEqual([]);
   });
 
-  it('catches an ok response backed by one replica, by the same home replica twice, or by a node outside the preference list', () => {
+  it("catches an 'ok' write whose quorum is too small, counts a replica twice or includes an unrelated node", () => {
     expect(violationsIn(written().at(6).by('n1', answered(1, 'k')), checkQuorumAccounting)).toEqual([
       {
         at: 6000,
@@ -69,14 +69,14 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
     expect(violationMessages(written('n4').by('n1', answered(1, 'k')), checkQuorumAccounting)).toHaveLength(1);
   });
 
-  it('catches an ok response sent before a required replica was durable', () => {
+  it("catches an 'ok' response sent before W replicas had stored the write", () => {
     const late = written()
       .by('n1', answered(1, 'k'))
       .by('n2', stored('k', 'n1:1', [A]));
     expect(violationMessages(late, checkQuorumAccounting)).toHaveLength(1);
   });
 
-  it('catches a write that is reported as failed but creates a version, before or after the response', () => {
+  it("catches a write that is reported as 'failed' but creates a version, before or after the response", () => {
     expect(
       violationMessages(written().by('n1', answered(1, 'k', { outcome: 'failed' })), checkQuorumAccounting),
     ).toEqual(['put r1 of k returned failed, meaning nothing was stored, but n1:1 was created for it']);
@@ -130,7 +130,7 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
     return trace.by('n1', answered(2, 'k', { op: 'get' }));
   };
 
-  it('counts read responses once per home replica', () => {
+  it('counts the read responses of a home replica and of its fallback as one', () => {
     expect(violationMessages(read('n1 n5'), checkQuorumAccounting)).toEqual([]);
     expect(violationMessages(read('n4 n5'), checkQuorumAccounting)).toEqual([]);
     expect(violationMessages(read('n4 n2'), checkQuorumAccounting)).toEqual([
@@ -139,7 +139,7 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
   });
 });
 
-describe('rules 26, 34: durableBeforeAnswer', () => {
+describe('checkDurableBeforeResponse (rules 26, 34)', () => {
   const acknowledge: EventBody = {
     kind: 'MessageSent',
     id: msg('m1'),
@@ -151,7 +151,7 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
     copyOf: undefined,
   };
 
-  it('passes an acknowledgement sent after the replica or hint is stored', () => {
+  it('passes an acknowledgement sent after the write is stored on a replica or in a hint', () => {
     expect(violationMessages(written('n2').by('n2', acknowledge), checkDurableBeforeResponse)).toEqual([]);
     expect(
       violationMessages(written().by('n5', hintFor('n3')).by('n5', acknowledge), checkDurableBeforeResponse),
@@ -172,8 +172,9 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
     expect(violationMessages(wiped, checkDurableBeforeResponse)).toHaveLength(1);
   });
 
-  it('under last-write-wins, accepts a stored write in place of the acknowledged one only if its timestamp is later', () => {
-    // The hint holds n1:3, a sibling of n1:2. Both replaced n1:1, and n1:3 won by timestamp.
+  it('under last-write-wins, lets a node acknowledge a write if it stores another with a later timestamp', () => {
+    // n5 acknowledges the write n1:1 while its hint holds only n1:3. `second` and `third` are the timestamps of n1:2
+    // and n1:3, two concurrent writes that both replace n1:1.
     const times = (second: number, third: number): TraceBuilder => {
       const trace = opened({ conflicts: 'last-write-wins' });
       const at = { at: 'n1', key: 'k', text: 'a', clock: 'n1:3' };
@@ -184,11 +185,11 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
       return trace.by('n5', hint).by('n5', acknowledge);
     };
     expect(violationMessages(times(20, 30), checkDurableBeforeResponse)).toEqual([]);
-    // With a slow clock, the version that replaced n1:1 has an older timestamp.
+    // Here the stored n1:3 has an older timestamp than the acknowledged n1:1, as if the clock had gone back.
     expect(violationMessages(times(20, 5), checkDurableBeforeResponse)).toHaveLength(1);
   });
 
-  it('catches a hint that is deleted although its owner never had it', () => {
+  it('catches a hint that is deleted before its owner has stored the write', () => {
     const gone: EventBody = { kind: 'HintDeleted', key: 'k', owner: node('n3'), held: 0 };
     const delivered = written()
       .by('n5', hintFor('n3'))
@@ -201,20 +202,20 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
   });
 });
 
-describe('rule 17: sessions of one client', () => {
+describe('the session guarantee checks (rule 17)', () => {
   const get = (trace: TraceBuilder, request: number, via: string, context: string, siblings = [A]): TraceBuilder =>
     trace
       .by(via, asked(request, 'get'))
       .by(via, answered(request, 'k', { op: 'get', context: clock(context), siblings }));
 
-  it('monotonicReads passes reads that only advance, and older reads by another client', () => {
+  it('checkMonotonicReads passes a client whose reads never go back, even if another reads older data', () => {
     expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n1', 'n1:1 n2:1'), checkMonotonicReads)).toEqual(
       [],
     );
     expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n2', '', []), checkMonotonicReads)).toEqual([]);
   });
 
-  it('monotonicReads catches a read that is older than the previous one', () => {
+  it('checkMonotonicReads catches a read that returns older data than the same client’s previous read', () => {
     const falling = get(get(written(), 2, 'n1', 'n1:1').at(5), 3, 'n1', '', []);
     expect(violationsIn(falling, checkMonotonicReads)).toEqual([
       {
@@ -226,7 +227,7 @@ describe('rule 17: sessions of one client', () => {
     ]);
   });
 
-  it('rule 18: monotonicReads compares registers by their newest version, not their clock', () => {
+  it('in cp mode, checkMonotonicReads compares the versions that reads return, not their contexts (rule 18)', () => {
     const [older, newer] = [sibling('n1:1', 'a'), sibling('n2:2', 'b')];
     const cp = (): TraceBuilder => opened({ consistency: 'cp' });
     const rising = get(get(cp(), 2, 'n1', 'n1:1', [older]), 3, 'n1', 'n2:2', [newer]);
@@ -235,13 +236,13 @@ describe('rule 17: sessions of one client', () => {
     expect(violationMessages(falling, checkMonotonicReads)).toHaveLength(1);
   });
 
-  it('monotonicReads ignores overlapping reads', () => {
+  it('checkMonotonicReads ignores reads that overlap in time', () => {
     const beside = written().by('n1', asked(3, 'get'));
     get(beside, 2, 'n1', 'n1:1').by('n1', answered(3, 'k', { op: 'get', siblings: [] }));
     expect(violationMessages(beside, checkMonotonicReads)).toEqual([]);
   });
 
-  it('readYourWrites passes a read that includes the write, and catches one that misses it', () => {
+  it('checkReadYourWrites passes a read that includes the client’s write, and catches one that misses it', () => {
     const acknowledgedWrite = (): TraceBuilder => written('n2').by('n1', answered(1, 'k'));
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);

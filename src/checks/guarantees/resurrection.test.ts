@@ -8,7 +8,7 @@ import { checkNoResurrection } from './resurrection';
 
 const A = sibling('n1:1', 'a');
 
-describe('rule 28: resurrection', () => {
+describe('the checks on resurrected values (rule 28)', () => {
   const deleted = (outcome: 'ok' | 'unknown' = 'ok', settings = {}) => {
     const trace = put(opened(settings), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     trace.by('n2', {
@@ -27,13 +27,13 @@ describe('rule 28: resurrection', () => {
     return trace;
   };
 
-  it('passes a tombstone on all home replicas, and a value written after it', () => {
+  it('pass when all home replicas hold the tombstone, with or without a newer value', () => {
     expect(violationMessages(deleted(), checkNoResurrection)).toEqual([]);
     const since = deleted().by('n3', stored('k', 'n1:1 n2:1 n3:1', [sibling('n2:1'), sibling('n3:1', 'new')]));
     expect(violationMessages(since, checkNoResurrection)).toEqual([]);
   });
 
-  it('catches a home replica that holds the deleted value again', () => {
+  it('catch a home replica that holds the deleted value again', () => {
     const back = deleted()
       .at(7)
       .by('n3', stored('k', 'n1:1', [A]));
@@ -42,7 +42,7 @@ describe('rule 28: resurrection', () => {
     ]);
   });
 
-  it('allows a traced resurrection only with grace-only', () => {
+  it('allow a resurrection that the trace reports, but only with `grace-only` purging', () => {
     const resurrected: EventBody = { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: 0 };
     const withResurrection = (settings: object) =>
       deleted('ok', settings)
@@ -52,7 +52,7 @@ describe('rule 28: resurrection', () => {
     expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
   });
 
-  it('allows a resurrected value beside the purging node’s next version, unless that version descends from it', () => {
+  it('with `grace-only`, allow a resurrected value as a sibling of a later write that has not seen it', () => {
     const withResurrection = (settings: object) => {
       const reaped = { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'grace-only' } as const;
       const trace = deleted('ok', settings).by('n2', reaped);
@@ -74,7 +74,7 @@ describe('rule 28: resurrection', () => {
     ]);
   });
 
-  it('rule 26: catches a resurrection even if a fallback dropped a hint', () => {
+  it('catch a deleted value on a home replica, even if the hint with its tombstone expired (rule 26)', () => {
     const hint = { key: 'k', owner: node('n1'), held: 1 };
     const deletedAtFallback = () => {
       const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
@@ -89,7 +89,7 @@ describe('rule 28: resurrection', () => {
     expect(violationMessages(deletedAtFallback().by('n4', expired), checkNoResurrection)).toHaveLength(1);
   });
 
-  it('ignores an unacknowledged delete', () => {
+  it('ignore a value that survives an unacknowledged delete', () => {
     expect(violationMessages(deleted('unknown').by('n3', stored('k', 'n1:1', [A])), checkNoResurrection)).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ const A = sibling('n1:1', 'a');
 const B = sibling('n2:1', 'b');
 const C = sibling('n1:2', 'c');
 
-/** r1 puts `a` through n1, and r2 concurrently puts `b` through n2. */
+/** Builds a trace in which request r1 puts `a` through n1, and r2 concurrently puts `b` through n2. */
 const twoBlind = (settings = {}) => {
   const trace = put(opened(settings), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
   return put(trace.at(1), { request: 2, at: 'n2', key: 'k', text: 'b', dot: 'n2:1', clock: 'n2:1' });
@@ -28,7 +28,7 @@ const started = (name: string): EventBody => ({
 const found = (context: string, siblings: readonly ReturnType<typeof sibling>[]): EventBody =>
   answered(9, 'k', { op: 'get', context: clock(context), siblings });
 
-describe('rules 9–13: causalMaxima', () => {
+describe('checkCausalMaxima (rules 9–13)', () => {
   it('passes concurrent siblings, and a version that descends from both', () => {
     const trace = twoBlind()
       .by('n3', stored('k', 'n1:1 n2:1', both))
@@ -38,7 +38,7 @@ describe('rules 9–13: causalMaxima', () => {
     expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
-  it('catches a replica that drops a sibling but keeps its clock', () => {
+  it('catches a replica that drops a sibling although its clock still covers it', () => {
     const trace = twoBlind()
       .at(4)
       .by('n3', stored('k', 'n1:1 n2:1', [B]))
@@ -61,7 +61,7 @@ describe('rules 9–13: causalMaxima', () => {
     ]);
   });
 
-  it('assumes that an untraced version does not descend from any of its siblings (swarm seed 24554)', () => {
+  it('does not assume that a version with no traced creation supersedes its siblings (swarm seed 24554)', () => {
     const untraced = sibling('n3:1', 'torn');
     const recovered = stored('k', 'n1:2 n2:1 n3:1', [C, untraced], 'recovered');
     const trace = twoBlind().by('lab', started('n1'));
@@ -87,7 +87,7 @@ describe('rules 9–13: causalMaxima', () => {
     ]);
   });
 
-  it('rule 28: allows versions deleted by a purged tombstone to be absent although the clock covers them (swarm seed 1437)', () => {
+  it('allows a replica to lack versions that a purged tombstone deleted (swarm seed 1437; rule 28)', () => {
     const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     put(trace, { request: 2, at: 'n2', key: 'k', text: 'b', dot: 'n2:1', context: 'n1:1', clock: 'n1:1 n2:1' });
     trace.by('n1', { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'confirmed' });
@@ -95,7 +95,7 @@ describe('rules 9–13: causalMaxima', () => {
     expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
-  it('rule 18: requires a register to hold only its newest version', () => {
+  it('in cp mode, requires a replica to hold only its newest version (rule 18)', () => {
     const cp = { consistency: 'cp' } as const;
     expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [B])), checkCausalMaxima)).toEqual([]);
     expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [A])), checkCausalMaxima)).toEqual([
@@ -107,7 +107,7 @@ describe('rules 9–13: causalMaxima', () => {
   });
 });
 
-// r3 puts `c`.
+// Builders for the events of request r3, which puts `c`.
 const givenUpon = (context: Clock) =>
   ({ kind: 'RequestReceived', request: req(3), op: 'put', key: 'k', token: '0', value: value('c'), context }) as const;
 
@@ -124,7 +124,7 @@ const mintedAs = (named: string, covers: string) =>
     replaced: [],
   }) as const;
 
-/** n1 holds `a` and `b`; r3 then puts `c` through n1. */
+/** Builds a trace in which n1 holds siblings `a` and `b`, and request r3 then puts `c` through n1. */
 const withThirdPut = (more: {
   readonly given?: string;
   readonly minted?: Clock;
@@ -143,7 +143,7 @@ const withThirdPut = (more: {
     })
     .by('n1', stored('k', 'n1:2 n2:1', more.left, 'coordinated'));
 
-describe('rules 9, 10: putReplacesCovered', () => {
+describe('checkPutReplacesCovered (rules 9, 10)', () => {
   it('passes puts whose contexts cover no sibling, one sibling or both', () => {
     expect(violationMessages(withThirdPut({ left: [...both, C] }), checkPutReplacesCovered)).toEqual([]);
     const one = withThirdPut({ given: 'n2:1', left: [A, C], replaced: ['n2:1'] });
@@ -152,7 +152,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
     expect(violationMessages(all, checkPutReplacesCovered)).toEqual([]);
   });
 
-  it('catches a put that drops a sibling that its context does not cover', () => {
+  it('catches a put that drops a sibling not covered by its context', () => {
     expect(
       violationsIn(withThirdPut({ given: 'n2:1', left: [C], replaced: ['n1:1', 'n2:1'] }), checkPutReplacesCovered),
     ).toEqual(
@@ -163,7 +163,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
     );
   });
 
-  it('catches a put that keeps a covered sibling or uses a different context', () => {
+  it('catches a put that keeps a covered sibling, or that uses a context other than the one its client sent', () => {
     expect(violationMessages(withThirdPut({ given: 'n1:1', left: [...both, C] }), checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, left n1:1 beside it, which its context covers',
     ]);
@@ -175,7 +175,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
     ).toEqual(['n1:2 of k, created for r3, was based on [n1:1], but its client sent []']);
   });
 
-  it('accounts for an untraced version that appears in a hint recovered after a crash (swarm seed 351 of 2,000 operations)', () => {
+  it('accepts a sibling that is first traced in a recovered hint (swarm seed 351, 2,000 operations)', () => {
     const owner = node('n1');
     const kept = { kind: 'HintStored', key: 'k', owner, held: 1 } as const;
     const both = [sibling('n3+1:1', 'b'), sibling('n3+1:2', 'c')];
@@ -191,7 +191,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
     ]);
   });
 
-  it('with plain vector clocks, expects all siblings or none to be replaced', () => {
+  it('with plain vector clocks, requires a put to replace either all siblings or none', () => {
     const plain = { versioning: 'plain' } as const;
     const some = withThirdPut({ settings: plain, given: 'n2:1', left: [...both, C] });
     expect(violationMessages(some, checkPutReplacesCovered)).toEqual([]);
@@ -199,21 +199,21 @@ describe('rules 9, 10: putReplacesCovered', () => {
     expect(violationMessages(dropping, checkPutReplacesCovered)).toHaveLength(2);
   });
 
-  it('rule 18: catches a register write with a stale context that is not rejected', () => {
+  it('in cp mode, catches a put that is accepted although its context is stale (rule 18)', () => {
     const cp = { consistency: 'cp' } as const;
     const trace = withThirdPut({ settings: cp, given: 'n1:1', left: [C] });
     expect(violationMessages(trace, checkPutReplacesCovered)).toEqual([
       'n1:2 of k, created for r3, was not rejected, though its context does not cover n2:1',
     ]);
-    // A context with n3:2 supersedes all earlier versions, even when truncated to that one entry.
+    // In cp mode a higher counter is newer, so the context n3:2 covers both n1:1 and n2:1 without naming them.
     expect(
       violationMessages(withThirdPut({ settings: cp, given: 'n3:2', left: [C] }), checkPutReplacesCovered),
     ).toEqual([]);
   });
 });
 
-describe('rule 15: countersUnique', () => {
-  it('allows the same counter for two keys, and catches its reuse for one key', () => {
+describe('checkCountersUnique (rule 15)', () => {
+  it('allows a node to use the same counter for two keys, but not twice for one key', () => {
     const trace = twoBlind();
     put(trace, { request: 3, at: 'n1', key: 'other', text: 'c', dot: 'n1:1', clock: 'n1:1' });
     expect(violationMessages(trace, checkCountersUnique)).toEqual([]);

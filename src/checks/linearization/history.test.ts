@@ -1,4 +1,4 @@
-// Extracting a client history from a trace.
+// Tests how the history of client operations is extracted from a trace.
 import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
 import { answered, clock, node, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
@@ -57,7 +57,7 @@ describe('historyOf', () => {
     expect(historyOfOneRequest(asked(1, 'get'), undefined)).toEqual([]);
   });
 
-  it('leaves a write open if it has no response, or if a node or the lab reports an unknown outcome', () => {
+  it("records no return time or output for a write that has no response or an 'unknown' outcome", () => {
     const open = { returnedAt: undefined, output: undefined };
     expect(historyOfOneRequest(asked(1, 'put', 'a'), undefined)).toMatchObject([open]);
     expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k', { outcome: 'unknown' }))).toMatchObject([open]);
@@ -66,7 +66,7 @@ describe('historyOf', () => {
     ]);
   });
 
-  it('uses only responses that reached the client', () => {
+  it('ignores a response from a node other than the one that the client contacted', () => {
     expect(historyOfOneRequest(asked(1, 'put', 'a'), answered(1, 'k'), 'n2')).toMatchObject([
       { returnedAt: undefined },
     ]);

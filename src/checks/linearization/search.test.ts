@@ -11,7 +11,7 @@ import { searchWithWindows } from './windowed-search';
 const outcomeOf = (operations: readonly Operation[], stepLimit?: number): string | undefined =>
   linearizabilityOfHistory(operations, stepLimit)[0]?.outcome;
 
-describe('linearization search', () => {
+describe('the linearization search', () => {
   const VALUES = ['a', 'b', '-'];
   const text = fc.oneof(
     fc.constantFrom(...VALUES).map((value) => `put ${value}`),
@@ -39,7 +39,7 @@ describe('linearization search', () => {
     expect(refused).toBeGreaterThan(500);
   });
 
-  it('finds the earliest point that cannot be linearized', () => {
+  it('reports the earliest time at which the history stops being linearizable', () => {
     fc.assert(
       fc.property(fc.array(anyOperation, { maxLength: 6 }), (history) => {
         const at = linearizabilityOfHistory(history)[0]?.violation?.at;
@@ -51,7 +51,8 @@ describe('linearization search', () => {
     );
   });
 
-  // Executes operations sequentially on a real register, then places each call and return around its execution time.
+  // Random operations for the next test, which runs them one by one on a register. `before` and `after` stretch each
+  // call and return around its execution time, so that operations overlap.
   const executed = fc.array(
     fc.record({
       words: fc.constantFrom('put', 'put', 'get', 'get', 'get', 'cas'),
@@ -80,7 +81,7 @@ describe('linearization search', () => {
           return operation(`cas ${expected} ${value} ${swaps ? 'ok' : 'no'}`, called, returned);
         });
         expect(outcomeOf(history) ?? 'linearizable').toBe('linearizable');
-        // No window cut from a linearizable history may be reported as non-linearizable.
+        // Every excerpt that `windowBefore` takes from a linearizable history must also be linearizable.
         history.sort((a, b) => a.calledAt - b.calledAt);
         for (const last of history.filter(({ returnedAt }) => returnedAt !== undefined))
           for (const size of [0, 1, 3])
@@ -90,7 +91,7 @@ describe('linearization search', () => {
     );
   });
 
-  it('handles a hundred writes with unknown outcome', () => {
+  it('decides a history with a hundred writes of unknown outcome within 5,000 steps', () => {
     const open = Array.from({ length: 100 }, (_, i) => operation(`put v${i}`, i));
     const reads = ['-', 'v7', 'v3', 'v99'].map((value, i) => operation(`get ${value}`, 200 + 2 * i, 201 + 2 * i));
     expect(outcomeOf([...open, ...reads], 5000)).toBe('linearizable');
@@ -105,7 +106,7 @@ describe('linearization search', () => {
     expect(searchWithWindows(history, 100_000)).toEqual({ outcome: 'not-linearizable', blocked: stale });
   });
 
-  it('returns undecided at the step limit', () => {
+  it("returns 'undecided' when it reaches the step limit", () => {
     const puts = Array.from({ length: 30 }, (_, i) => operation(`put v${i}`, i, 100));
     const [verdict] = linearizabilityOfHistory([...puts, operation('get -', 200, 201)], 20_000);
     expect(verdict).toMatchObject({ outcome: 'undecided', operations: 31 });
@@ -113,7 +114,7 @@ describe('linearization search', () => {
   });
 });
 
-/** Cuts the history off at a time: pending reads are dropped and pending writes become open. */
+/** Returns the history as known at time `at`: unfinished reads are dropped, unfinished writes lose their result. */
 const knownAt = (history: readonly Operation[], at: number): Operation[] =>
   history.flatMap((one) => {
     if (one.calledAt > at) return [];

@@ -33,13 +33,13 @@ function deleted(settings: object): TraceBuilder {
 
 const dotsBack = (trace: TraceBuilder) => findResurrections(trace.events).map(({ at, dots }) => [at, dots]);
 
-describe('rule 28: resurrection under grace-only', () => {
-  it('is detected on a node that purged the tombstone, even if it has restarted since', () => {
+describe('findResurrections (rule 28)', () => {
+  it('reports a deleted value that returns to a node after that node purged its tombstone', () => {
     const trace = deleted(GRACE_ONLY).by('n1', reaped()).at(7).by('n1', AGAIN);
     expect(dotsBack(trace)).toEqual([[7000, [dot('n1:1')]]]);
   });
 
-  it('includes an older tombstone that was a sibling of the value (swarm seed 1475)', () => {
+  it('also reports an older tombstone that returns as a sibling of the deleted value (swarm seed 1475)', () => {
     const trace = put(deleted(GRACE_ONLY), { request: 3, at: 'n1', key: 'k', text: 'b', dot: 'n1:3', clock: 'n1:3' });
     const last = { request: req(4), key: 'k', dot: dot('n1:4'), context: clock('n1:3 n2:2'), writtenMs: 0 };
     trace.by('n1', { kind: 'VersionMinted', ...last, clock: clock('n1:4 n2:2'), value: undefined, replaced: [] });
@@ -48,12 +48,12 @@ describe('rule 28: resurrection under grace-only', () => {
     expect(dotsBack(trace.by('n1', gone).at(7).by('n1', both))).toEqual([[7000, [dot('n1:3'), dot('n2:2')]]]);
   });
 
-  it('is not reported before the purge or on a node that purged nothing', () => {
+  it('ignores a value that returns before the purge, or to a node that purged nothing', () => {
     expect(dotsBack(deleted(GRACE_ONLY).by('n1', AGAIN).by('n1', reaped()))).toEqual([]);
     expect(dotsBack(deleted(GRACE_ONLY).by('n1', reaped()).by('n2', AGAIN))).toEqual([]);
   });
 
-  it('excludes versions written after the purge', () => {
+  it('ignores versions written after the purge', () => {
     const since = stored('k', 'n1:3', [sibling('n1:3', 'c')]);
     const trace = put(deleted(GRACE_ONLY).by('n1', reaped()), {
       request: 3,
@@ -66,14 +66,14 @@ describe('rule 28: resurrection under grace-only', () => {
     expect(dotsBack(trace.by('n1', since))).toEqual([]);
   });
 
-  it('is not reported when a register goes back to the value from a newer version or from the tombstone', () => {
+  it('in cp mode, ignores a deleted value that replaces a newer version or the tombstone itself', () => {
     const settings = { ...GRACE_ONLY, consistency: 'cp' };
     for (const newer of [stored('k', 'n1:3', [sibling('n1:3', 'c')]), TOMBSTONE]) {
       expect(dotsBack(deleted(settings).by('n1', reaped()).by('n1', newer).by('n1', AGAIN))).toEqual([]);
     }
   });
 
-  it('is never reported with confirmed purging', () => {
+  it('reports nothing with `confirmed` purging', () => {
     expect(dotsBack(deleted({}).by('n1', reaped('confirmed')).by('n1', AGAIN))).toEqual([]);
   });
 });

@@ -1,11 +1,11 @@
-// Version coverage under last-write-wins when the trace does not contain a version's creation.
+// Tests VersionCoverage under last-write-wins, for versions whose creation is not in the trace.
 import { expect, it } from 'vitest';
 import { dot, node, sibling } from '../../trace/testing/trace-builder';
 import { opened } from '../testing/run-check';
 import { runOf } from './run';
 import { VersionCoverage } from './version-coverage';
 
-it('under last-write-wins, a replica stops covering a version once the trace shows that version is newer', () => {
+it('under last-write-wins, a replica covers a version until the trace shows that version is newer', () => {
   const [held, later, lost] = [dot('n1:1'), dot('n2:1'), dot('n3:1')];
   const accounted = new VersionCoverage(runOf(opened({ conflicts: 'last-write-wins' }).events));
   const copy = { clock: [], siblings: [sibling('n1:1', 'v')] };
@@ -17,7 +17,7 @@ it('under last-write-wins, a replica stops covering a version once the trace sho
       losers: [{ dot: lost, writtenMs: 1 }],
     }).events;
   for (const event of overruled(later, 20)) accounted.apply(event);
-  expect(accounted.inReplica('k', copy, later)).toBe(true); // its timestamp is still unknown
+  expect(accounted.inReplica('k', copy, later)).toBe(true); // the held version's timestamp is not known yet
   for (const event of overruled(held, 10)) accounted.apply(event);
   expect(accounted.inReplica('k', copy, later)).toBe(false);
   expect(accounted.inReplica('k', copy, lost)).toBe(true);

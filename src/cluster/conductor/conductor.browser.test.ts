@@ -38,7 +38,7 @@ async function openNested(): Promise<Opened> {
 }
 
 describe('a conductor in a worker, with nodes in nested workers', () => {
-  it('plays in real time and accepts commands; the log replays in process to the same hash', async () => {
+  it('accepts commands while playing, and an in-process replay of them has the same trace hash', async () => {
     const { conductor, events } = await openNested();
     await conductor.play(5);
     await conductor.submit([put(1, 'cart', 'milk')]);
@@ -58,7 +58,7 @@ describe('a conductor in a worker, with nodes in nested workers', () => {
     expect(await conductor.hash()).toBe(twin.hash());
   });
 
-  it('counts and ignores foreign messages on a node’s channel', async () => {
+  it('counts and ignores messages that an outside sender posts on a node’s BroadcastChannel', async () => {
     const { conductor, events, lab } = await openNested();
     const stranger = new BroadcastChannel(`ringside/${lab}/n1`);
     stranger.postMessage('hello?');

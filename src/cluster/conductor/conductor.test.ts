@@ -50,15 +50,15 @@ const inProcess = (): InProcessExecutor => new InProcessExecutor({ boot: prepare
 const replayed = (log: Parameters<typeof runLog>[2], until: number): string =>
   expectSync(runLog(runOptions(NODES), inProcess(), log, labTime(until))).hash();
 
-describe('an on-demand clock', () => {
-  it('lab time advances only when a call waits for it', async () => {
+describe('a conductor whose clock runs on demand', () => {
+  it('does not advance lab time while no call is waiting', async () => {
     const { conductor, clock, events } = await openConductor();
     expect(events[0]).toMatchObject({ kind: 'LabOpened', seed: 1, session: 1 });
     await clock.pass(1000);
     expect(conductor.state()).toMatchObject({ transport: 'on-demand', now: 0, pace: 0, phase: 'open' });
   });
 
-  it('runs a request to completion and notifies the listener before the caller', async () => {
+  it('completes requests and delivers their replies to the listener before runUntilDone resolves', async () => {
     const { conductor, replies, events } = await openConductor();
     const logged = await conductor.submit([put(1, 'cart', 'milk'), get(2, 'cart')]);
     expect(logged.map(({ at }) => at)).toEqual([0, 0]);
@@ -74,7 +74,7 @@ describe('an on-demand clock', () => {
     expect(conductor.state().now).toBe(1_234_567);
   });
 
-  it('runs until idle, or lists the pending work at the limit', async () => {
+  it('runs until idle, or returns the unfinished work if it reaches the time limit first', async () => {
     const { conductor, replies } = await openConductor();
     await conductor.submit([put(1, 'cart', 'milk', 'n1')]);
     expect((await conductor.runUntilIdle(labTime(1000))) || []).toContain('put r1 of cart has not finished');
@@ -83,7 +83,7 @@ describe('an on-demand clock', () => {
     expect(replies.at(-1)?.reply.closed).toBe(true);
   });
 
-  it('steps one event at a time, tracing each before the call resolves', async () => {
+  it('delivers the trace events of a single step before the step() call resolves', async () => {
     const { conductor, events } = await openConductor();
     const before = events.length;
     expect(await conductor.step()).toBe(true);
@@ -91,7 +91,7 @@ describe('an on-demand clock', () => {
     expect(conductor.state().now).toBe(events.at(-1)?.at);
   });
 
-  it('the command log reproduces the trace after any sequence of calls', async () => {
+  it('logs commands so that a replay has the same trace, however steps and runs were mixed', async () => {
     const { conductor } = await openConductor();
     await conductor.submit([put(1, 'cart', 'milk')]);
     for (let i = 0; i < 7; i++) await conductor.step();
@@ -101,7 +101,7 @@ describe('an on-demand clock', () => {
     expect(conductor.hash()).toBe(replayed(conductor.commandLog(), 9 * SECOND));
   });
 
-  it('lab time after a response does not depend on the speed of the machine', async () => {
+  it('reaches the same lab time and trace hash on a fast and a slow machine', async () => {
     const ends: unknown[] = [];
     const link = { latency: { minMs: 400, maxMs: 600 }, loss: 0, duplicate: 0 }; // makes windows outlast most time slices
     const settings = settingsFrom({ link, replicaTimeoutMs: 2000, requestTimeoutMs: 5000, suspectAfterMs: 9000 });
@@ -129,8 +129,8 @@ describe('an on-demand clock', () => {
   });
 });
 
-describe('a playing clock', () => {
-  it('lab time follows the wall clock at the given speed, and is reported about eight times a second while idle', async () => {
+describe('a conductor whose clock is playing', () => {
+  it('advances lab time at the given speed, and reports the time about eight times a second while idle', async () => {
     const { conductor, clock, states } = await openConductor();
     await conductor.play(0.5);
     await clock.pass(1000);
@@ -146,7 +146,7 @@ describe('a playing clock', () => {
     expect(conductor.state()).toMatchObject({ now: paused, transport: 'paused', pace: 0 });
   });
 
-  it('auto speed shows a message for 1.5 s and does not slow down for a request at a paused node', async () => {
+  it("at 'auto' speed, slows down so that a message takes 1.5 s, but not for a request to a paused node", async () => {
     const { conductor, clock } = await openConductor();
     await conductor.play('auto');
     await clock.pass(200);
@@ -162,7 +162,7 @@ describe('a playing clock', () => {
     expect(conductor.state().pace).toBe(1);
   });
 
-  it('a frozen tab neither makes nodes suspect each other nor causes a catch-up burst', async () => {
+  it('does not jump ahead or make nodes suspect each other after the tab was frozen', async () => {
     const { conductor, clock, events } = await openConductor();
     await conductor.play(1);
     await clock.pass(3000);
@@ -173,7 +173,7 @@ describe('a playing clock', () => {
     expect(events.filter(({ kind }) => kind === 'NodeSuspected')).toEqual([]);
   });
 
-  it('accepts commands between windows, and their log reproduces the trace', async () => {
+  it('accepts commands, and a replay of its command log has the same trace', async () => {
     const { conductor, clock } = await openConductor();
     await conductor.play(3);
     for (let i = 1; i <= 10; i++) {
@@ -188,7 +188,7 @@ describe('a playing clock', () => {
     expect(conductor.hash()).toBe(replayed(conductor.commandLog(), end));
   });
 
-  it('runUntilIdle waits for the clock instead of advancing it', async () => {
+  it('makes runUntilIdle wait for playback instead of jumping ahead', async () => {
     const { conductor, clock } = await openConductor();
     await conductor.play(1);
     await conductor.submit([put(1, 'cart', 'milk')]);
@@ -204,24 +204,24 @@ describe('a playing clock', () => {
   });
 });
 
-describe('rejected calls', () => {
+describe('a conductor rejects', () => {
   it.each([
     ['no-such-node', [kill('n9')]],
     ['no-such-node', [put(1, 'a', 1), get(2, 'a', 'n7')]],
     ['bad-link', [{ kind: 'Cut' as const, links: [{ from: nodeId('n1'), to: nodeId('n1') }] }]],
-  ])('%s, and none of the batch takes effect', async (code, commands) => {
+  ])('a whole batch of commands if one of them is invalid (%s)', async (code, commands) => {
     const { conductor } = await openConductor();
     await expect(conductor.submit(commands)).rejects.toMatchObject({ code });
     expect(conductor.commandLog()).toEqual([]);
   });
 
-  it('a speed of 0 or less is rejected', async () => {
+  it('a speed that is 0 or NaN', async () => {
     const { conductor } = await openConductor();
     await expect(conductor.play(0)).rejects.toMatchObject({ code: 'bad-speed' });
     await expect(conductor.setSpeed(Number.NaN)).rejects.toMatchObject({ code: 'bad-speed' });
   });
 
-  it('a closed lab rejects new and pending calls', async () => {
+  it('new and pending calls once it is closed', async () => {
     const { conductor, states } = await openConductor();
     await conductor.play(1);
     await conductor.submit([put(1, 'cart', 'milk')]);
@@ -253,8 +253,8 @@ function hinderedExecutor(hinder: (report: MaybePromise<HostReport>) => MaybePro
   };
 }
 
-describe('failures', () => {
-  it('an unresponsive host stalls the lab with a message naming it, and the lab continues when it responds', async () => {
+describe('when the executor misbehaves', () => {
+  it("an unresponsive node makes the lab 'stalled', with a message naming it, until it responds", async () => {
     let answer = (): void => {};
     let stuck = true;
     const executor = hinderedExecutor((report) =>
@@ -278,7 +278,7 @@ describe('failures', () => {
     expect(conductor.state()).toMatchObject({ phase: 'open', problem: undefined });
   });
 
-  it('an executor error fails the lab with its message and rejects pending calls', async () => {
+  it("an error puts the lab in the 'failed' phase, with its message, and rejects pending calls", async () => {
     const executor = hinderedExecutor(() => Promise.reject(new Error('the floor is gone')));
     const { conductor, states } = await openConductor(executor);
     await expect(conductor.runUntil(labTime(SECOND))).rejects.toMatchObject({ code: 'lab-failed' });

@@ -8,12 +8,12 @@ import { expectSync } from '../testing/scripts';
 
 const file = (name: string, byte: number): ExportedFile => [name, new Uint8Array(40).fill(byte)];
 
-it('quarantining a disk completely replaces the previously quarantined one', () => {
+it('quarantining a corrupt disk discards all files of the disk that was quarantined before it', () => {
   const [disk, aside] = [memoryDisk(), memoryDisk()];
   expectSync(runSteps(replaceFiles(disk, [file('CURRENT', 1), file('000007.log', 2)])));
   expectSync(runSteps(quarantineDisk(disk, aside)));
   expect(expectSync(exportFiles(disk))).toEqual([]);
-  const second = [file('000003.log', 3)]; // corrupt because CURRENT is missing
+  const second = [file('000003.log', 3)]; // lacks the CURRENT file, so it is a corrupt database
   expectSync(runSteps(replaceFiles(disk, second)));
   expectSync(runSteps(quarantineDisk(disk, aside)));
   expect(expectSync(runSteps(withQuarantinedFiles([], aside)))).toEqual([['damaged/000003.log', second[0]?.[1]]]);

@@ -13,7 +13,7 @@ const event = (at: number, source: number, order: number): QueuedEvent => ({
 
 const small = fc.integer({ min: 0, max: 5 });
 
-describe('a host’s queue', () => {
+describe('a node’s event queue', () => {
   it('orders events by time, source and sequence, regardless of insertion order', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.tuple(small, small, small), { selector: String }), (keys) => {
@@ -45,7 +45,7 @@ describe('a host’s queue', () => {
     expect(left.filter((order) => order % 100 === 0)).toEqual(Array.from({ length: 50 }, (_, i) => 100 * i));
   });
 
-  it('reports overload after dropping an event', () => {
+  it('makes checkLoad throw once an event has exceeded the queue’s capacity', () => {
     const queue = new EventQueue(2);
     queue.push(event(1, 1, 0));
     queue.push(event(2, 1, 1));

@@ -19,7 +19,7 @@ it('the Zipf distribution picks the second key half as often as the first, and c
   expect(drawn.at(-1)).toBeGreaterThan(0);
 });
 
-it('inter-arrival times have the mean and tail of an exponential distribution', () => {
+it('the gaps between generated requests have the mean and tail of an exponential distribution', () => {
   const random = randomStream(2, 'gaps');
   const gaps = Array.from({ length: DRAWS }, () => exponentialGap(random));
   expect(gaps.reduce((sum, one) => sum + one, 0) / DRAWS).toBeCloseTo(1, 1);

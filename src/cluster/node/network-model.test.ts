@@ -63,14 +63,14 @@ describe('the sender-side network model', () => {
     expect(repeat(20, send).some(([one, other]) => one?.due !== other?.due)).toBe(true);
   });
 
-  it('makes each link independent of traffic on other links', () => {
+  it('gives a link the same latencies whatever the traffic on other links', () => {
     const alone = networkOf(plain);
     const busy = networkOf(plain);
     repeat(50, () => busy.send(n3));
     expect(repeat(20, () => busy.send(n2)[0]?.due)).toEqual(repeat(20, () => alone.send(n2)[0]?.due));
   });
 
-  it('draws different random outcomes with another seed, session or start', () => {
+  it('draws different latencies if the seed, the session number or the node’s start count differs', () => {
     const dueTimes = (more: Partial<NetworkOptions>): unknown[] => {
       const { send } = networkOf(plain, more);
       return repeat(10, () => send()[0]?.due);
@@ -83,7 +83,7 @@ describe('the sender-side network model', () => {
     expect(networkOf(plain, { lastNumbers: [[n2, 11]] }).send()[0]?.id).toBe('n1>n2#12');
   });
 
-  it('loses messages on a cut link but draws the same random numbers as on a healthy link', () => {
+  it('loses a message on a cut link without changing the latencies of later messages', () => {
     const { network, events, send } = networkOf(plain);
     const other = networkOf(plain);
     network.change({ from: n1, to: n2, state: { settings: plain, cut: true } });

@@ -5,8 +5,8 @@ import { ClusterRun } from '../conductor/run/cluster-run';
 import { InProcessExecutor } from '../executors/in-process-executor';
 import { expectSync, put, runOptions, runTo } from '../testing/scripts';
 
-describe('rule 34: the settings of the engine', () => {
-  it('decide when a node flushes', () => {
+describe('the cluster’s storage settings (rule 34)', () => {
+  it('decide when a node flushes its memtable', () => {
     const tablesWith = (memtableBytes: number): number => {
       const run = new ClusterRun(runOptions({ nodes: 3, memtableBytes }), new InProcessExecutor({ boot: prepareBoot }));
       expectSync(run.open());
@@ -20,7 +20,7 @@ describe('rule 34: the settings of the engine', () => {
     expect(tablesWith(512)).toBeGreaterThan(3);
   });
 
-  it('rule 35: decide how tables are compressed', () => {
+  it('decide how tables are compressed (rule 35)', () => {
     const tableBytes = (compression: 'none' | 'snappy'): number => {
       const settings = { nodes: 3, memtableBytes: 2_048, compression };
       const run = new ClusterRun(runOptions(settings), new InProcessExecutor({ boot: prepareBoot }));
@@ -35,7 +35,7 @@ describe('rule 34: the settings of the engine', () => {
     expect(tableBytes('snappy')).toBeLessThan(0.7 * tableBytes('none'));
   });
 
-  it.each(['levelled', 'size-tiered'] as const)('rule 36: decide how tables are compacted (%s)', (compaction) => {
+  it.each(['levelled', 'size-tiered'] as const)('decide how tables are compacted (%s; rule 36)', (compaction) => {
     const run = new ClusterRun(
       runOptions({ nodes: 3, memtableBytes: 512, compaction }),
       new InProcessExecutor({ boot: prepareBoot }),

@@ -44,12 +44,12 @@ const client = (request: RequestId, at = 0): HostCommand => ({
 
 interface Scripted {
   host: NodeHost;
-  /** The inputs that the node received, as `time kind`. */
+  /** The inputs that the node received, each as a string such as '100 Timer' (time in µs, then kind). */
   inputs: string[];
   posted: Batch[];
 }
 
-/** Creates a host whose node responds to each input with the outputs of `script`. */
+/** Creates a host with a fake node that responds to each input with the outputs that `script` returns. */
 function hostOf(
   script: (input: Input, at: LabTime) => Output[],
   { first = [], wrap = (engine) => engine }: { first?: Output[]; wrap?: (engine: Engine) => Engine } = {},
@@ -107,8 +107,8 @@ const write = (op: number, key: string, release: Output[] = []): Output => ({
   release,
 });
 
-describe('a node’s host', () => {
-  it('orders simultaneous inputs: commands, then its own timers, then messages by sender', () => {
+describe('NodeHost', () => {
+  it('handles simultaneous inputs in order: commands, then timers, then messages by sender', () => {
     const { host, inputs } = hostOf(() => [], { first: [tick] });
     expectSync(host.start());
     host.receive(from(n3, 1, 100));
@@ -123,7 +123,7 @@ describe('a node’s host', () => {
     ]);
   });
 
-  it('handles nothing at or after the granted time, and only one event when single-stepping', () => {
+  it('handles no input at or after the time limit of a run() call, and only one input when single-stepping', () => {
     const { host, inputs } = hostOf(() => [tick], { first: [tick] });
     expect(expectSync(host.start()).nextAt).toBe(100);
     expect(expectSync(host.run(grant(100))).nextAt).toBe(100);
@@ -132,7 +132,7 @@ describe('a node’s host', () => {
     expect(inputs).toEqual(['100 Timer']);
   });
 
-  it('stamps events with the time of their input and consecutive sequence numbers', () => {
+  it('gives each trace event the time of the input that caused it, and the next sequence number', () => {
     const { host } = hostOf(() => [tick, { kind: 'Event', event: { kind: 'SelfDoubted', lastHeardAt: 0 } }, toN2], {
       first: [tick],
     });
@@ -146,7 +146,7 @@ describe('a node’s host', () => {
     ]);
   });
 
-  it('posts one batch per destination and window, and reports the count and earliest due time', () => {
+  it('sends one message batch per destination and run() call, and reports its size and first arrival time', () => {
     const { host, posted } = hostOf(() => [toN2, { ...toN2, to: n3 }, toN2], { first: [tick] });
     expectSync(host.start());
     const { sent } = expectSync(host.run(grant(101, { window: 7 })));
@@ -158,7 +158,7 @@ describe('a node’s host', () => {
     expect(sent[0]).toEqual({ to: n2, count: 2, earliestDue: Math.min(...dues), lastNumber: 2 });
   });
 
-  it('drops a batch from before its start or from another session', () => {
+  it('drops a batch of messages that was sent before the node started or in another session', () => {
     const { host } = hostOf(() => []);
     expect(host.receive({ ...from(n2, 1, 100), window: 0 })).toBe(false);
     expect(host.receive({ ...from(n2, 1, 100), session: 2 })).toBe(false);
@@ -188,7 +188,7 @@ describe('a node’s host', () => {
     expect(done).toEqual(ops.map((_, i) => i));
   });
 
-  it('sends nothing before its writes are durable, and commits once per window', async () => {
+  it('sends nothing until the node’s writes are durable, and commits once per run() call', async () => {
     const commits: (() => void)[] = [];
     let waits = false;
     const wrap = (engine: Engine): Engine =>
@@ -208,7 +208,7 @@ describe('a node’s host', () => {
     expect([commits.length, posted.length]).toEqual([1, 1]);
   });
 
-  it('reports a node that throws, along with its earlier output', () => {
+  it('reports a crash if the node throws, and still delivers the node’s earlier messages and events', () => {
     const { host, posted } = hostOf(
       (input) => {
         if (input.kind === 'Timer') throw new Error('oh');
@@ -223,7 +223,7 @@ describe('a node’s host', () => {
     expect(report.events.map(({ kind }) => kind)).toEqual(['MessageSent']);
   });
 
-  it('discards the output of a window whose commit failed', () => {
+  it('discards the messages and events of a run() call whose disk commit failed', () => {
     let broken = false;
     const wrap = (engine: Engine): Engine =>
       withOverrides(engine, {
@@ -240,7 +240,7 @@ describe('a node’s host', () => {
     expect(posted).toEqual([]);
   });
 
-  it('passes a corrupt record to the protocol, and crashes the node on any other disk error', () => {
+  it('reports a corrupt record to the node as a failed read, but crashes the node on other disk errors', () => {
     for (const code of ['corrupt', 'disk-lost'] as const) {
       const results: string[] = [];
       const wrap = (engine: Engine): Engine =>

@@ -9,7 +9,7 @@ import { NodeService } from './node-service';
 const n1 = nodeId('n1');
 const lab = 'a lab that loses messages';
 
-it('a node whose messages never arrive reports a timeout instead of running without them', async () => {
+it('a node reports a timeout if expected messages never arrive, instead of running without them', async () => {
   const clock = new FakeClock();
   const channels: BroadcastChannel[] = [];
   const service = new NodeService(clock, (name) => {

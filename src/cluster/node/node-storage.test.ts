@@ -1,4 +1,4 @@
-// A node's storage after an engine failure.
+// Tests NodeStorage after its storage engine has failed.
 import { expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
 import { labTime } from '../../base/ids';
@@ -9,7 +9,7 @@ import { type Engine, openEngine } from '../../storage/engine/engine';
 import { expectSync } from '../testing/scripts';
 import { NodeStorage } from './node-storage';
 
-it('rule 34: a write is never made durable if its compaction step fails before the write is reported', () => {
+it('a write is never committed if its append fails because of a compaction error (rule 34)', () => {
   const disk = faultyDisk(memoryDisk());
   const kinds: string[] = [];
   const open = (): Engine =>
@@ -22,7 +22,7 @@ it('rule 34: a write is never made durable if its compaction step fails before t
     expectSync(storage.append([{ key: `key ${number++ % 20}`, value: utf8(`${number} ${'x'.repeat(80)}`) }]));
   const appendAll = (): void => {
     for (;;) {
-      if (kinds.includes('TableWritten')) disk.inject({ kind: 'FailRead' }); // only compaction reads
+      if (kinds.includes('TableWritten')) disk.inject({ kind: 'FailRead' }); // fails the next compaction
       append();
       expectSync(storage.commit());
     }

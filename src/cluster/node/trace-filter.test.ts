@@ -5,8 +5,8 @@ import { TraceFilter } from './trace-filter';
 
 const set = { clock: [], siblings: [] };
 
-describe('the trace filter for a metrics-only load', () => {
-  it('hides requests and read repairs, but not hint deliveries, which may concern other clients’ keys', () => {
+describe('the trace filter', () => {
+  it('hides the requests and read repairs of a metrics-only load, but never hides hint deliveries', () => {
     const filter = new TraceFilter();
     filter.inUntracedRequest = true;
     const isHidden = (message: Message): boolean => filter.hidesMessage(message);

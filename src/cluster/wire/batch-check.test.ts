@@ -4,8 +4,8 @@ import { parseBatch } from './batch-check';
 const envelope = { id: 'n2.1', order: 2, due: 5000, message: { kind: 'Gossip', digests: [] } };
 const batch = { session: 1, window: 3, from: 'n2', to: 'n1', source: 4, envelopes: [envelope] };
 
-describe('batch validation', () => {
-  it('accepts a batch posted by another node', () => {
+describe('parseBatch', () => {
+  it('accepts a well-formed batch of messages from another node', () => {
     const marked = { ...batch, envelopes: [envelope, { ...envelope, untraced: true }] };
     expect([parseBatch(batch), parseBatch(marked)]).toEqual([batch, marked]);
   });

@@ -9,7 +9,7 @@ describe('a node’s own clock', () => {
     expect(clockUsAt(ACCURATE_CLOCK, labTime(1_234_567))).toBe(1_234_567);
   });
 
-  it('drifts by ppm of the lab time since it was set', () => {
+  it('drifts from lab time by `driftPpm` parts per million, counted from when it was set', () => {
     const clock = changedClock(ACCURATE_CLOCK, { offsetMs: -3000, driftPpm: 500 }, s(10));
     expect(clockUsAt(clock, s(10))).toBe(7_000_000);
     expect(offsetAt(clock, s(1010))).toBeCloseTo(-3000 + 500, 6);

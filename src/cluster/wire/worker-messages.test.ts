@@ -3,14 +3,14 @@ import { channelsOf } from './worker-messages';
 
 const initialNodes = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 
-it('exactly two nodes share each pairwise channel and agree on its name', () => {
+it('each pair of initial nodes shares its own channel, and both nodes compute the same name for it', () => {
   const nodes = initialNodes(12);
   const pairsOf = (node: string) => channelsOf('lab', node, nodes).pairs;
   for (const node of nodes) for (const [other, name] of pairsOf(node)) expect(pairsOf(other).get(node)).toBe(name);
   expect(new Set(nodes.flatMap((node) => [...pairsOf(node).values()])).size).toBe(66);
 });
 
-it('added nodes and nodes of a large cluster have no pairwise channels', () => {
+it('a node has no pairwise channels if it was added later or the cluster has more than 12 nodes', () => {
   expect(channelsOf('lab', 'n6', initialNodes(5))).toEqual({ channel: 'ringside/lab/n6', pairs: new Map() });
   expect(channelsOf('lab', 'n1', initialNodes(13)).pairs.size).toBe(0);
 });

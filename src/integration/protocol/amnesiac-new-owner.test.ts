@@ -1,5 +1,5 @@
-// Rules 18, 31, 32: a `cp` node that loses its disk while gaining ranges also loses the writes it acknowledged for
-// them, so it must rebuild those ranges too.
+// A `cp` node that is wiped while it gains ranges loses the writes that it acknowledged for them. It must rebuild those
+// ranges too, although it does not own them yet (rules 18, 31, 32).
 import { expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -14,7 +14,7 @@ async function runUntilEvent(lab: ObservableLab, kind: 'RangesReceived' | 'RingA
   expect(lab.events({ kind, node }).length).toBeGreaterThan(before);
 }
 
-it('a wiped new owner does not count as rebuilt just because it owns nothing in the current ring', async () => {
+it('a cp node that is wiped while joining serves no reads until it has rebuilt its new ranges', async () => {
   const lab = await create(CONFIG, { seed: 3 });
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });
   await lab.setLink('n4', 'n1', SLOW, { oneWay: true });
@@ -22,7 +22,7 @@ it('a wiped new owner does not count as rebuilt just because it owns nothing in 
   await lab.cut('n1', 'n2');
   expect(await lab.put('k', 'kept', { via: 'n2' })).toMatchObject({ outcome: 'ok' }); // n1 misses this write
   await lab.heal('n1', 'n2');
-  await runUntilEvent(lab, 'RangesReceived', 'n4'); // the report takes three seconds to reach the claimant, n1
+  await runUntilEvent(lab, 'RangesReceived', 'n4'); // n4 reports this to the claimant, n1, which takes 3 s
 
   for (const other of ['n2', 'n3']) await lab.cut('n4', other, { oneWay: true });
   await lab.wipe('n4'); // n1 receives n4's report before it learns of this wipe
@@ -40,7 +40,7 @@ it('a wiped new owner does not count as rebuilt just because it owns nothing in 
   await lab.close();
 });
 
-it('a wiped new owner fetches its ranges only after requests that could count its earlier acknowledgements have expired', async () => {
+it('a cp node that is wiped while joining waits one request timeout before fetching its ranges again', async () => {
   const lab = await create({ ...CONFIG, requestTimeoutMs: 3000 }, { seed: 4 });
   await lab.put('k', 'kept');
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });

@@ -1,5 +1,5 @@
-// A `cp` node that has lost data (rules 18, 31, 37) would break quorum overlap, so it serves no reads and creates no
-// versions until it is rebuilt from the other home replicas.
+// A `cp` node that has lost data could make a read quorum miss an acknowledged write. It therefore serves no reads and
+// creates no versions until it is rebuilt from the other home replicas (rules 18, 31, 37).
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -24,7 +24,7 @@ async function lostOfTwo(more: SettingsInput = {}) {
   return { lab, first, second, third };
 }
 
-describe('rule 18: a wiped replica in a cp cluster', () => {
+describe('a wiped replica in a cp cluster (rule 18)', () => {
   it('serves no reads, so a write acknowledged by a bare majority is never reported missing', async () => {
     const { lab, first, second, third } = await lostOfTwo();
     await lab.runFor(20_000);
@@ -48,7 +48,7 @@ describe('rule 18: a wiped replica in a cp cluster', () => {
     await lab.close();
   });
 
-  it('resumes rebuilding after a crash', async () => {
+  it('still serves no reads if it restarts before it is rebuilt', async () => {
     const { lab, second } = await lostOfTwo();
     await lab.kill(second);
     await lab.start(second);
@@ -56,7 +56,7 @@ describe('rule 18: a wiped replica in a cp cluster', () => {
     await lab.close();
   });
 
-  it('is rebuilt from all other replicas when they have also lost data', async () => {
+  it('finishes rebuilding, with no data, if all other replicas were wiped too', async () => {
     const lab = await create({ ...CONFIG, nodes: 3 }, { seed: 19 });
     await lab.put('k', 'gone');
     for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
@@ -67,7 +67,7 @@ describe('rule 18: a wiped replica in a cp cluster', () => {
     await lab.close();
   });
 
-  it('still acknowledges replica writes and forwards client requests to another home replica', async () => {
+  it('acknowledges replica writes but lets another home replica coordinate a client’s put', async () => {
     const lab = await create({ ...CONFIG, n: 3, nodes: 3 }, { seed: 20 });
     await lab.wipe('n1');
     const put = await lab.put('k', 'value', { via: 'n1' });
@@ -77,7 +77,7 @@ describe('rule 18: a wiped replica in a cp cluster', () => {
     await lab.close();
   });
 
-  it('starts rebuilding only after requests that could count its earlier acknowledgements have expired', async () => {
+  it('waits one request timeout before rebuilding, so that requests from before the wipe have ended', async () => {
     const lab = await create({ ...CONFIG, nodes: 3, requestTimeoutMs: 5000 }, { seed: 21 });
     await lab.wipe('n1');
     const wipedAt = lab.now();
@@ -86,11 +86,11 @@ describe('rule 18: a wiped replica in a cp cluster', () => {
     expect((asked?.at ?? 0) - wipedAt).toBeGreaterThan(5_000_000);
     await lab.close();
   });
+});
 
-  it('still serves reads if the cluster is ap instead', async () => {
-    const { lab, second } = await lostOfTwo({ consistency: 'ap', hintedHandoff: false });
-    expect(await lab.get('k', { via: second })).toMatchObject({ outcome: 'ok', siblings: [] });
-    expect(kindsIn(lab, 'CopiesForgotten')).toEqual([]);
-    await lab.close();
-  });
+it('a wiped replica in an ap cluster keeps serving reads, unlike one in a cp cluster (rule 18)', async () => {
+  const { lab, second } = await lostOfTwo({ consistency: 'ap', hintedHandoff: false });
+  expect(await lab.get('k', { via: second })).toMatchObject({ outcome: 'ok', siblings: [] });
+  expect(kindsIn(lab, 'CopiesForgotten')).toEqual([]);
+  await lab.close();
 });

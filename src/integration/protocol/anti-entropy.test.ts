@@ -23,7 +23,7 @@ async function fill(lab: ObservableLab, count: number, value: (i: number) => str
 /** Disables every repair mechanism except anti-entropy. */
 const ANTI_ENTROPY_ONLY: SettingsInput = { readRepair: false, hintedHandoff: false, antiEntropyIntervalMs: 1000 };
 
-describe('rule 31: a wiped node', () => {
+describe('a wiped node (rule 31)', () => {
   it('is rebuilt by anti-entropy alone, without a single read', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 31 });
     await fill(lab, 100, (i) => `value ${i}`);
@@ -55,8 +55,8 @@ describe('rule 31: a wiped node', () => {
   });
 });
 
-describe('rule 30: when replicas agree', () => {
-  it('each round compares only the root hashes and repairs nothing', async () => {
+describe('when replicas agree (rule 30)', () => {
+  it('each anti-entropy round compares only the root hashes and repairs nothing', async () => {
     const lab = await create({ antiEntropyIntervalMs: 1000 }, { seed: 30 });
     await fill(lab, 60, (i) => `value ${i}`);
     await lab.runFor(5000);
@@ -73,7 +73,7 @@ describe('rule 30: when replicas agree', () => {
     await lab.close();
   });
 
-  it('every range is eventually compared with every peer', async () => {
+  it('anti-entropy eventually compares every range with every peer that shares it', async () => {
     const lab = await create({ antiEntropyIntervalMs: 1000 }, { seed: 30 });
     await lab.runFor(30_000);
     const pairs = new Set(
@@ -89,7 +89,7 @@ describe('rule 30: when replicas agree', () => {
     await lab.close();
   });
 
-  it('no round starts if anti-entropy is disabled', async () => {
+  it('no anti-entropy round starts if `antiEntropy` is off', async () => {
     const lab = await create({ antiEntropy: false, antiEntropyIntervalMs: 1000 }, { seed: 30 });
     await lab.runFor(10_000);
     expect(lab.events({ kind: 'AntiEntropyStarted' })).toEqual([]);
@@ -97,8 +97,8 @@ describe('rule 30: when replicas agree', () => {
   });
 });
 
-describe('rule 30: one differing key of a thousand', () => {
-  it('is repaired with far fewer bytes than a full copy', async () => {
+describe('anti-entropy (rule 30)', () => {
+  it('repairs one differing key among a thousand with far fewer bytes than a full copy', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3 }, { seed: 1000 });
     await fill(lab, 1000, (i) => `${i} ${'v'.repeat(100)}`);
     await lab.runFor(5000);
@@ -121,8 +121,8 @@ describe('rule 30: one differing key of a thousand', () => {
   });
 });
 
-describe('rule 30: to bound message size, anti-entropy', () => {
-  it('lists at most 256 keys per node and exchanges 32 at a time', async () => {
+describe('to bound message size, anti-entropy (rule 30)', () => {
+  it('lists at most 256 keys per node in one exchange', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3, merkleBuckets: 4 }, { seed: 4 });
     await fill(lab, 1300, (i) => `value ${i}`);
     await lab.wipe('n1');
@@ -150,7 +150,7 @@ describe('rule 30: to bound message size, anti-entropy', () => {
   });
 });
 
-describe('rule 30: under message and node failures, anti-entropy', () => {
+describe('anti-entropy (rule 30)', () => {
   it('converges despite message loss and duplication', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, link: { loss: 0.2, duplicate: 0.2 } }, { seed: 33 });
     await fill(lab, 60, (i) => `value ${i}`);
@@ -161,7 +161,7 @@ describe('rule 30: under message and node failures, anti-entropy', () => {
     await lab.close();
   });
 
-  it('abandons a peer that dies mid-round and continues with the next', async () => {
+  it('abandons a round whose peer dies, and repairs the remaining keys from another peer', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3 }, { seed: 34 });
     await fill(lab, 200, (i) => `value ${i}`);
     await lab.wipe('n1');
@@ -205,8 +205,9 @@ describe('rule 30: under message and node failures, anti-entropy', () => {
   });
 });
 
-// The scenarios of Riak's verify_aae (basho/riak_test): whatever copies are missing, the replicas agree in the end.
-describe('rule 30: in the cases of Riak’s verify_aae test, anti-entropy', () => {
+// Scenarios from Riak's verify_aae test (basho/riak_test): whichever replicas are missing or stale, all agree in the
+// end.
+describe('in the cases of Riak’s verify_aae test, anti-entropy (rule 30)', () => {
   it('restores all replicas that one node has lost', async () => {
     const lab = await create(ANTI_ENTROPY_ONLY, { seed: 41 });
     await fill(lab, 60, (i) => `value ${i}`);

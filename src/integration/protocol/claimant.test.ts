@@ -11,7 +11,7 @@ import { membersOf } from '../testing/queries';
 
 const QUIET: SettingsInput = { antiEntropy: false };
 
-describe('rule 33: the claimant', () => {
+describe('the claimant (rule 33)', () => {
   // Regression: the claimant gossiped an epoch, crashed before persisting it, and then reused the epoch for a different
   // change.
   it('does not announce an epoch before it is durable', async () => {
@@ -39,7 +39,7 @@ describe('rule 33: the claimant', () => {
   });
 });
 
-describe('rule 33: a claimant that was deposed', () => {
+describe('a former claimant that was replaced during a partition (rule 33)', () => {
   it('does not reject a proposed change, because its own ring may be out of date', async () => {
     const nodes = [{ id: 'n1' }, { id: 'n2' }, { id: 'n3', capacity: 2 }];
     const lab = await create({ ...QUIET, nodes, placement: 'equal-partitions', partitions: 4 }, { seed: 11 });
@@ -49,7 +49,8 @@ describe('rule 33: a claimant that was deposed', () => {
     await lab.cut('n1', 'n5');
     await lab.runFor(15_000);
     expect(membersOf(lab)).toEqual(['n1', 'n2', 'n5']);
-    // n1's stale ring has no room for the new node, but n1 must not reject the join based on a stale ring.
+    // In n1's stale ring, all four partitions are taken, so n6 would not fit. n1 must not reject the join for that
+    // reason.
     const joins = await lab.addNode({ id: 'n6', seed: 'n1' });
     for (const other of ['n2', 'n3', 'n4', 'n5'])
       if (lab.view('nodes').has(other as NodeId)) await lab.cut('n6', other);
@@ -62,8 +63,8 @@ describe('rule 33: a claimant that was deposed', () => {
   });
 });
 
-describe('rule 33: a failed claimant election', () => {
-  it('does not stop its voters from following the claimant after the candidate is gone', async () => {
+describe('a failed claimant election (rule 33)', () => {
+  it('does not stop its voters from following the existing claimant once the candidate is dead', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.partition([
       ['n2', 'n4'],
@@ -83,7 +84,7 @@ describe('rule 33: a failed claimant election', () => {
   });
 });
 
-describe('rules 18, 33: an epoch that moves no ranges', () => {
+describe('a new ring version that moves no ranges (rules 18, 33)', () => {
   it('does not invalidate in-flight requests', async () => {
     const lab = await create({ ...QUIET, nodes: 5, consistency: 'cp' }, { seed: 4 });
     const outsider = ['n1', 'n2', 'n3', 'n4', 'n5'].find(
@@ -102,8 +103,8 @@ describe('rules 18, 33: an epoch that moves no ranges', () => {
   });
 });
 
-describe('rules 31, 33: a lost disk', () => {
-  it('on the claimant: the node resumes that role only after a majority of the other nodes grant it a term', async () => {
+describe('after a disk wipe (rules 31, 33)', () => {
+  it('the former claimant accepts ring changes again, and they complete under a new term', async () => {
     const lab = await createPopulatedLab({ nodes: 4 });
     await lab.addNode();
     await lab.whenIdle();
@@ -115,7 +116,7 @@ describe('rules 31, 33: a lost disk', () => {
     await lab.close();
   });
 
-  it('after a change: the node follows the ring without voting, and the cluster becomes idle (swarm seed 20)', async () => {
+  it('a node follows later ring changes, and the cluster becomes idle (swarm seed 20)', async () => {
     const lab = await createPopulatedLab({ nodes: 4, antiEntropy: true, antiEntropyIntervalMs: 500 });
     await lab.addNode();
     await lab.whenIdle();
@@ -123,7 +124,7 @@ describe('rules 31, 33: a lost disk', () => {
     await lab.removeNode('n5');
     await lab.whenIdle();
     expect(membersOf(lab)).toEqual(['n1', 'n2', 'n3', 'n4']);
-    await lab.runFor(10_000); // otherwise some keys would lose two of their three replicas
+    await lab.runFor(10_000); // let anti-entropy rebuild n2 before the next wipe
     await lab.wipe('n3');
     await lab.addNode();
     await lab.whenIdle();
@@ -132,7 +133,7 @@ describe('rules 31, 33: a lost disk', () => {
     await lab.close();
   });
 
-  it('on a candidate that missed the current change: the candidate also requests the joining node’s vote (swarm seed 24)', async () => {
+  it('a candidate for claimant that missed a join also asks the joining node to vote (swarm seed 24)', async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     await lab.partition([['n3'], ['n1', 'n2']]);
     await lab.wipe('n3');
@@ -149,8 +150,8 @@ describe('rules 31, 33: a lost disk', () => {
   });
 });
 
-describe('rule 31: when nodes lose their disks one after another', () => {
-  it('each node regains its vote promptly, so the ring can change even after a majority was wiped', async () => {
+describe('when nodes lose their disks one after another (rule 31)', () => {
+  it('each regains its vote in ring changes, so a node can join even after a majority was wiped', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     for (const node of ['n1', 'n2', 'n3', 'n4']) {
       await lab.wipe(node);
@@ -163,7 +164,7 @@ describe('rule 31: when nodes lose their disks one after another', () => {
     await lab.close();
   });
 
-  it('a node that cannot regain its vote does not block whenIdle', async () => {
+  it('whenIdle does not wait for a wiped node that cannot regain its vote because its peers are dead', async () => {
     const lab = await createPopulatedLab({ nodes: 3 }, 0);
     await lab.kill('n2');
     await lab.kill('n3');

@@ -1,5 +1,6 @@
-// Rules 18, 32: single-key histories of `cp` stay linearizable while nodes join, leave and are replaced, under cuts, loss,
-// duplication, slow links and crashes. A failing seed: `npx vitest run --project sweep src/integration/protocol/cp-changes.sweep.test.ts -t 'seed 17$'`.
+// Checks that `cp` histories stay linearizable per key while nodes join, leave and are replaced, under link cuts,
+// message loss, duplication, slow links and crashes (rules 18, 32). To rerun a seed:
+// `npx vitest run --project sweep protocol/cp-changes.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
@@ -9,7 +10,7 @@ import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const SEEDS = sweep({ whole: 100, sample: 6 });
 
-describe('rules 18, 32: linearizable while the ring changes', () => {
+describe('cp histories stay linearizable while the ring changes (rules 18, 32)', () => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const timing = { requestTimeoutMs: 500, antiEntropyIntervalMs: 500, readRepair: seed % 2 === 0 };
     const lab = await create({ consistency: 'cp', ...timing }, { seed });

@@ -1,5 +1,6 @@
-// Rule 18: single-key histories of `cp` are linearizable, under cuts, loss, duplication, slow links and crashes. A failing
-// seed: `npx vitest run --project sweep src/integration/protocol/cp.sweep.test.ts -t 'seed 17$'`.
+// Checks that `cp` histories are linearizable per key under link cuts, message loss, duplication, slow links and
+// crashes (rule 18). To rerun a seed:
+// `npx vitest run --project sweep protocol/cp.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
@@ -13,7 +14,8 @@ const configOf = (seed: number): SettingsInput => ({
   requestTimeoutMs: 500,
   antiEntropyIntervalMs: 500,
   readRepair: seed % 2 === 0,
-  // A clock truncated to one entry keeps the newest timestamp (rule 14), which decides the register's value.
+  // Half of the seeds truncate clocks to one entry (rule 14). That must be safe, because the newest entry, which
+  // decides the register's value, is kept.
   clockLimit: seed % 4 < 2 ? 10 : 1,
   // Half of the seeds purge tombstones during the workload; later writes must still be ordered after them (rule 28).
   ...(seed % 8 < 4 ? {} : { tombstoneGraceMs: 300 }),
@@ -21,7 +23,7 @@ const configOf = (seed: number): SettingsInput => ({
 
 const SEEDS = sweep({ whole: 500, sample: 16 });
 
-describe('rule 18: linearizable per key', () => {
+describe('cp histories are linearizable per key under random faults (rule 18)', () => {
   // Without read repair, only the write-back phase keeps reads monotonic. Anti-entropy runs throughout, and must not
   // break linearizability by spreading the newest value at arbitrary times.
   it.each(SEEDS)('seed %i', async (seed) => {

@@ -21,7 +21,7 @@ async function conflict(mergeFunction: NonNullable<SettingsInput['mergeFunction'
   return { lab, read: await lab.get('cart'), warnings };
 }
 
-it('replaces the built-in three-way merge and is saved with the run', async () => {
+it('a custom merge function replaces the built-in three-way merge and is saved with the run for replay', async () => {
   const { lab, read } = await conflict(keepLongest);
   expect(read.siblings).toEqual([['pen', 'ink', 'cup']]);
   const run = await captureRun(lab);
@@ -31,7 +31,7 @@ it('replaces the built-in three-way merge and is saved with the run', async () =
   await again.close();
 });
 
-it('leaves the siblings when it fails, traces the reason and warns once', async () => {
+it('a custom merge function that fails leaves the siblings unmerged, with a reason and one warning', async () => {
   const { lab, read, warnings } = await conflict('(base, siblings) => {\n  return siblings.total;\n}');
   expect(read.siblings).toHaveLength(2);
   expect(lab.events({ kind: 'SiblingsMerged' })).toContainEqual(
@@ -43,7 +43,7 @@ it('leaves the siblings when it fails, traces the reason and warns once', async 
   await lab.close();
 });
 
-it('is rejected if it does not parse or the settings would never call it', async () => {
+it("a custom merge function is rejected if it has a syntax error or `conflicts` is not 'merge'", async () => {
   await expect(create({ conflicts: 'merge', mergeFunction: '(base, siblings) =>' })).rejects.toThrow(
     'Invalid configuration: mergeFunction: line 1: syntax error',
   );

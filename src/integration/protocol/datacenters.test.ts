@@ -15,7 +15,10 @@ import { Sessions } from '../testing/sessions';
 const EAST = ['n1', 'n2', 'n3', 'n4'];
 const SMALL = { nodes: [...'aab'].map((dc, i) => ({ id: `n${i + 1}`, dc })), replicasPerDc: { a: 1, b: 1 } };
 
-/** Writes and reads through every node of the first region, including the one that has to forward the write. */
+/**
+ * Writes and reads at `level` through each node of the east region, and returns the number of successes and the latency
+ * range. One of these nodes is not a home replica and has to forward the write.
+ */
 async function measure(lab: ObservableLab, level: QuorumLevel) {
   const client = lab.client('app');
   const results: OperationResult[] = [];
@@ -31,12 +34,12 @@ async function measure(lab: ObservableLab, level: QuorumLevel) {
   };
 }
 
-describe('rules 44, 45: with 80 ms between regions', () => {
+describe('with 80 ms between regions (rules 44, 45)', () => {
   it.each([
     ['killDatacenter', 'west', 'startDatacenter', TWO_REGIONS],
     ['isolateDatacenter', 'asia', 'healDatacenter', THREE_REGIONS],
   ] as const)(
-    'local_quorum stays local and survives %s(%s); each_quorum does neither',
+    '`local_quorum` requests stay fast and survive %s(%s); `each_quorum` requests are slow and then fail',
     async (fail, dc, repair, preset) => {
       const lab = await create(preset);
       const expectLevels = async (isRegionUp: boolean) => {
@@ -63,7 +66,7 @@ describe('rules 44, 45: with 80 ms between regions', () => {
     },
   );
 
-  it('local_quorum is rejected with settings under which it would be unsafe or cross datacenters', async () => {
+  it('`local_quorum` is rejected in cp mode if it is not a majority, and for primary-secondary writes', async () => {
     const strict = await create({ ...SMALL, consistency: 'cp' });
     await expect(strict.get('k', { r: 'local_quorum' })).rejects.toThrow('waits for 1 of 2 replicas');
     expect((await strict.put('k', 1, { w: 'each_quorum' })).outcome).toBe('ok');
@@ -72,9 +75,9 @@ describe('rules 44, 45: with 80 ms between regions', () => {
   });
 });
 
-describe('rule 41: placement', () => {
+describe('replica placement across datacenters (rule 41)', () => {
   it.each(['modulo', 'consistent-hash', 'virtual-nodes', 'equal-partitions'])(
-    '%s fills each datacenter, rack by rack',
+    'with %s gives each datacenter its number of replicas, on distinct racks',
     (placement) => {
       const nodes = ['ax1', 'ax2', 'ay1', 'bx1', 'bx2'].map((id) => ({ id, dc: id[0], rack: id[1] }));
       const ring = ringOf(settingsFrom({ nodes, placement, replicasPerDc: { a: 2, b: 1 } }));
@@ -98,11 +101,11 @@ describe('rule 41: placement', () => {
     ['163 ms', { interDcLink: { latency: { minMs: 80, maxMs: 80 } } }],
     ['interDcLink needs datacenters', { nodes: 3, replicasPerDc: undefined, interDcLink: {} }],
     ['at most 128 nodes', { nodes: 129 }],
-  ])('rejects settings: %s', (reason, change) => {
+  ])('rejects invalid settings with an error that contains “%s”', (reason, change) => {
     expect(() => settingsFrom({ ...SMALL, ...change })).toThrow(reason);
   });
 
-  it('is preserved by ring changes, and changes that would violate it are rejected', async () => {
+  it('is preserved when a node is replaced, and ring changes that would violate it are rejected', async () => {
     const lab = await create(SMALL);
     await lab.put('k', 1);
     await expect(lab.addNode()).rejects.toThrow('has no dc');
@@ -116,7 +119,7 @@ describe('rule 41: placement', () => {
   });
 });
 
-it('rule 42: fallbacks come only from the datacenter of the absent replica', async () => {
+it('fallbacks come only from the datacenter of the absent replica (rule 42)', async () => {
   const lab = await create(TWO_REGIONS);
   const [via = '', second = '', third = '', fallback] = extendedPreferenceList(lab, 'k').filter((node) =>
     EAST.includes(node),
@@ -127,7 +130,7 @@ it('rule 42: fallbacks come only from the datacenter of the absent replica', asy
   expect((await lab.put('k', 2, { via, w: 'local_quorum', pw: 'local_quorum' })).outcome).toBe('unknown');
 });
 
-it('rule 43: links between datacenters keep their latency through setLink, a join and a reload', async () => {
+it('links between datacenters keep their latency after setLink, a node join and a reload (rule 43)', async () => {
   const sessions = new Sessions();
   const first = await sessions.create(SMALL);
   await first.addNode({ dc: 'b' });
@@ -150,7 +153,7 @@ it('rule 43: links between datacenters keep their latency through setLink, a joi
   expect(await (await replay(parseRun(runText(run)))).traceHash()).toBe(run.trace);
 });
 
-it('replays quorums and datacenters from a file and from a link', async () => {
+it('a run with per-request quorums and datacenter faults replays from a file and from a share link', async () => {
   const lab = await create(SMALL);
   const steps = [
     { put: ['k', 1], pw: 1, w: 'each_quorum' },

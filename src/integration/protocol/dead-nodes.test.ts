@@ -1,4 +1,4 @@
-// Ring changes finish although some nodes never return (rules 32, 33).
+// Ring changes must finish even if some nodes never return (rules 32, 33).
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { createPopulatedLab, expectAllKeys } from '../testing/populated-lab';
@@ -10,7 +10,7 @@ async function expectMembers(lab: ObservableLab, members: readonly string[]): Pr
   expect(lab.view('ring')).toMatchObject({ change: undefined, queue: [] });
 }
 
-describe('rule 32: a change does not depend on the node that accepted it', () => {
+describe('a ring change does not depend on the node that accepted it (rule 32)', () => {
   it('a node joins even if the member it contacted dies', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.addNode({ seed: 'n3' });
@@ -19,7 +19,7 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
     await expectAllKeys(lab);
   });
 
-  it('a removed node leaves although all members that it knew were replaced while it was cut off', async () => {
+  it('a removed node leaves even if every member that it knew was replaced while it was partitioned away', async () => {
     const lab = await createPopulatedLab({ nodes: 3, n: 2, r: 1, w: 2 });
     await lab.partition([['n3']]);
     await lab.removeNode('n3');
@@ -32,7 +32,7 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
     await expectAllKeys(lab);
   });
 
-  it('a removal survives the death of the only node that received it', async () => {
+  it('a removal completes even if the only node that received the request dies', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -44,7 +44,7 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
     await expectAllKeys(lab);
   });
 
-  it('a join that arrives before the removal that it depends on waits instead of being rejected', async () => {
+  it('a join that needs an earlier removal to free a partition waits for it instead of being rejected', async () => {
     const lab = await createPopulatedLab({ nodes: 4, placement: 'equal-partitions', partitions: 4 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -58,8 +58,8 @@ describe('rule 32: a change does not depend on the node that accepted it', () =>
   });
 });
 
-describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own removal in %s', (consistency) => {
-  it('its replacement overtakes an earlier change that is waiting for the dead node', async () => {
+describe.each(['ap', 'cp'] as const)('when a dead node blocks a ring change in %s mode (rule 33)', (consistency) => {
+  it('replacing the dead node runs first, so the blocked change can complete', async () => {
     const lab = await createPopulatedLab({ nodes: 6, consistency });
     await lab.kill('n4');
     await lab.removeNode('n1');
@@ -68,7 +68,9 @@ describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own 
     await expectAllKeys(lab);
   });
 
-  it('a waiting change skips the dead node even under a new claimant', { tags: 'long' }, async () => {
+  it('replacing the dead node unblocks the change even after a new claimant has taken over', {
+    tags: 'long',
+  }, async () => {
     const lab = await createPopulatedLab({ nodes: 6, consistency });
     await lab.kill('n4');
     await lab.removeNode('n6');
@@ -81,7 +83,7 @@ describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own 
     await expectAllKeys(lab);
   });
 
-  it.each([0, 30])('a joining node that dies after %i ms can be removed', { tags: 'long' }, async (ms) => {
+  it.each([0, 30])('the node can be removed even if it died %i ms into its own join', { tags: 'long' }, async (ms) => {
     const lab = await createPopulatedLab({ nodes: 4, consistency });
     const name = await lab.addNode();
     await expect(lab.removeNode(name)).rejects.toMatchObject({ code: 'still-joining' });
@@ -94,8 +96,8 @@ describe.each(['ap', 'cp'] as const)('rule 33: a dead node cannot block its own 
   });
 });
 
-describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
-  it('removing a live node, which would leave no live majority, waits until the dead nodes are replaced', async () => {
+describe('when two of five nodes are dead (rule 33)', { tags: 'long' }, () => {
+  it('removing a live node waits until they are replaced, because it would leave no live majority', async () => {
     const lab = await createPopulatedLab({ nodes: 5, w: 3 });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     await lab.removeNode('n3');
@@ -105,7 +107,7 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
     await expectAllKeys(lab);
   });
 
-  it('cp waits for a range that has lost its majority, until a second removal accepts the data loss', async () => {
+  it('in cp mode, replacing them would lose data, so it waits until they are removed a second time', async () => {
     const lab = await createPopulatedLab({ nodes: 5, consistency: 'cp' });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     for (const node of ['n4', 'n5']) await lab.replaceNode(node);
@@ -121,9 +123,9 @@ describe('rule 33: two of five nodes are dead', { tags: 'long' }, () => {
 });
 
 describe.each(['ap', 'cp'] as const)(
-  'rule 33: a second removal excludes a dead node from the vote in %s',
+  'removing a dead node a second time excludes it from ring votes in %s mode (rule 33)',
   (consistency) => {
-    it('the only survivor of three nodes can replace the other two', async () => {
+    it('so the only survivor of three nodes can replace the other two', async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
       for (const node of ['n1', 'n2']) await lab.kill(node);
       for (const node of ['n1', 'n2']) await lab.replaceNode(node);
@@ -137,7 +139,7 @@ describe.each(['ap', 'cp'] as const)(
       await expectAllKeys(lab);
     });
 
-    it('a removal finishes even if the claimant and one more of five nodes die', { tags: 'long' }, async () => {
+    it('so a removal finishes even if two of five nodes die, including the claimant', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 5, w: 3, consistency });
       await lab.kill('n2');
       await lab.removeNode('n5');
@@ -151,7 +153,7 @@ describe.each(['ap', 'cp'] as const)(
       await expectAllKeys(lab);
     });
 
-    it('abandoned nodes cannot commit a conflicting ring after they restart', { tags: 'long' }, async () => {
+    it('so excluded nodes cannot commit a conflicting ring after they restart', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
       for (const node of ['n1', 'n2']) await lab.kill(node);
       for (const node of ['n1', 'n2']) await lab.replaceNode(node);

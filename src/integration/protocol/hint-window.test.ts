@@ -1,5 +1,5 @@
-// Rule 26: an expired hint is dropped only when enough home replicas have its data. Rule 28: tombstones are kept while
-// such hints remain.
+// An expired hint is dropped only when W home replicas have its data (rule 26). A tombstone is not purged while a hint
+// for its key may still exist (rule 28).
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import { extendedPreferenceList, holdersOf, violationsOf } from '../testing/quer
 
 const WINDOW: SettingsInput = { hintWindowMs: 20_000, antiEntropy: false };
 
-/** Isolates the key's two fallbacks and has them acknowledge a put. */
+/** Partitions the key's two fallbacks away from its home replicas, and makes a put that only they acknowledge. */
 async function writeToFallbacks(config: SettingsInput) {
   const lab = await create(config, { seed: 1 });
   const [first, second, third, fourth, fifth] = extendedPreferenceList(lab, 'k');
@@ -25,7 +25,7 @@ async function writeToFallbacks(config: SettingsInput) {
   return { lab, primaries: [first, second, third], fallbackActors: [fourth, fifth] as const };
 }
 
-describe('rule 26: a write that only fallbacks have', () => {
+describe('a write that is stored only on fallbacks (rule 26)', () => {
   it('outlives the hint window, stays readable and is delivered when the partition heals', async () => {
     const { lab, primaries, fallbackActors } = await writeToFallbacks(WINDOW);
     await lab.runFor(60_000);
@@ -44,7 +44,7 @@ describe('rule 26: a write that only fallbacks have', () => {
     await lab.close();
   });
 
-  it('outlives the default window of three hours, too', async () => {
+  it('also outlives the default hint window of three hours', async () => {
     const slow = { gossipIntervalMs: 60_000, suspectAfterMs: 200_000 };
     const { lab, primaries } = await writeToFallbacks({ ...slow, antiEntropy: false });
     await lab.runFor(4 * 3_600_000);
@@ -83,7 +83,7 @@ describe('rule 26: a write that only fallbacks have', () => {
   });
 
   const CASE = fixturePath('cases/hint-expired.json');
-  it('is still readable after healing in a recorded regression script', async () => {
+  it('is readable after the partition heals in the recorded script hint-expired.json', async () => {
     const script = validateScript(JSON.parse(readFileSync(CASE, 'utf8')));
     const lab = await create(script.config, { seed: script.seed ?? 1 });
     const outcomes = await runScript(lab, script);
@@ -94,7 +94,7 @@ describe('rule 26: a write that only fallbacks have', () => {
   });
 });
 
-describe('rule 26: a hint older than the hint window', () => {
+describe('a hint older than the hint window (rule 26)', () => {
   it('is dropped when its owner is unavailable and W home replicas have its data', async () => {
     const lab = await create(WINDOW, { seed: 1 });
     const [first, second, third, fourth] = extendedPreferenceList(lab, 'k');
@@ -128,7 +128,7 @@ describe('rule 26: a hint older than the hint window', () => {
     await lab.close();
   });
 
-  it('takes its age from its oldest version', async () => {
+  it('is dropped based on the age of the oldest version that it still holds', async () => {
     const lab = await create(WINDOW, { seed: 1 });
     await lab.kill(extendedPreferenceList(lab, 'k')[2]);
     await lab.runFor(9000);
@@ -143,7 +143,7 @@ describe('rule 26: a hint older than the hint window', () => {
     await lab.close();
   });
 
-  it("is delivered to the key's current owners when its target has left the ring", async () => {
+  it('is delivered to the key’s current owners when its intended owner has left the ring', async () => {
     const { lab, primaries, fallbackActors } = await writeToFallbacks({ ...WINDOW, nodes: 5 });
     await lab.runFor(30_000);
     const [first = '', second = '', third = ''] = primaries;
@@ -163,10 +163,10 @@ describe('rule 26: a hint older than the hint window', () => {
   });
 });
 
-describe('rules 26 and 28: a tombstone', () => {
+describe('a tombstone (rules 26, 28)', () => {
   const GRACE: SettingsInput = { hintWindowMs: 3000, tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000 };
 
-  /** The second fallback stores a hint of the value and is down while the key is deleted everywhere else. */
+  /** Leaves a hint of the key's value on a fallback, kills that fallback, and deletes the key on all other nodes. */
   async function hintForDeletedKey() {
     const lab = await create(GRACE, { seed: 1 });
     const [first, second, third, fourth, fifth] = extendedPreferenceList(lab, 'k');
@@ -183,7 +183,7 @@ describe('rules 26 and 28: a tombstone', () => {
     return { lab, primaries: [first, second, third], fifth };
   }
 
-  it('is kept while an unavailable member may hold a hint, which then cannot resurrect the value', async () => {
+  it('is kept while a node that may hold a hint is down, so the hint cannot resurrect the value', async () => {
     const { lab, fifth } = await hintForDeletedKey();
     await lab.start(fifth);
     await lab.runFor(60_000);

@@ -15,8 +15,8 @@ const keysWithSameReplicas = (lab: ObservableLab, count: number): readonly strin
 
 const CONFIG = { antiEntropy: false, hintLimit: 1 };
 
-describe('rule 26: the hint limit', () => {
-  it('a full fallback rejects the hint immediately and the next fallback stores it', async () => {
+describe('when a fallback has reached the hint limit (rule 26)', () => {
+  it('it rejects a new hint immediately and the next fallback stores it', async () => {
     const lab = await create(CONFIG, { seed: 1 });
     const [, , third, fourth, fifth] = extendedPreferenceList(lab, 'key 0');
     const [one = '', two = '', three = ''] = keysWithSameReplicas(lab, 3);
@@ -45,7 +45,7 @@ describe('rule 26: the hint limit', () => {
     await lab.close();
   });
 
-  it('an existing hint can be updated when the store is full', async () => {
+  it('it still accepts updates to a hint that it already holds', async () => {
     const lab = await create(CONFIG, { seed: 1 });
     await lab.kill(extendedPreferenceList(lab, 'key 0')[2]);
     await lab.runFor(9000);
@@ -55,7 +55,7 @@ describe('rule 26: the hint limit', () => {
     await lab.close();
   });
 
-  it('a write that misses its quorum names the full fallback', async () => {
+  it('a write that misses its quorum names that fallback in its failure reason', async () => {
     const lab = await create({ ...CONFIG, nodes: 4, w: 3 }, { seed: 1 });
     const [one = '', two = ''] = keysWithSameReplicas(lab, 2);
     await lab.kill(extendedPreferenceList(lab, one)[2]);
@@ -67,7 +67,7 @@ describe('rule 26: the hint limit', () => {
     await lab.close();
   });
 
-  it('a coordinator that is a full fallback rejects the write and stores nothing', async () => {
+  it('it rejects a write that it would have to coordinate, and stores nothing', async () => {
     const lab = await create({ ...CONFIG, w: 1, r: 1 }, { seed: 1 });
     const [first, second, third, fourth] = extendedPreferenceList(lab, 'key 0');
     const [one = '', two = ''] = keysWithSameReplicas(lab, 2);
@@ -82,8 +82,8 @@ describe('rule 26: the hint limit', () => {
   });
 });
 
-describe('rule 26: a stored hint', () => {
-  it('survives a crash of its holder', async () => {
+describe('a stored hint (rule 26)', () => {
+  it('survives a crash of the fallback that holds it', async () => {
     const lab = await create({}, { seed: 27 });
     const [, , third] = extendedPreferenceList(lab, 'k');
     await lab.kill(third);
@@ -99,7 +99,7 @@ describe('rule 26: a stored hint', () => {
   });
 });
 
-describe('rules 17, 26: without hinted handoff', () => {
+describe('without hinted handoff (rules 17, 26)', () => {
   it('no fallback is contacted', async () => {
     const lab = await create({ hintedHandoff: false }, { seed: 28 });
     const [, , third] = extendedPreferenceList(lab, 'k');

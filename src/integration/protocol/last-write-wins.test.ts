@@ -23,7 +23,7 @@ async function updateOnBothSides(conflicts: 'siblings' | 'last-write-wins'): Pro
   return verdicts;
 }
 
-describe('the lost update', () => {
+describe('a lost update after writes on both sides of a partition', () => {
   it('is detected under last-write-wins and reported as expected behaviour', async () => {
     const verdicts = await updateOnBothSides('last-write-wins');
     const lost = verdictOf(verdicts, 'acknowledged-writes-present');
@@ -35,13 +35,13 @@ describe('the lost update', () => {
     expect(failedVerdicts(verdicts)).toEqual([]);
   });
 
-  it('does not happen with siblings', async () => {
+  it("does not happen with `conflicts: 'siblings'`", async () => {
     const verdicts = await updateOnBothSides('siblings');
     expect(verdictOf(verdicts, 'acknowledged-writes-present')).toMatchObject({ ok: true, kind: 'must' });
   });
 });
 
-describe('the later of two writes', () => {
+describe('under last-write-wins, the later of two sequential writes', () => {
   it('wins even at 0.1 to 0.3 ms latency, with or without a context, on any coordinator', async () => {
     const latency = { minMs: 0.1, maxMs: 0.3 };
     const disk = { minMs: 0.001, maxMs: 0.001 };
@@ -61,7 +61,7 @@ describe('the later of two writes', () => {
 });
 
 describe('a node’s clock', () => {
-  it('can cause a delete to be lost if it runs behind, and the response explains why', async () => {
+  it('that runs behind makes a delete lose under last-write-wins, and the response explains why', async () => {
     const lab = await create({ conflicts: 'last-write-wins' }, { seed: 3 });
     const { context = '', coordinator: via } = await lab.put('k', 'v');
     await lab.setClock(via, { offsetMs: -60_000 });
@@ -70,7 +70,7 @@ describe('a node’s clock', () => {
     await lab.close();
   });
 
-  it('affects version timestamps and nothing else', async () => {
+  it('affects only version timestamps when it is skewed, and nothing else in the trace', async () => {
     const traceOf = async (offsetMs: number): Promise<unknown[]> => {
       const lab = await create({}, { seed: 3 });
       await lab.setClock('n1', { offsetMs, driftPpm: offsetMs });

@@ -14,7 +14,7 @@ const SIDES = [
 const linearizability = (lab: ObservableLab): Verdict | undefined =>
   checkRun(lab.events()).find(({ check }) => check === 'linearizability');
 
-describe('rule 17: the history of a sloppy quorum', () => {
+describe('the history of a sloppy quorum (rule 17)', () => {
   it('is linearizable when nothing fails', async () => {
     const lab = await create({ consistency: 'ap' }, { seed: 17 });
     let { context } = await lab.put('k', 'v0');
@@ -28,7 +28,7 @@ describe('rule 17: the history of a sloppy quorum', () => {
     await lab.close();
   });
 
-  it('has a stale read on the side of a partition that missed a write', async () => {
+  it('is not linearizable when a read on one side of a partition misses a write on the other', async () => {
     const lab = await create({ consistency: 'ap' }, { seed: 17 });
     await lab.partition(SIDES);
     const left = await lab.put('k', 'left', { via: 'n1' });
@@ -47,7 +47,7 @@ describe('rule 17: the history of a sloppy quorum', () => {
     await lab.close();
   });
 
-  it('has siblings once the partition is healed', async () => {
+  it('is not linearizable when a read returns siblings after a partition heals', async () => {
     const lab = await create({ consistency: 'ap' }, { seed: 17 });
     await lab.partition(SIDES);
     await lab.put('k', 'left', { via: 'n1' });

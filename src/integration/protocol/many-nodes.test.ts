@@ -12,7 +12,7 @@ import { eventsOf, violationsOf } from '../testing/queries';
 const NODES = 100;
 const VECTORS = thirdPartyPath('vectors/gossip-rounds.json');
 
-/** Returns when the node was first declared down and when each peer learned of it. */
+/** Returns, in ascending order, the time at which each peer first declared or learned that node `of` is down. */
 function verdictTimes(lab: ObservableLab, of: NodeId): readonly number[] {
   const knew = new Map<string, number>();
   for (const event of [...eventsOf(lab, 'NodeDeclaredDown'), ...eventsOf(lab, 'VerdictLearned')])
@@ -23,8 +23,8 @@ function verdictTimes(lab: ObservableLab, of: NodeId): readonly number[] {
 const missing = !existsSync(VECTORS);
 it.skipIf(missing)(
   missing
-    ? `rule 22: ${VECTORS} is missing`
-    : 'rule 22: all of a large cluster know of a crash as soon as rumours travel',
+    ? `${VECTORS} is missing (rule 22)`
+    : 'all nodes of a large cluster learn of a crash as fast as simulated push gossip predicts (rule 22)',
   async () => {
     const { rounds_to_all: rows } = JSON.parse(readFileSync(VECTORS, 'utf8')) as {
       rounds_to_all: { n: number; push3: { p99: number } }[];
@@ -48,7 +48,7 @@ it.skipIf(missing)(
   },
 );
 
-it('rule 23: a large cluster with 1 % message loss marks no node down', async () => {
+it('a large cluster with 1 % message loss marks no node down (rule 23)', async () => {
   const link = { latency: { minMs: 5, maxMs: 15 }, loss: 0.01 };
   const lab = await create({ nodes: NODES, antiEntropy: false, link }, { seed: 2 });
   await lab.runFor(60_000);
@@ -57,7 +57,7 @@ it('rule 23: a large cluster with 1 % message loss marks no node down', async ()
   await lab.close();
 });
 
-it('rule 24: membership converges in a large cluster after a partition heals', async () => {
+it('membership converges in a large cluster after a partition heals (rule 24)', async () => {
   const lab = await create({ nodes: NODES, antiEntropy: false }, { seed: 3 });
   const names = lab.config.nodes.map(({ id }) => id);
   await lab.partition([names.filter((_, i) => i < NODES / 2)]);

@@ -63,8 +63,8 @@ async function heal(lab: ObservableLab, down: ReadonlySet<string>): Promise<void
   await lab.whenIdle();
 }
 
-describe('conflicts: merge', () => {
-  it.each(SEEDS)('counts every increment once: seed %i', async (seed) => {
+describe("`conflicts: 'merge'` under random faults", () => {
+  it.each(SEEDS)('counts every acknowledged increment exactly once: seed %i', async (seed) => {
     const lab = await create({ conflicts: 'merge' }, { seed });
     const random = randomStream(seed, 'merge');
     const down = new Set<string>();
@@ -80,12 +80,12 @@ describe('conflicts: merge', () => {
     const found = cartIn(read);
     await lab.close();
     expect(violations).toEqual([]);
-    if (found === undefined) return; // the ancestor was unavailable, so the siblings remain
+    if (found === undefined) return; // the merge lacked a common ancestor, so siblings remain
     expect(found.items).toEqual(expect.arrayContaining(certain));
     expect(found.n).toBe(found.items.reduce((sum, add) => sum + add, 0));
   });
 
-  // Some merges fail because a partitioned node may lack the ancestor of a client's write.
+  // Not every conflict can be merged: a partitioned node may lack the siblings' common ancestor.
   it('merges most conflicts automatically', async () => {
     let merged = 0;
     let kept = 0;

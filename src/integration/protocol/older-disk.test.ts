@@ -28,7 +28,7 @@ async function restoreDisk(lab: ObservableLab, node: string, zip: Uint8Array): P
   await lab.start(node);
 }
 
-describe('rule 31: restoring an export from before a key was deleted and purged', () => {
+describe('restoring an export from before a key was deleted and purged (rule 31)', () => {
   it.each([
     {},
     { antiEntropy: false },
@@ -90,7 +90,7 @@ describe('rule 31: restoring an export from before a key was deleted and purged'
     await lab.close();
   });
 
-  it('in cp, orders the next write after the deleted value on any coordinator', async () => {
+  it('in cp mode, lets a new write through the restored node win over the deleted value', async () => {
     const { lab, zip } = await deletedSinceTheExport({ consistency: 'cp' });
     await restoreDisk(lab, 'n1', zip);
     await lab.runFor(20_000);
@@ -102,7 +102,7 @@ describe('rule 31: restoring an export from before a key was deleted and purged'
   });
 });
 
-describe('rule 31: a whole cluster restored from exports', () => {
+describe('a whole cluster restored from exports (rule 31)', () => {
   it.each([
     { nodes: 3, changed: false },
     { nodes: 5, changed: false },
@@ -130,8 +130,8 @@ describe('rule 31: a whole cluster restored from exports', () => {
   });
 });
 
-describe('rule 31: a wiped node comes back empty with a new incarnation', () => {
-  it('and creates versions under a new actor id', async () => {
+describe('a wiped node (rule 31)', () => {
+  it('restarts with a higher incarnation, and its next write becomes a sibling of its earlier one', async () => {
     const lab = await create({}, { seed: 31 });
     const [first] = extendedPreferenceList(lab, 'k');
     await lab.put('k', 'one', { via: first });

@@ -22,7 +22,7 @@ function withVectors(file: string, name: string, test: (vectors: unknown) => Pro
   );
 }
 
-describe('rules 16, 18, 19, 20: quorums of Riak’s pr and pw', () => {
+describe('in the scenarios of Riak’s pr_pw test (rules 16, 18, 19, 20)', () => {
   const outcomes = async (lab: ObservableLab, via: string): Promise<string> => {
     const put = await lab.put('k', 'v', { via });
     const get = await lab.get('k', { via });
@@ -30,8 +30,8 @@ describe('rules 16, 18, 19, 20: quorums of Riak’s pr and pw', () => {
   };
 
   /**
-   * Records outcomes with all replicas up, one unreachable, that one marked down, a second unreachable, and the first
-   * back up.
+   * Returns the outcomes of a put and a get at five stages: all three replicas up; the third paused; the third marked
+   * down; the second paused as well; the third back up.
    */
   const scenario = async (consistency: 'ca' | 'cp'): Promise<readonly string[]> => {
     const lab = await create({ consistency }, { seed: 3 });
@@ -51,7 +51,7 @@ describe('rules 16, 18, 19, 20: quorums of Riak’s pr and pw', () => {
     return seen;
   };
 
-  withVectors('quorum.json', 'all needs all, a quorum does with one missing', async (vectors) => {
+  withVectors('quorum.json', 'ca needs every replica, while cp tolerates one missing', async (vectors) => {
     expect(vectors).toMatchObject({ pr_pw_scenario: { length: 6 } });
     expect(await scenario('ca')).toEqual([
       'ok ok',
@@ -63,7 +63,7 @@ describe('rules 16, 18, 19, 20: quorums of Riak’s pr and pw', () => {
     expect(await scenario('cp')).toEqual(['ok ok', 'ok ok', 'ok ok', 'failed failed', 'ok ok']);
   });
 
-  withVectors('quorum.json', 'a request fails with the N−Q+1st replica that does not answer', async (vectors) => {
+  withVectors('quorum.json', 'a read fails as soon as N − R + 1 replicas have not responded', async (vectors) => {
     expect(vectors).toMatchObject({ fail_threshold: 'N-Q+1' });
     for (const [r, silent, outcome] of [
       [1, 2, 'ok'],
@@ -84,11 +84,12 @@ describe('rules 16, 18, 19, 20: quorums of Riak’s pr and pw', () => {
   });
 });
 
-describe('rule 17: how stale a read of a partial quorum is', () => {
+describe('a read from a partial quorum (rule 17)', () => {
   const KEYS = 400;
 
   /**
-   * Returns the fraction of single-replica reads that see one of the last k puts, each written to W random replicas.
+   * Writes each key k times, each time to w random replicas, then reads it from one random replica. Returns the
+   * fraction of reads that find any of these writes.
    */
   async function freshShare(w: 1 | 2, k: number): Promise<number> {
     const settings = { nodes: 3, r: 1, w, hintedHandoff: false, readRepair: false, suspectAfterMs: 3_600_000 };
@@ -113,10 +114,10 @@ describe('rule 17: how stale a read of a partial quorum is', () => {
     return reads.filter(({ siblings }) => (siblings ?? []).length > 0).length / KEYS;
   }
 
-  // Two standard deviations of 400 reads.
+  // The tolerance of 0.05 is two standard deviations for a sample of 400 reads.
   const isNear = (published: number) => (share: number) => Math.abs(share - published) < 0.05;
 
-  withVectors('pbs.json', 'is as likely as the formula of k-staleness says', async (vectors) => {
+  withVectors('pbs.json', 'is stale as often as the k-staleness formula predicts', async (vectors) => {
     const { k_staleness: published } = vectors as {
       k_staleness: { N3R1W1_p_fresh: { k2: number; k3: number }; N3R1W2_or_R2W1: { k1: number; k2: number } };
     };
@@ -127,8 +128,10 @@ describe('rule 17: how stale a read of a partial quorum is', () => {
   });
 });
 
-describe('rule 22: how fast a heartbeat reaches all nodes', () => {
-  /** Returns the dissemination time, in gossip intervals, of each heartbeat in the middle of a run. */
+describe('a heartbeat (rule 22)', () => {
+  /**
+   * Returns how many gossip intervals each heartbeat took to reach all nodes, ignoring the start and end of the run.
+   */
   async function roundsToAll(nodes: number): Promise<number[]> {
     const lab = await create({ nodes }, { seed: nodes });
     await lab.runFor(30_000);
@@ -161,7 +164,7 @@ describe('rule 22: how fast a heartbeat reaches all nodes', () => {
     return rounds.sort((a, b) => a - b);
   }
 
-  withVectors('gossip-rounds.json', 'takes no more rounds than the simulation of push gossip', async (vectors) => {
+  withVectors('gossip-rounds.json', 'reaches all nodes at least as fast as simulated push gossip', async (vectors) => {
     const { rounds_to_all: rows } = vectors as {
       rounds_to_all: { n: number; push3: { mean: number; p99: number } }[];
     };
@@ -177,11 +180,11 @@ describe('rule 22: how fast a heartbeat reaches all nodes', () => {
 
 // Source: basho/riak_test, sibling_explosion. Two clients alternate puts, each with the context of its own last
 // response.
-describe('versioning: siblings under interleaved clients', () => {
+describe('when two clients alternate puts to one key', () => {
   it.each([
     ['dotted', 2],
     ['plain', 99],
-  ] as const)('%s keeps %i after 99 puts', async (versioning, siblings) => {
+  ] as const)('%s versioning leaves %i siblings after 99 puts', async (versioning, siblings) => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, versioning }, { seed: 1 });
     const contexts: (string | undefined)[] = [undefined, undefined];
     for (let round = 0; round < 99; round++) {

@@ -1,5 +1,6 @@
-// Rules 5, 32, 33: the ring changes under load, with random faults. After healing, every change completes and
-// nothing acknowledged is missing. A failing seed: `npx vitest run --project sweep src/integration/protocol/random-changes.sweep.test.ts -t 'seed 17$'`.
+// Changes the ring under load and random faults. After healing, every change must complete and no acknowledged write
+// may be missing (rules 5, 32, 33). To rerun a seed:
+// `npx vitest run --project sweep protocol/random-changes.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
@@ -10,7 +11,7 @@ import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const SEEDS = sweep({ whole: 100, sample: 6 });
 
-/** Alternates between converging by read repair alone and by anti-entropy. */
+/** Even seeds turn anti-entropy off and rely on read repair; odd seeds run anti-entropy frequently. */
 const repairOf = (seed: number): SettingsInput =>
   seed % 2 === 0 ? { antiEntropy: false } : { antiEntropyIntervalMs: 500 };
 
@@ -53,7 +54,7 @@ async function expectConverged(config: SettingsInput, seed: number): Promise<voi
   expect(ok).toBeGreaterThan(0);
 }
 
-describe('rules 5, 32, 33: joining and leaving under load loses nothing', () => {
+describe('no acknowledged write is lost when nodes join and leave under load (rules 5, 32, 33)', () => {
   it.each(SEEDS)('seed %i', (seed) => expectConverged(repairOf(seed), seed));
 
   describe.each(OTHER_SETTINGS)('with %j', (config) => {

@@ -1,5 +1,6 @@
-// Seeded scripts of kills, cuts, reads and writes: after healing, every acknowledged write is present or superseded on
-// all of its replicas. A failing seed: `npx vitest run --project sweep src/integration/protocol/random-scripts.sweep.test.ts -t 'seed 17$'`.
+// Runs random kills, link cuts, reads and writes. After healing, every acknowledged write must be present or superseded
+// on all of its replicas. To rerun a seed:
+// `npx vitest run --project sweep protocol/random-scripts.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
@@ -45,7 +46,7 @@ async function play(config: SettingsInput, seed: number): Promise<{ violations: 
   return { violations, ok: results.filter(({ outcome }) => outcome === 'ok').length };
 }
 
-describe('rules 10, 12, 17, 25–27, 30: nothing acknowledged is lost', () => {
+describe('no acknowledged write is lost under random faults (rules 10, 12, 17, 25–27, 30)', () => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const { violations, ok } = await play({}, seed);
     expect(violations).toEqual([]);

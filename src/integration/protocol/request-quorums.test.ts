@@ -13,7 +13,7 @@ const NO_REPAIR = { nodes: 3, readRepair: false, antiEntropy: false };
 const durabilityOf = (events: readonly LabEvent[]) =>
   checkRun(events).find(({ check }) => check === 'acknowledged-writes-kept');
 
-describe('rule 38: per-request R and W', () => {
+describe('a per-request R or W (rule 38)', () => {
   it('lets one client read different values at R = 2 and R = 3', async () => {
     const lab = await create(NO_REPAIR);
     const [writer, reader] = [lab.client('writer'), lab.client('reader')];
@@ -32,14 +32,14 @@ describe('rule 38: per-request R and W', () => {
     expect(lab.view('requests').recent.get(request)).toMatchObject({ quorum: { w: 'all' }, answered: 3, needed: 3 });
   });
 
-  it('applies to script steps', async () => {
+  it('can be set on a script step', async () => {
     const { script } = parseScript(readFileSync(fixturePath('cases/b12e556/per-request-quorum.json'), 'utf8'));
     const [, put] = await runScript(await create(script.config), script);
     expect(put?.result).toMatchObject({ outcome: 'unknown', reason: expect.stringContaining('W=3: 2 of 3') });
     expect(() => parseScript('{"steps": [\n{"get": "k", "r": 4}]}')).toThrow(/line 2.*from 1 to N = 3/);
   });
 
-  it('applies to load', async () => {
+  it('can be set for generated load', async () => {
     const lab = await create();
     await lab.load({ clients: 2, durationMs: 200, r: 1, w: 'all' });
     const sizes = eventsOf(lab, 'RequestAnswered').map(({ op, needed }) => `${op} ${needed}`);
@@ -47,14 +47,14 @@ describe('rule 38: per-request R and W', () => {
     await expect(lab.load({ pw: 4 })).rejects.toMatchObject({ code: 'bad-quorum' });
   });
 
-  it('rejects invalid levels before anything is sent', async () => {
+  it('is rejected before anything is sent if it is invalid', async () => {
     const lab = await create();
     for (const r of [0, 4, 1.5, Number.NaN, null, '2', 'QUORUM', {}, 'local_quorum', 'each_quorum'])
       await expect(lab.get('k', { r } as GetOptions)).rejects.toMatchObject({ code: 'bad-quorum' });
     expect(lab.commandLog()).toEqual([]);
   });
 
-  it('the checks excuse a lost write only if at least W disks were lost, using that write’s own W', async () => {
+  it('decides how many disk losses the durability check requires that write to survive', async () => {
     const lab = await create(NO_REPAIR);
     await lab.partition([['n3']]);
     await lab.put('k', 1, { via: 'n3', w: 1 });
@@ -68,7 +68,7 @@ describe('rule 38: per-request R and W', () => {
   });
 });
 
-it('rule 39: fallbacks count towards R and W, but not towards PR and PW', async () => {
+it('fallbacks count towards R and W, but not towards PR and PW (rule 39)', async () => {
   const lab = await create();
   const [via, second, third] = extendedPreferenceList(lab, 'k');
   await Promise.all([lab.kill(second), lab.kill(third)]);
@@ -84,7 +84,7 @@ it('rule 39: fallbacks count towards R and W, but not towards PR and PW', async 
   expect(violationsOf(lab)).toEqual([]);
 });
 
-it('rule 39: a missed PW names the unresponsive home replicas, not their healthy fallbacks', async () => {
+it('a write that misses PW names the unresponsive home replicas, not their fallbacks (rule 39)', async () => {
   const lab = await create();
   const [via, second, third] = extendedPreferenceList(lab, 'k');
   await Promise.all([lab.kill(second), lab.kill(third)]);
@@ -96,7 +96,7 @@ it.each([
   [{ consistency: 'cp' }, 'one', /at least 2 to stay linearizable/],
   [{ consistency: 'cp', r: 3, w: 3 }, 'quorum', /at least 3/],
   [{ consistency: 'ca' }, 2, /needs all of them/],
-] as const)('rule 40: %j rejects the level %s', async (config, level, reason) => {
+] as const)('a cluster with %j rejects a request whose R or W is %s (rule 40)', async (config, level, reason) => {
   const lab = await create(config);
   await expect(lab.put('k', 1, { w: level })).rejects.toThrow(reason);
   await expect(lab.get('k', { r: level })).rejects.toThrow(reason);

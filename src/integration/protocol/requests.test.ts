@@ -1,12 +1,13 @@
-// Request behaviour that transcripts cannot express: concurrency and things that must not happen.
+// Tests request behaviour that the scripted transcript tests cannot express: concurrent requests, and events that must
+// not occur.
 import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { validateRun } from '../../lab/runs/run-file';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import { extendedPreferenceList } from '../testing/queries';
 
-describe('rule 12: concurrent writes to one key are all kept', () => {
-  it('keeps forty blind puts that arrive together at all nodes', async () => {
+describe('concurrent writes to one key (rule 12)', () => {
+  it('are all kept as siblings when forty blind puts arrive at once through five nodes', async () => {
     const lab = await create({}, { seed: 12 });
     const values = Array.from({ length: 40 }, (_, i) => `v${i}`);
     const puts = await Promise.all(values.map((value, i) => lab.put('k', value, { via: `n${(i % 5) + 1}` })));
@@ -18,8 +19,8 @@ describe('rule 12: concurrent writes to one key are all kept', () => {
   });
 });
 
-describe('rules 16 and 18: many writes to one key at one cp coordinator', () => {
-  it('all take effect, each answered once', async () => {
+describe('sixty concurrent writes to one key at one cp coordinator (rules 16, 18)', () => {
+  it('all succeed, and each gets exactly one response', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 18 });
     const puts = await Promise.all(Array.from({ length: 60 }, (_, i) => lab.put('k', `v${i}`, { via: 'n1' })));
     const answers = lab.events({ kind: 'RequestAnswered' });
@@ -49,7 +50,7 @@ describe('an operation result', () => {
     await lab.close();
   });
 
-  it('is rejected on close if awaited, and dropped silently otherwise', async () => {
+  it('still pending when the lab closes is rejected if awaited, and dropped silently otherwise', async () => {
     const lab = await create({}, { seed: 2 });
     const phone = lab.client('phone');
     void [lab.put('a', 1), lab.load(), phone.put('b', 2), phone.wait(50)]; // an unhandled rejection would fail this file
@@ -60,10 +61,10 @@ describe('an operation result', () => {
   });
 });
 
-describe('rule 17: two hints for the same home replica count once', () => {
-  it('the hints in a quorum are for distinct home replicas, which all have the write after healing', async () => {
+describe('a write quorum made up only of fallbacks (rule 17)', () => {
+  it('holds hints for distinct home replicas, which receive the write after the partition heals', async () => {
     const lab = await create({}, { seed: 1 });
-    await lab.partition([['n1', 'n2']]); // isolates both from the key's preference list, n5 n3 n4
+    await lab.partition([['n1', 'n2']]); // cuts n1 and n2 off from the home replicas n5, n3, n4
     const put = await lab.put('torn', 'v', { via: 'n1' });
     expect(put.outcome).toBe('ok');
     const owners = put.replicas.flatMap(({ state, standsInFor }) => (state === 'acknowledged' ? [standsInFor] : []));
@@ -76,7 +77,7 @@ describe('rule 17: two hints for the same home replica count once', () => {
   });
 });
 
-describe('rule 21: just after a partition heals, before gossip has caught up', () => {
+describe('just after a partition heals, before gossip has caught up (rule 21)', () => {
   const valuesAfterDelete = async (all: boolean): Promise<readonly unknown[]> => {
     const lab = await create({}, { seed: 1 });
     const [first, second, , other] = extendedPreferenceList(lab, 'cart');
@@ -92,12 +93,12 @@ describe('rule 21: just after a partition heals, before gossip has caught up', (
     return siblings;
   };
 
-  it('a write supersedes one sibling after a read of R replicas, but both after a read of all replicas', async () => {
+  it('a put replaces only one sibling after a quorum read, but both after a get with `all`', async () => {
     expect([...(await valuesAfterDelete(false))].sort()).toEqual(['ink', 'pen and ink']);
     expect(await valuesAfterDelete(true)).toEqual(['pen and ink']);
   });
 
-  it('a get with `all` uses the reachable nodes and fails immediately with fewer than R', async () => {
+  it('a get with `all` queries every reachable node, and fails if fewer than R respond', async () => {
     const lab = await create({}, { seed: 1 });
     const [first, second, third, ...fallbacks] = extendedPreferenceList(lab, 'cart');
     await lab.put('cart', 'pen');
@@ -111,8 +112,8 @@ describe('rule 21: just after a partition heals, before gossip has caught up', (
   });
 });
 
-describe('rule 25: failure never moves ownership', () => {
-  it('keeps the preference list while a node is suspected, marked down and recovers', async () => {
+describe('a node failure (rule 25)', () => {
+  it('does not change a key’s preference list', async () => {
     const lab = await create({}, { seed: 25 });
     const before = preferenceListOf(lab.config, 'k');
     await lab.put('k', 'v');
@@ -127,7 +128,7 @@ describe('rule 25: failure never moves ownership', () => {
   });
 });
 
-describe('rule 27: read repair', () => {
+describe('read repair (rule 27)', () => {
   it('repairs nothing when it is disabled', async () => {
     const lab = await create({ readRepair: false, hintedHandoff: false }, { seed: 29 });
     const [first, , third] = extendedPreferenceList(lab, 'k');

@@ -11,13 +11,13 @@ async function deleteAll(lab: ObservableLab, keys: readonly string[]): Promise<v
 
 const SINGLE = { n: 1, r: 1, w: 1, tombstoneGraceMs: 1000 };
 
-describe('rule 28: with grace-only purging', () => {
+describe('with grace-only purging (rule 28)', () => {
   it('a leaving node keeps a tombstone until it has handed it off', async () => {
     const lab = await create({ ...SINGLE, nodes: 3, tombstoneReap: 'grace-only', hintedHandoff: false }, { seed: 1 });
     const keys = Array.from({ length: 30 }, (_, i) => `k${i}`);
     for (const key of keys) await lab.put(key, 'old');
     const moving = keys.filter((key) => preferenceListOf(lab.config, key)[0] === 'n3');
-    await lab.kill('n2'); // blocks the change after n1 has streamed its share
+    await lab.kill('n2'); // stalls n3's removal; n1 still receives its share of n3's keys
     await lab.removeNode('n3');
     await lab.runFor(1000);
     expect(moving.filter((key) => holdersOf(lab, key).includes('n1'))).not.toEqual([]);
@@ -31,7 +31,7 @@ describe('rule 28: with grace-only purging', () => {
     for (const key of moving) expect((await lab.get(key)).siblings).toEqual([]);
   });
 
-  it('a resurrection is reported once per node, even if the node has restarted since its purge', async () => {
+  it('a resurrection is reported once by each node that purged the tombstone, even after a restart', async () => {
     const config = { nodes: 3, tombstoneReap: 'grace-only', tombstoneGraceMs: 1000 } as const;
     const lab = await create(config, { seed: 1 });
     await lab.put('k', 'old', { w: 'all' });
@@ -52,8 +52,10 @@ describe('rule 28: with grace-only purging', () => {
   });
 });
 
-describe('rule 28: with confirmed purging, a node removed while down resurrects nothing', { tags: 'long' }, () => {
-  it('after more purges than a node remembers', async () => {
+describe('with confirmed purging, a node that was removed while down resurrects no values (rule 28)', {
+  tags: 'long',
+}, () => {
+  it('even if more tombstones were purged than the other nodes can remember', async () => {
     const config = { nodes: 3, n: 2, r: 1, w: 2, tombstoneGraceMs: 1000, antiEntropy: false };
     const lab = await create(config, { seed: 1 });
     const keys = Array.from({ length: 4300 }, (_, i) => `k${i}`);
@@ -76,7 +78,7 @@ describe('rule 28: with confirmed purging, a node removed while down resurrects 
     expect(eventsOf(lab, 'NodeLeft')).toMatchObject([{ subject: 'n3' }]);
   });
 
-  it('after the owners that purged the keys have been replaced', async () => {
+  it('even if the owners that purged the tombstones have since been replaced', async () => {
     const lab = await create({ ...SINGLE, nodes: 2 }, { seed: 1 });
     const keys = Array.from({ length: 10 }, (_, i) => `k${i}`);
     for (const key of keys) await lab.put(key, 'old');

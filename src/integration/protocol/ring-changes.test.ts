@@ -11,8 +11,8 @@ import { membersOf, violationsOf } from '../testing/queries';
 
 const QUIET: SettingsInput = { antiEntropy: false };
 
-describe('rule 32: impossible changes are rejected with a reason', () => {
-  it('says why a node cannot be added, removed or replaced', async () => {
+describe('the lab gives a reason when it rejects (rule 32)', () => {
+  it('an impossible request to add, remove or replace a node', async () => {
     const lab = await create({ ...QUIET, nodes: 4 }, { seed: 1 });
     await lab.kill('n4');
     await expect(lab.addNode({ id: 'n2' })).rejects.toMatchObject({ code: 'bad-node' });
@@ -35,7 +35,7 @@ describe('rule 32: impossible changes are rejected with a reason', () => {
     await lab.close();
   });
 
-  it('responds to a request sent to a node that has not joined yet', async () => {
+  it('a request sent through a node that has not joined the ring yet', async () => {
     const lab = await create({ ...QUIET, nodes: 3 }, { seed: 1 });
     await lab.kill('n2');
     await lab.kill('n3');
@@ -48,8 +48,8 @@ describe('rule 32: impossible changes are rejected with a reason', () => {
   });
 });
 
-describe('rule 33: ring changes run one at a time', () => {
-  it('accepts eight changes at once and loses no data', { tags: 'long' }, async () => {
+describe('ring changes (rule 33)', () => {
+  it('all complete without data loss when eight are requested at once', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     const asked = [1, 2, 3, 4].map(() => lab.addNode());
     for (const node of ['n1', 'n2', 'n3', 'n4']) asked.push(lab.removeNode(node).then(() => node as NodeId));
@@ -63,8 +63,8 @@ describe('rule 33: ring changes run one at a time', () => {
   });
 });
 
-describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
-  it('removes a node even if the node receiving the proposal crashes at that moment', async () => {
+describe('when nodes are dead (rule 32)', { tags: 'long' }, () => {
+  it('a removal completes even if the node that received the request crashes immediately', async () => {
     const lab = await create(QUIET, { seed: 1 });
     await lab.removeNode('n3');
     await lab.kill('n1');
@@ -75,7 +75,7 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
     await lab.close();
   });
 
-  it('a joining node reports which seed it is waiting for, and uses another seed after a restart', async () => {
+  it('a joining node reports that its seed node does not respond, and uses another seed after a restart', async () => {
     const lab = await create(QUIET, { seed: 1 });
     const name = await lab.addNode();
     await lab.kill('n1');
@@ -102,7 +102,7 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
     await lab.close();
   });
 
-  it('replaces a dead node by one of twice its capacity', async () => {
+  it('a dead node can be replaced by one with twice its capacity', async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.kill('n2');
     await lab.runFor(10_000);
@@ -123,8 +123,8 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
   });
 });
 
-describe('rule 32: a node that was removed while it was dead', () => {
-  it('learns the new ring on restart although all its known peers have left, and hands off the writes it accepted (swarm seed 20745)', async () => {
+describe('a node that was removed while it was dead (rule 32)', () => {
+  it('hands off writes accepted after a restart, even if all its old peers have left (swarm seed 20745)', async () => {
     const lab = await createPopulatedLab({ nodes: 3, n: 1, r: 1, w: 1, consistency: 'ca' }, 0);
     await lab.kill('n3');
     await lab.removeNode('n3');
@@ -148,8 +148,8 @@ describe('rule 32: a node that was removed while it was dead', () => {
   });
 });
 
-describe('rules 31, 32: a disk that is lost while its node gains ranges', () => {
-  it('during streaming: the joining node starts over', async () => {
+describe('a node that is wiped while it gains ranges (rules 31, 32)', () => {
+  it('starts streaming over and still joins, if the wipe comes during streaming', async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     const name = await lab.addNode();
     await lab.runFor(40);
@@ -160,9 +160,9 @@ describe('rules 31, 32: a disk that is lost while its node gains ranges', () => 
     await lab.close();
   });
 
-  it('after streaming: the node receives the ranges again before the change completes', async () => {
+  it('receives the ranges again before the ring change completes, if the wipe comes after streaming', async () => {
     const lab = await createPopulatedLab({ nodes: 5, n: 2, r: 1, w: 2 });
-    await lab.setLink('n5', 'n3', { latency: { minMs: 4000, maxMs: 4000 } }, { oneWay: true }); // n3 takes the longest
+    await lab.setLink('n5', 'n3', { latency: { minMs: 4000, maxMs: 4000 } }, { oneWay: true }); // n3 finishes last
     await lab.removeNode('n5');
     await lab.runFor(2000);
     const received = () => lab.events({ kind: 'RangesReceived' }).map(({ node }) => node);
@@ -180,7 +180,7 @@ describe('rules 31, 32: a disk that is lost while its node gains ranges', () => 
   });
 });
 
-describe('rules 18, 32: a coordinator that missed the change', () => {
+describe('a cp coordinator that missed a ring change (rules 18, 32)', () => {
   it('is rejected by replicas on a newer ring, even if they would form a majority in the old one', async () => {
     const lab = await createPopulatedLab({ nodes: 4, consistency: 'cp' }, 5);
     const [a = '', b = '', c = ''] = preferenceListOf(lab.config, 'k1');
@@ -199,8 +199,8 @@ describe('rules 18, 32: a coordinator that missed the change', () => {
   });
 });
 
-describe('rules 18, 32: a new range owner in cp', () => {
-  it('waits for a second source, because one replica may lack acknowledged writes', async () => {
+describe('a node that gains a range in cp mode (rules 18, 32)', () => {
+  it('waits to stream it from a second replica, because one replica may lack acknowledged writes', async () => {
     const keys = Array.from({ length: 12 }, (_, i) => `key ${i}`);
     const lab = await create({ consistency: 'cp', nodes: 3, readRepair: false, antiEntropy: false }, { seed: 32 });
     const receivedFrom = (): (readonly string[])[] =>

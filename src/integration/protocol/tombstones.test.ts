@@ -14,8 +14,8 @@ async function putAndDelete(lab: ObservableLab, key: string): Promise<void> {
   await lab.delete(key, { context });
 }
 
-describe('rule 28: confirmed purging', () => {
-  it("rule 32: ignores a leaving node's value that was deleted and purged while the node was offline (swarm seeds 4887, 5434)", async () => {
+describe('confirmed purging (rule 28)', () => {
+  it('ignores a handed-off value purged while its sender was down (swarm seeds 4887, 5434; rule 32)', async () => {
     const lab = await create({ ...CONFIG, nodes: 4 }, { seed: 32 });
     const { context = '' } = await lab.put('k', 'value');
     await lab.whenIdle();
@@ -34,7 +34,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('purges a tombstone from all home replicas after the grace period, ending with the first replica', async () => {
+  it('purges a tombstone from all home replicas after the grace period, the first replica last', async () => {
     const lab = await create(CONFIG, { seed: 28 });
     await putAndDelete(lab, 'k');
     await lab.runFor(2900);
@@ -71,7 +71,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('is not undone by an expired hint that is still stored', async () => {
+  it('does not let an overdue hint that a fallback still holds resurrect the deleted value', async () => {
     const timing = { hintWindowMs: 3000, gossipIntervalMs: 20_000, suspectAfterMs: 60_000 };
     const lab = await create({ ...CONFIG, ...timing, r: 3, antiEntropy: false }, { seed: 4 });
     const [via = '', , third = ''] = preferenceListOf(lab.config, 'k');
@@ -91,7 +91,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it("in cp, makes a new node's counters start above the purged tombstone", async () => {
+  it('in cp mode, makes a replacement node start its counters above that of the purged tombstone', async () => {
     const lab = await create({ ...CONFIG, consistency: 'cp' }, { seed: 28 });
     for (const value of ['a', 'b', 'c']) await lab.put('k', value);
     await lab.delete('k');
@@ -123,7 +123,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('keeps a key that has a live sibling or was written again', async () => {
+  it('does not purge a key whose tombstone has a sibling value, or that was written again', async () => {
     const lab = await create(CONFIG, { seed: 31 });
     await lab.put('beside', 'value');
     await lab.delete('beside'); // blind delete, so the value and the tombstone become siblings
@@ -156,19 +156,22 @@ describe('rule 28: confirmed purging', () => {
     { conflicts: 'last-write-wins' },
     { replication: 'primary-secondary' },
     { nodes: 1, n: 1, r: 1, w: 1 },
-  ] as SettingsInput[])('purges many tombstones and keeps later writes: %j', async (config) => {
-    const lab = await create({ ...CONFIG, ...config }, { seed: 33 });
-    const keys = Array.from({ length: 60 }, (_, i) => `key ${i}`);
-    for (const key of keys) await putAndDelete(lab, key);
-    await lab.runFor(30_000);
-    expect(keys.flatMap((key) => holdersOf(lab, key))).toEqual([]);
-    for (const key of keys) await lab.put(key, 'again');
-    await lab.runFor(20_000);
-    for (const key of keys) expect((await lab.get(key)).siblings).toEqual(['again']);
-    expect(lab.events({ kind: 'KeyResurrected' })).toEqual([]);
-    expect(violationsOf(lab)).toEqual([]);
-    await lab.close();
-  });
+  ] as SettingsInput[])(
+    'purges many tombstones, and values written to those keys afterwards are kept: %j',
+    async (config) => {
+      const lab = await create({ ...CONFIG, ...config }, { seed: 33 });
+      const keys = Array.from({ length: 60 }, (_, i) => `key ${i}`);
+      for (const key of keys) await putAndDelete(lab, key);
+      await lab.runFor(30_000);
+      expect(keys.flatMap((key) => holdersOf(lab, key))).toEqual([]);
+      for (const key of keys) await lab.put(key, 'again');
+      await lab.runFor(20_000);
+      for (const key of keys) expect((await lab.get(key)).siblings).toEqual(['again']);
+      expect(lab.events({ kind: 'KeyResurrected' })).toEqual([]);
+      expect(violationsOf(lab)).toEqual([]);
+      await lab.close();
+    },
+  );
 
   it('still purges tombstones written before and after a ring change', async () => {
     const lab = await create(CONFIG, { seed: 37 });
@@ -196,7 +199,7 @@ describe('rule 28: confirmed purging', () => {
     await lab.close();
   });
 
-  it('processes at most sixteen tombstones per gossip interval', async () => {
+  it('sends a peer at most 32 confirmation requests per gossip interval when many tombstones are due', async () => {
     const lab = await create({ ...CONFIG, nodes: 3 }, { seed: 34 });
     await Promise.all(Array.from({ length: 100 }, (_, i) => putAndDelete(lab, `key ${i}`)));
     const from = lab.now();
@@ -213,7 +216,7 @@ describe('rule 28: confirmed purging', () => {
   });
 });
 
-describe('rule 28: grace-only purging', () => {
+describe('grace-only purging (rule 28)', () => {
   const GRACE_ONLY: SettingsInput = { ...CONFIG, tombstoneReap: 'grace-only', hintedHandoff: false };
 
   it('resurrects a value from a node that was down beyond the grace period, and reports it', async () => {
@@ -252,7 +255,7 @@ describe('rule 28: grace-only purging', () => {
     await lab.close();
   });
 
-  it('a resurrection is reported even if all purging nodes restarted before it', async () => {
+  it('reports a resurrection even if every node that purged the tombstone has restarted since', async () => {
     const lab = await create({ ...GRACE_ONLY, consistency: 'cp' }, { seed: 35 });
     const [first = '', second = '', third = ''] = preferenceListOf(lab.config, 'k');
     const { context = '' } = await lab.put('k', 'value', { via: first });
@@ -273,7 +276,7 @@ describe('rule 28: grace-only purging', () => {
     await lab.close();
   });
 
-  it('purges on every node when none was down', async () => {
+  it('purges the tombstone from every home replica, without a resurrection, when no node was down', async () => {
     const lab = await create(GRACE_ONLY, { seed: 36 });
     await putAndDelete(lab, 'k');
     await lab.runFor(20_000);

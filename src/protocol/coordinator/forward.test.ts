@@ -45,18 +45,18 @@ const sentTo = (outputs: readonly Output[]): string[] =>
 const outcomes = (outputs: readonly Output[]): string[] =>
   outputs.flatMap((output) => (output.kind === 'Reply' ? [output.reply.outcome] : []));
 
-describe('rules 7 and 17: a forwarded write', () => {
+describe('a forwarded write (rules 7, 17)', () => {
   it('goes to the next node in the extended preference list if the first does not accept it', () => {
     expect(sentTo(play([put, silence('n1'), silence('n3')]))).toEqual(['n1', 'n3', 'n4']);
   });
 
-  it('is not forwarded again if the node that accepted it times out', () => {
+  it('is not forwarded to another node on a timeout once the first node has accepted it', () => {
     const accepted: Input = { kind: 'Message', from: nodeId('n1'), message: { kind: 'AcceptWrite', request } };
     expect(sentTo(play([put, accepted, silence('n1')]))).toEqual(['n1']);
   });
 });
 
-describe('rule 17: the response to a forwarded write', () => {
+describe('the response to a forwarded write (rule 17)', () => {
   it('counts a home replica and its fallback as one acknowledgement', () => {
     const copy = (node: string, standsInFor?: string) => ({
       node: nodeId(node),
@@ -75,17 +75,17 @@ describe('rule 17: the response to a forwarded write', () => {
   });
 });
 
-describe('rule 16: the outcome "failed" guarantees that nothing was stored', () => {
-  it('reports failed if the only node that received the write rejected it', () => {
+describe('a node that forwards a write (rule 16)', () => {
+  it("reports 'failed' if the only node that received the write rejected it", () => {
     expect(outcomes(play([put, report('n1', 'failed')]))).toEqual(['failed']);
   });
 
-  it('reports unknown if an earlier node received the write and never responded', () => {
+  it("reports 'unknown', not 'failed', if a node that it tried earlier never responded", () => {
     expect(outcomes(play([put, silence('n1'), report('n3', 'failed')]))).toEqual(['unknown']);
   });
 });
 
-describe('rules 7 and 20: a node at its limit of open requests', () => {
+describe('a node at its limit of open requests (rules 7, 20)', () => {
   it('rejects a forwarded write immediately', () => {
     const forwardedWrite = (i: number): Input => ({
       kind: 'Message',

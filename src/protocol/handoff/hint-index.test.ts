@@ -11,7 +11,7 @@ const indexOf = (...hints: readonly (readonly [string, number])[]): HintIndex =>
   return index;
 };
 
-describe('rule 26: the hint index', () => {
+describe('the hint index (rule 26)', () => {
   it('returns hints round-robin, so that undeliverable ones do not block others', () => {
     const index = indexOf(['a', 1], ['b', 2], ['c', 3]);
     const turns = Array.from({ length: 4 }, () => index.next(n1)?.key);
@@ -38,7 +38,7 @@ describe('rule 26: the hint index', () => {
     expect([index.held, index.inFlight, index.owners()]).toEqual([2, 0, [n1]]);
   });
 
-  it('returns overdue hints oldest first, then round-robin, and ignores the age of replaced hints', () => {
+  it('returns overdue hints oldest first and then round-robin, and dates a replaced hint from its update', () => {
     const index = indexOf(['a', 1], ['b', 2], ['c', 3]);
     index.put(n1, 'a', labTime(4));
     const takeHints = (time: number, limit: number): readonly string[] =>

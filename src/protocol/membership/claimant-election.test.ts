@@ -1,4 +1,4 @@
-// Claimant elections in which nodes lose their disks.
+// Tests elections of the claimant, the one node that may change the ring, when nodes lose their disks.
 import { describe, expect, it } from 'vitest';
 import { type LabTime, labTime, nodeId } from '../../base/ids';
 import type { Input } from '../inputs';
@@ -20,7 +20,7 @@ function startedNode(): ProtocolNode {
   return node;
 }
 
-/** Sends the claims from n2 to n3 in order, and returns whether each was granted. */
+/** Sends each claim (a vote request) from n2 to n3 in order, and returns whether n3 granted it. */
 function answersTo(claims: readonly Asked[]): boolean[] {
   const node = startedNode();
   return claims.flatMap(({ term, incarnation }, i) => {
@@ -38,8 +38,8 @@ function answersTo(claims: readonly Asked[]): boolean[] {
   });
 }
 
-describe('rule 33: no term is won twice', () => {
-  it('a voter repeats its promise when the same candidate retries', () => {
+describe('in a claimant election (rule 33)', () => {
+  it('a voter grants its vote again when the same candidate retries the same term', () => {
     expect(
       answersTo([
         { term: 1, incarnation: 1 },
@@ -48,7 +48,7 @@ describe('rule 33: no term is won twice', () => {
     ).toEqual([true, true]);
   });
 
-  it('a voter ignores a duplicate claim until its promise is durable', () => {
+  it('a voter does not respond to a duplicate vote request until its vote is durable', () => {
     const node = startedNode();
     const outputs = [1, 2].flatMap((ms) => {
       const message = { kind: 'ClaimRing' as const, term: 1, incarnation: 1 };
@@ -57,7 +57,7 @@ describe('rule 33: no term is won twice', () => {
     expect(outputs.map(({ kind }) => kind)).toEqual(['Write']);
   });
 
-  it('a wiped candidate is denied its previous term, in which it may have written epochs', () => {
+  it('a wiped candidate is denied the term that it used before the wipe, so that no term is won twice', () => {
     expect(
       answersTo([
         { term: 1, incarnation: 1 },
@@ -67,7 +67,7 @@ describe('rule 33: no term is won twice', () => {
     ).toEqual([true, false, true]);
   });
 
-  it('a non-voter that is running for claimant still adopts a ring from a lower term (swarm seed 148)', () => {
+  it('a wiped candidate still adopts a ring from a term lower than the one it is running for (swarm seed 148)', () => {
     const node = freshNode('n3', { incarnation: 2 }); // restarted with an empty disk
     const stored = (outputs: readonly Output[], now: LabTime): Output[] =>
       outputs.flatMap((output) =>
@@ -94,7 +94,7 @@ describe('rule 33: no term is won twice', () => {
       const ticked = node.step({ kind: 'Timer', timer: { kind: 'GossipTick' } }, labTime(1000 * ms), ms);
       return kinds(stored(ticked, labTime(1000 * ms))).includes('ClaimantSought');
     };
-    expect([1000, 2000, 3000, 4000, 5000].some(startsElectionAt)).toBe(true); // the node now runs in term 2
+    expect([1000, 2000, 3000, 4000, 5000].some(startsElectionAt)).toBe(true); // now a candidate for term 2
     const ring = { ...initialConfiguration(settingsFrom({})), term: 1, epoch: 1, claimant: nodeId('n2') };
     const followed = node.step(
       { kind: 'Message', from: nodeId('n2'), message: { kind: 'AdoptRing', ring } },
@@ -105,9 +105,9 @@ describe('rule 33: no term is won twice', () => {
   });
 });
 
-describe('rule 33: a promise from a node that then lost its disk', () => {
-  it('is discarded once another voter reports that node’s new incarnation', () => {
-    const node = freshNode('n1', { incarnation: 2 }); // a non-voter needs three of the other four nodes
+describe('a vote from a node that then lost its disk (rule 33)', () => {
+  it('is discarded by the candidate once another voter reports that node’s new incarnation', () => {
+    const node = freshNode('n1', { incarnation: 2 }); // wiped, so it needs 3 votes from the other 4 nodes
     node.start(labTime(0));
     const ring = initialConfiguration(settingsFrom({}));
     let ms = 0;

@@ -1,4 +1,4 @@
-// How a node relays proposed ring changes to the claimant.
+// Tests how a node relays proposed ring changes to the claimant.
 import { expect, it } from 'vitest';
 import { labTime, nodeId } from '../../base/ids';
 import type { Input } from '../inputs';
@@ -17,7 +17,7 @@ const ring = (term: number, claimant: string, joint: RingChange | undefined): Ri
   queue: [],
 });
 
-// A joining node whose writes complete immediately.
+// Creates a joining node whose disk writes complete immediately, and returns its step function.
 function joiningNode(): (input: Input) => Output[] {
   const node = freshNode('n6', { joining: { seed: nodeId('n1'), change } });
   node.start(labTime(0));
@@ -40,20 +40,20 @@ const proposedTo = (outputs: readonly Output[]): string[] =>
     output.kind === 'Send' && output.message.kind === 'ProposeRingChange' ? [output.to] : [],
   );
 
-it('rule 32: proposes a change again if a newer ring omits it after an earlier ring included it', () => {
+it('a joining node proposes its join again if a new claimant’s ring drops it (rule 32)', () => {
   const step = joiningNode();
   const adopt = (from: string, configuration: RingConfiguration): void => {
     step({ kind: 'Message', from: nodeId(from), message: { kind: 'AdoptRing', ring: configuration } });
   };
   const tick = (): string[] => proposedTo(step({ kind: 'Timer', timer: { kind: 'GossipTick' } }));
   expect(tick()).toEqual(['n1']);
-  adopt('n1', ring(1, 'n1', change)); // n1 is no longer claimant, so this ring is never committed
+  adopt('n1', ring(1, 'n1', change)); // includes the join, but n2's ring will supersede it
   expect(tick()).toEqual([]);
   adopt('n2', ring(2, 'n2', undefined));
   expect(tick()).toContain('n2');
 });
 
-it('rule 33: holds up to 32 proposals and rejects more with a reason', () => {
+it('a node holds up to 32 proposed ring changes and rejects more with a reason (rule 33)', () => {
   const node = freshNode('n1', { settings: settingsFrom({ nodes: 60 }) });
   node.start(labTime(0));
   const eventsOf = (i: number): unknown[] => {

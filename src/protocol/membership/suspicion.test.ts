@@ -1,5 +1,5 @@
-// Tests failure detection message by message, following hashicorp/memberlist: stale messages are ignored, each
-// confirmation counts once, and a suspected node refutes.
+// Tests failure detection one message at a time. As in hashicorp/memberlist, stale messages are ignored, each
+// confirmation counts once, and a suspected node refutes the suspicion.
 import { describe, expect, it } from 'vitest';
 import { labTime, nodeId } from '../../base/ids';
 import type { ProtocolEvent } from '../events';
@@ -80,14 +80,14 @@ const confirm = (heartbeat: number, incarnation = 1): Message => ({
 
 const lifeOf5 = (heartbeat: number): Message => gossipOf([row('n5', heartbeat)]);
 
-/** n5's last heartbeat arrives at 1 s, and it is suspected at 7 s. */
+/** Returns a node that received n5's last heartbeat at 1 s and started to suspect n5 at 7 s. */
 const nodeWithSuspicion = (): TestNode => {
   const seen = new TestNode().receive(1, 'n2', lifeOf5(10));
   for (const atS of [1, 2, 3, 4, 5, 6, 7]) seen.othersLive(atS);
   return seen.ticks(7);
 };
 
-describe('rule 23: suspicion and confirmation', () => {
+describe('the failure detector (rule 23)', () => {
   it('marks a silent node down after two confirmations and gossips that status', () => {
     const seen = nodeWithSuspicion();
     expect(seen.events('NodeSuspected').map(({ of }) => of)).toEqual(['n5']);
@@ -107,7 +107,7 @@ describe('rule 23: suspicion and confirmation', () => {
     expect(seen.events('NodeDeclaredDown')).toEqual([]);
   });
 
-  it('marks a node down with fewer confirmations if the other witnesses have failed since', () => {
+  it('marks a node down with fewer confirmations if the other peers that could confirm have also failed', () => {
     const seen = nodeWithSuspicion().receive(7, 'n2', confirm(10));
     for (let atS = 8; atS <= 25; atS++)
       seen
@@ -140,7 +140,7 @@ describe('rule 23: suspicion and confirmation', () => {
   });
 });
 
-describe('rule 24: refutation', () => {
+describe('a node that hears it is suspected (rule 24)', () => {
   const asked = (incarnation: number): Message => ({
     kind: 'AskSuspicion',
     suspect: nodeId('n1'),
@@ -149,13 +149,13 @@ describe('rule 24: refutation', () => {
   });
   const written = ({ outputs }: TestNode): number => outputs.filter(({ kind }) => kind === 'Write').length;
 
-  it('a suspected node persists a higher incarnation once, and ignores suspicions of older incarnations', () => {
+  it('persists a higher incarnation only once, and ignores suspicions of its older incarnations', () => {
     expect(written(new TestNode().receive(1, 'n2', asked(1)).receive(1, 'n3', asked(1)))).toBe(1);
     expect(written(new TestNode().receive(1, 'n2', asked(0)))).toBe(0);
   });
 });
 
-describe('rules 23 and 24: a down status for a later incarnation of a node already marked down', () => {
+describe('a down status for a later incarnation of a node already marked down (rules 23, 24)', () => {
   it('replaces the earlier status, and is cleared only by an even higher incarnation', () => {
     const verdict = (incarnation: number) => ({ ...row('n5', 3, incarnation), down: true });
     const seen = new TestNode()

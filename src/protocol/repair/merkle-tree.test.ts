@@ -17,10 +17,10 @@ const write = (stored: VersionSet, actor: string, value: string | undefined, tim
 
 const root = (tree: MerkleTree): string => hashText(tree.hash(0, 0));
 
-describe('rule 29: the digest of a replica', () => {
+describe('the digest of a replica (rule 29)', () => {
   const one = write(EMPTY_SET, 'n1', 'a');
 
-  it('covers the key, the clock and the value', () => {
+  it('changes if the key, the clock or the value changes', () => {
     const others = [write(EMPTY_SET, 'n1', 'b'), write(EMPTY_SET, 'n2', 'a'), write(one, 'n1', 'a'), EMPTY_SET];
     const digests = [
       replicaDigest('k', one),
@@ -48,7 +48,7 @@ describe('rule 29: the digest of a replica', () => {
   });
 });
 
-describe('rule 29: a Merkle tree', () => {
+describe('a Merkle tree (rule 29)', () => {
   const change = fc.record({
     bucket: fc.integer({ min: 0, max: 7 }),
     key: fc.constantFrom('a', 'b', 'c', 'd', 'e'),
@@ -94,7 +94,7 @@ describe('rule 29: a Merkle tree', () => {
     expect(left.hash(0, 0)).toBeUndefined();
   });
 
-  it('lists a bucket in the order of its keys', () => {
+  it('lists a bucket’s entries in key order', () => {
     const tree = new MerkleTree(4);
     for (const key of ['b', 'a', 'c']) tree.put(2, key, replicaDigest(key, { clock: EMPTY_CLOCK, siblings: [] }));
     expect(tree.listBucket(2).map(({ key }) => key)).toEqual(['a', 'b', 'c']);

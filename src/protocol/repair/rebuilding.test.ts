@@ -1,4 +1,4 @@
-// Steps through the receiving and sending sides of a rebuild.
+// Tests the rebuilding of lost replicas one message at a time, on both the receiving and the sending node.
 
 import { describe, expect, it } from 'vitest';
 import { labTime, nodeId, usFromMs } from '../../base/ids';
@@ -33,8 +33,8 @@ const take = (node: ProtocolNode, from: string, message: Message, ms: number): O
 const sent = <K extends Message['kind']>(outputs: readonly Output[], kind: K): { to: string; message: Message }[] =>
   outputs.flatMap((output) => (output.kind === 'Send' && output.message.kind === kind ? [output] : []));
 
-describe('rule 18: rebuilding lost replicas in cp mode', () => {
-  it('requests a batch again if a key’s lock queue was full', () => {
+describe('when a cp node rebuilds its lost replicas (rule 18)', () => {
+  it('it requests a batch again if it could not store a key because that key’s lock queue was full', () => {
     const node = start('n1', 2);
     const tick = (ms: number) => node.step({ kind: 'Timer', timer: { kind: 'GossipTick' } }, labTime(usFromMs(ms)), ms);
     const asked = sent(tick(2000), 'StreamCopies');
@@ -48,7 +48,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
     expect(sent(tick(3000), 'StreamCopies').map(({ to }) => to)).toEqual(['n2', 'n3']);
   });
 
-  it('does not send a batch if the ring changed while it was being read', () => {
+  it('its source does not send a batch if the ring’s members changed while the batch was being read', () => {
     const node = start('n2', 1);
     const ring = initialConfiguration(settings);
     const question = { kind: 'StreamCopies', rebuilding: '2.1', ring, changes: 0, after: '' } as const;
@@ -62,11 +62,11 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
     };
     expect(answerAfter([])).toBe(1);
     const removed = { kind: 'remove', node: nodeId('n1') } as const;
-    expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 1 } }])).toBe(1); // a new epoch with the same members
+    expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 1 } }])).toBe(1); // same members
     expect(answerAfter([{ kind: 'AdoptRing', ring: { ...ring, epoch: 2, changes: [removed] } }])).toBe(0);
   });
 
-  it('keeps its progress if a new epoch does not change its ranges', () => {
+  it('it keeps its progress if a new ring version does not change its ranges', () => {
     const node = start('n1', 2);
     const tick = (ms: number) => node.step({ kind: 'Timer', timer: { kind: 'GossipTick' } }, labTime(usFromMs(ms)), ms);
     const asked = sent(tick(2000), 'StreamCopies');
@@ -89,7 +89,7 @@ describe('rule 18: rebuilding lost replicas in cp mode', () => {
     ]);
   });
 
-  it('rule 37: a source skips a damaged block, reports no readable key as damaged, and records its own data loss', () => {
+  it('its source skips a damaged block, sends the readable keys, and records its own data loss (rule 37)', () => {
     const node = start('n2', 1);
     const ring = initialConfiguration(settings);
     const question = { kind: 'StreamCopies', rebuilding: '2.1', ring, changes: 0, after: 'k' } as const;

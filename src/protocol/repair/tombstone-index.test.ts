@@ -4,8 +4,8 @@ import { TombstoneIndex } from './tombstone-index';
 
 const now = labTime;
 
-describe('rule 28: tombstones by age', () => {
-  it('returns each due tombstone once, earliest first, up to the limit', () => {
+describe('the tombstone index (rule 28)', () => {
+  it('returns each tombstone that is due for purging once, earliest first, up to the given limit', () => {
     const index = new TombstoneIndex();
     for (const [key, at] of [
       ['c', 3],
@@ -22,7 +22,7 @@ describe('rule 28: tombstones by age', () => {
     expect(index.takeDue(now(9), 9)).toEqual(['a', 'd']);
   });
 
-  it('ignores removed tombstones and the old schedule of a rewritten one', () => {
+  it('ignores a deleted entry, and uses the new due time of a rewritten one', () => {
     const index = new TombstoneIndex();
     index.put('a', 1);
     index.put('b', 1);
@@ -35,14 +35,14 @@ describe('rule 28: tombstones by age', () => {
     expect(index.readyAt('b')).toBe(7);
   });
 
-  it('delays all purges after a restart', () => {
+  it('delays every purge until the time given to holdUntil', () => {
     const index = new TombstoneIndex();
     index.put('a', 1);
     index.holdUntil(50);
     expect(index.readyAt('a')).toBe(50);
   });
 
-  it('keeps its order however often a key is deleted and written again', () => {
+  it('uses only the latest due time of a key that is rescheduled many times', () => {
     const index = new TombstoneIndex();
     index.put('other', 500);
     for (let at = 0; at < 1000; at++) index.put('hot', at);

@@ -16,7 +16,7 @@ import {
 import { freshNode } from '../testing/fresh-node';
 import { EMPTY_SET, type VersionSet } from '../versions/version-set';
 
-it('returns an intact replica although a hint for the key is unreadable', () => {
+it('a node returns its intact replica of a key even if its hint for that key is unreadable', () => {
   const set: VersionSet = { ...EMPTY_SET, clock: [{ actor: 'n1', counter: 1, timeMs: 1 }] };
   const own = { key: dataKey('k'), value: encodeSet(set) };
   const hint = { key: hintKey(nodeId('n4'), 'k'), value: encodeHint({ storedAtMs: 0, set: EMPTY_SET }) };

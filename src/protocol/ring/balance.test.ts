@@ -38,14 +38,17 @@ function efficiency({ tokens, walk, nodes }: Ring, n: number): number {
   return total / nodes.length / Math.max(...loads.values());
 }
 
-it.for(ROWS)('rule 6: $cfg matches the simulated load balance', ({ cfg, settings }, { skip }) => {
-  skip(!existsSync(FILE), `SKIPPED: there is no ${FILE} to compare with`);
-  const vector = JSON.parse(readFileSync(FILE, 'utf8')) as Vector;
-  const expected = vector.rows.find((row) => row.cfg === cfg)?.mean_eff ?? Number.NaN;
-  const all = Array.from({ length: CLUSTERS }, (_, cluster) => {
-    const nodes = Array.from({ length: vector.S }, (_, i) => ({ id: `c${cluster}-n${i}` }));
-    return efficiency(createRing(settingsFrom({ ...settings, nodes, n: vector.N })), vector.N);
-  });
-  const mean = all.reduce((sum, each) => sum + each, 0) / CLUSTERS;
-  expect(Math.abs(mean - expected), `${mean.toFixed(4)} is not near ${expected}`).toBeLessThan(TOLERANCE);
-});
+it.for(ROWS)(
+  'the load balance of placement $cfg matches the simulated reference value (rule 6)',
+  ({ cfg, settings }, { skip }) => {
+    skip(!existsSync(FILE), `SKIPPED: there is no ${FILE} to compare with`);
+    const vector = JSON.parse(readFileSync(FILE, 'utf8')) as Vector;
+    const expected = vector.rows.find((row) => row.cfg === cfg)?.mean_eff ?? Number.NaN;
+    const all = Array.from({ length: CLUSTERS }, (_, cluster) => {
+      const nodes = Array.from({ length: vector.S }, (_, i) => ({ id: `c${cluster}-n${i}` }));
+      return efficiency(createRing(settingsFrom({ ...settings, nodes, n: vector.N })), vector.N);
+    });
+    const mean = all.reduce((sum, each) => sum + each, 0) / CLUSTERS;
+    expect(Math.abs(mean - expected), `${mean.toFixed(4)} is not near ${expected}`).toBeLessThan(TOLERANCE);
+  },
+);

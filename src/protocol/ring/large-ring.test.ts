@@ -1,4 +1,4 @@
-// Rings of ten thousand nodes.
+// Tests token lookup and load balance in rings of up to ten thousand nodes.
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
 import { settingsFrom } from '../settings';
@@ -7,7 +7,7 @@ import { createRing, tokenOf } from './ring';
 import { TokenIndex } from './token-index';
 import { virtualNodesPlacement } from './virtual-nodes';
 
-it('rule 3: finds the first token clockwise for any token distribution', () => {
+it('TokenIndex finds the first ring token at or after a given token, wrapping around (rule 3)', () => {
   const random = randomStream(1, 'tokens');
   const draw = (): bigint => (BigInt(random.integer(-(2 ** 31), 2 ** 31 - 1)) << 32n) + BigInt(random.integer(0, 3));
   for (const count of [1, 2, 3, 17, 1000]) {
@@ -21,7 +21,7 @@ it('rule 3: finds the first token clockwise for any token distribution', () => {
   }
 });
 
-it('rule 5: a node that joins ten thousand others takes only its fair share', () => {
+it('a node that joins a ring of 10,000 nodes takes about 1/10,001 of it on average (rule 5)', () => {
   const settings = settingsFrom({ nodes: 10_000 });
   const { tokens, arcOf } = createRing(settings);
   let taken = 0;

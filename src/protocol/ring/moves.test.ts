@@ -31,8 +31,8 @@ function change(config: SettingsInput, changes: readonly RingChange[]): { before
 const newOwners = ({ gains }: Moves): NodeId[] => [...gains.keys()];
 const keys = Array.from({ length: 2000 }, (_, i) => `key ${i}`);
 
-describe.each(PLACEMENTS)('%s', (placement) => {
-  it('rule 5: reports the same new owners as comparing the two rings key by key', () => {
+describe.each(PLACEMENTS)('with %s placement', (placement) => {
+  it('movesBetween reports the same new owners as comparing the two rings key by key (rule 5)', () => {
     const { before, after, moves } = change({ nodes: 6, placement }, [add('x')]);
     const seen = new Map<NodeId, number>();
     let moved = 0;
@@ -50,7 +50,7 @@ describe.each(PLACEMENTS)('%s', (placement) => {
     for (const [node, { share }] of moves.gains) expect(Math.abs((seen.get(node) ?? 0) - share)).toBeLessThan(0.04);
   });
 
-  it('rule 4: the preference list is a prefix of the extended preference list', () => {
+  it('the preference list is a prefix of the extended preference list (rule 4)', () => {
     const nodes = ['a', 'a', 'a', 'b', 'c', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
     const ring = createRing(settingsFrom({ nodes, placement }));
     const first = keys.slice(0, 200).map((key) => ring.preference(ring.tokenOf(key), 4));
@@ -59,8 +59,8 @@ describe.each(PLACEMENTS)('%s', (placement) => {
   });
 });
 
-describe('rule 5: data moves only to a joining node or from a leaving node', () => {
-  it.each(MOVING_RANGES)('%s', (placement) => {
+describe('when the ring’s members change (rule 5)', () => {
+  it.each(MOVING_RANGES)('%s placement moves data only to a joining node or from a leaving node', (placement) => {
     const joined = change({ nodes: 6, placement }, [add('x')]);
     expect(newOwners(joined.moves)).toEqual(['x']);
     const left = change({ nodes: 7, placement }, [remove('n3')]);
@@ -72,22 +72,25 @@ describe('rule 5: data moves only to a joining node or from a leaving node', () 
     }
   });
 
-  it.each(PLACEMENTS)('%s: a replacement with equal capacity takes over exactly the same ranges', (placement) => {
-    const { before, after, moves } = change({ nodes: 5, placement }, [replace('n2', 'x')]);
-    expect(newOwners(moves)).toEqual(['x']);
-    const renamed = before.tokens.map(({ token, node }) => ({ token, node: node === 'n2' ? 'x' : node }));
-    expect(after.tokens).toEqual(renamed);
-  });
+  it.each(PLACEMENTS)(
+    '%s placement gives a replacement of equal capacity exactly the old node’s ranges',
+    (placement) => {
+      const { before, after, moves } = change({ nodes: 5, placement }, [replace('n2', 'x')]);
+      expect(newOwners(moves)).toEqual(['x']);
+      const renamed = before.tokens.map(({ token, node }) => ({ token, node: node === 'n2' ? 'x' : node }));
+      expect(after.tokens).toEqual(renamed);
+    },
+  );
 
-  it('modulo moves nearly all keys, even between remaining nodes', () => {
+  it('modulo placement moves nearly all keys, even between the existing nodes', () => {
     const { moves } = change({ nodes: 6, placement: 'modulo' }, [add('x')]);
     expect(moves.ownedShare).toBeGreaterThan(0.85);
     expect(newOwners(moves)).toHaveLength(7);
   });
 });
 
-describe('rule 6: equal partitions stay equal', () => {
-  it('after joins, removals and replacements of nodes with different capacities', () => {
+describe('equal-partitions placement (rule 6)', () => {
+  it('keeps each node’s share proportional to its capacity after joins, removals and replacements', () => {
     const settings = settingsFrom({ nodes: 4, placement: 'equal-partitions', partitions: 128 });
     const changes = [add('a', 2), remove('n2'), replace('n3', 'b', 3), add('c'), remove('a'), replace('b', 'd')];
     changes.forEach((_, i) => {
@@ -104,7 +107,7 @@ describe('rule 6: equal partitions stay equal', () => {
   });
 });
 
-describe('rule 33: an invalid ring change', () => {
+describe('an invalid ring change (rule 33)', () => {
   const settings = settingsFrom({ nodes: 3 });
 
   const textOf = (reason: Reason | undefined) => reason && describeReason(reason);

@@ -14,8 +14,8 @@ const CASSANDRA_TOKENS: readonly (readonly [hex: string, token: string])[] = [
   ['00000000000000000000000000000000', '5457549051747178710'],
 ];
 
-describe('rule 2: a key’s token is what Cassandra’s token() prints', () => {
-  it.each(CASSANDRA_TOKENS)('bytes %s have token %s', (hex, token) => {
+describe('a key’s token is what Cassandra’s token() prints (rule 2)', () => {
+  it.each(CASSANDRA_TOKENS)('for the bytes %s, it is %s', (hex, token) => {
     expect(murmur3Token(Uint8Array.from(Buffer.from(hex, 'hex'))).toString()).toBe(token);
   });
 });

@@ -13,10 +13,10 @@ const fraction = (holds: (key: string) => boolean): number => keys.filter(holds)
 const nodesWithPrefix = (name: string, count: number, capacityOf = (_: number): number => 1) =>
   Array.from({ length: count }, (_, i) => ({ id: `${name}${i + 1}`, capacity: capacityOf(i) }));
 
-describe.each(PLACEMENTS)('%s', (placement) => {
+describe.each(PLACEMENTS)('%s placement', (placement) => {
   const ring = ringOf({ nodes: 7, placement });
 
-  it('rule 3: assigns a key to the first range at or after its position, wrapping around', () => {
+  it('assigns a key to the first ring token at or after the key’s position, wrapping around (rule 3)', () => {
     for (const key of keys) {
       const place = ring.placeOf(ring.tokenOf(key));
       const range = ring.tokens.find(({ token }) => token >= place) ?? ring.tokens[0];
@@ -24,7 +24,7 @@ describe.each(PLACEMENTS)('%s', (placement) => {
     }
   });
 
-  it('rule 3: has ascending ranges that cover the lowest and highest tokens', () => {
+  it('has ascending ring tokens, and finds replicas even for the lowest and highest possible tokens (rule 3)', () => {
     ring.tokens.slice(1).forEach(({ token }, i) => {
       expect(token > (ring.tokens[i]?.token ?? token)).toBe(true);
     });
@@ -34,7 +34,7 @@ describe.each(PLACEMENTS)('%s', (placement) => {
     }
   });
 
-  it('rule 4: lists every node once in each extended preference list, even with one node', () => {
+  it('lists every node once in each extended preference list, even with one node (rule 4)', () => {
     for (const key of keys) expect(new Set(ring.walk(ring.tokenOf(key)))).toEqual(new Set(ring.nodes));
     expect(ringOf({ nodes: 1, n: 1, r: 1, w: 1, placement }).walk(5n)).toEqual(['n1']);
   });
@@ -52,14 +52,14 @@ describe.each(PLACEMENTS)('%s', (placement) => {
   });
 });
 
-describe('rule 5: what moves when a node is added', () => {
-  it.each(MOVING_RANGES)('%s: keys move only to the new node', (placement) => {
+describe('when a node is added (rule 5)', () => {
+  it.each(MOVING_RANGES)('%s placement moves keys only to the new node', (placement) => {
     const before = ringOf({ nodes: 10, placement });
     const after = ringOf({ nodes: 11, placement });
     for (const key of keys) expect([ownerOf(before, key), 'n11']).toContain(ownerOf(after, key));
   });
 
-  it.each(MOVING_RANGES)('%s: about 1/nodes of the keys move', (placement) => {
+  it.each(MOVING_RANGES)('%s placement moves about 1/n of the keys, where n is the number of nodes', (placement) => {
     const moved = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((name) => {
       const before = ringOf({ nodes: nodesWithPrefix(name, 10), placement });
       const after = ringOf({ nodes: nodesWithPrefix(name, 11), placement });
@@ -70,31 +70,34 @@ describe('rule 5: what moves when a node is added', () => {
     expect(mean).toBeLessThan(1.6 / 11);
   });
 
-  it('modulo: almost all keys move', () => {
+  it('modulo placement moves almost all keys', () => {
     const before = ringOf({ nodes: 10, placement: 'modulo' });
     const after = ringOf({ nodes: 11, placement: 'modulo' });
     expect(fraction((key) => ownerOf(before, key) !== ownerOf(after, key))).toBeGreaterThan(0.85);
   });
 });
 
-describe('rule 6: a node of capacity 2 owns about twice the range', () => {
+describe('when nodes differ in capacity (rule 6)', () => {
   const nodes = nodesWithPrefix('n', 5, (i) => (i === 2 ? 2 : 1));
 
   it.each([
     { placement: 'modulo', low: 1.999, high: 2.001 },
     { placement: 'virtual-nodes', low: 1.5, high: 2.6 },
     { placement: 'equal-partitions', low: 1.9, high: 2.1 },
-  ] as const)('$placement', ({ placement, low, high }) => {
-    const shares = ownedShares(ringOf({ nodes, placement, tokensPerNode: 256, partitions: 512 }));
-    const double = shares.get('n3' as NodeId) ?? 0;
-    for (const [node, share] of shares) {
-      if (node === 'n3') continue;
-      expect(double / share).toBeGreaterThan(low);
-      expect(double / share).toBeLessThan(high);
-    }
-  });
+  ] as const)(
+    '$placement placement gives a node of capacity 2 about twice the range of a node of capacity 1',
+    ({ placement, low, high }) => {
+      const shares = ownedShares(ringOf({ nodes, placement, tokensPerNode: 256, partitions: 512 }));
+      const double = shares.get('n3' as NodeId) ?? 0;
+      for (const [node, share] of shares) {
+        if (node === 'n3') continue;
+        expect(double / share).toBeGreaterThan(low);
+        expect(double / share).toBeLessThan(high);
+      }
+    },
+  );
 
-  it('equal-partitions: each unit of capacity owns the same number of partitions, give or take one', () => {
+  it('equal-partitions placement gives each unit of capacity the same number of partitions, give or take one', () => {
     for (const count of [1, 2, 3, 5, 8, 13]) {
       for (const partitions of [64, 100, 257]) {
         const uneven = nodesWithPrefix('u', count, (i) => 1 + (i % 4));
@@ -109,16 +112,16 @@ describe('rule 6: a node of capacity 2 owns about twice the range', () => {
       }
     }
   });
-
-  it('equal-partitions: partition boundaries do not depend on the members', () => {
-    const few = ringOf({ nodes: 3, placement: 'equal-partitions' }).tokens.map(({ token }) => token);
-    const many = ringOf({ nodes: 9, placement: 'equal-partitions' }).tokens.map(({ token }) => token);
-    expect(few).toEqual(many);
-  });
 });
 
-describe('modulo', () => {
-  it('assigns token t, read as an unsigned number, to node t mod nodes', () => {
+it('equal-partitions placement uses the same partition boundaries whatever the number of nodes (rule 6)', () => {
+  const few = ringOf({ nodes: 3, placement: 'equal-partitions' }).tokens.map(({ token }) => token);
+  const many = ringOf({ nodes: 9, placement: 'equal-partitions' }).tokens.map(({ token }) => token);
+  expect(few).toEqual(many);
+});
+
+describe('modulo placement', () => {
+  it('assigns a token to the node at index (unsigned token mod number of nodes)', () => {
     const ring = ringOf({ nodes: 5, placement: 'modulo' });
     for (const token of [0n, 1n, 7n, -1n, -(1n << 63n), (1n << 63n) - 1n]) {
       expect(ring.walk(token)[0]).toBe(`n${Number(BigInt.asUintN(64, token) % 5n) + 1}`);

@@ -10,7 +10,7 @@ const inRacks = (racks: string) =>
   racks.split(' ').map((rack, i) => ({ id: `n${i + 1}`, ...(rack === '-' ? {} : { rack }) }));
 const ringFor = (settings: SettingsInput) => createRing(settingsFrom(settings));
 
-describe.each(PLACEMENTS)('rule 4, racks: %s', (placement) => {
+describe.each(PLACEMENTS)('with racks, %s placement (rule 4)', (placement) => {
   const racks = 'a a a b b b c c';
   const ring = ringFor({ nodes: inRacks(racks), placement });
   const plain = ringFor({ nodes: 8, placement });
@@ -25,7 +25,7 @@ describe.each(PLACEMENTS)('rule 4, racks: %s', (placement) => {
     }
   });
 
-  it('keeps the owner first, and keeps ring order within both groups', () => {
+  it('lists the key’s owner first, and keeps ring order among the home replicas and among the fallbacks', () => {
     for (const token of TOKENS) {
       const walk = ring.walk(token);
       const order = plain.walk(token);
@@ -36,7 +36,7 @@ describe.each(PLACEMENTS)('rule 4, racks: %s', (placement) => {
     }
   });
 
-  it('reuses racks when there are fewer racks than replicas', () => {
+  it('uses every rack before repeating one when there are fewer racks than replicas', () => {
     const two = ringFor({ nodes: inRacks('a a a b'), placement });
     for (const token of TOKENS) expect(two.walk(token).slice(0, 2)).toContain('n4');
   });

@@ -11,7 +11,7 @@ const ringOf = (config: SettingsInput) => {
   return { ring, n: settings.n, ranges: rangesOf(ring, settings.n) };
 };
 
-describe('rule 29: the key ranges that nodes share', () => {
+describe('the key ranges that Merkle trees cover (rule 29)', () => {
   it.each([
     { nodes: 5 },
     { nodes: 7, n: 2, w: 1, placement: 'modulo' },
@@ -30,7 +30,7 @@ describe('rule 29: the key ranges that nodes share', () => {
     }
   });
 
-  it('number at most ten for five nodes and N = 3, however many tokens the nodes have', () => {
+  it('are at most ten in number for five nodes and N = 3, however many tokens the nodes have', () => {
     const { ranges, ring } = ringOf({ nodes: 5, tokensPerNode: 64 });
     const all = new Set(ring.nodes.flatMap((node) => ranges.ofNode(node).map(({ name }) => name)));
     expect(all.size).toBeLessThanOrEqual(10);

@@ -6,10 +6,10 @@ import { createRing, tokenOf } from './ring';
 
 const ids = (names: string): NodeId[] => names.split(' ').filter((name) => name !== '') as NodeId[];
 
-describe('rules 2 and 3: tokens and the clockwise walk', () => {
+describe('the ring (rules 2, 3)', () => {
   const ring = createRing(settingsFrom({}));
 
-  it('uses a key written as a hex token as that token, without hashing it', () => {
+  it('uses a key of the form 0x plus 16 hex digits as its own token, without hashing it', () => {
     expect(tokenOf('0xffffffffffffffff')).toBe(-1n);
     expect(tokenOf('0x2f9a000000000000')).toBe(0x2f9a000000000000n);
   });
@@ -24,18 +24,18 @@ describe('rules 2 and 3: tokens and the clockwise walk', () => {
   });
 });
 
-describe('rule 4: the preference list', () => {
-  it('returns the same lists after the cache overflows', () => {
+describe('the preference list (rule 4)', () => {
+  it('is the same when it is recomputed after eviction from the cache', () => {
     const ring = createRing(settingsFrom({ nodes: 2500, tokensPerNode: 1 }));
     const tokens = ring.tokens.slice(0, 1800).map(({ token }) => token);
     const first = tokens.slice(0, 5).map((token) => ring.walk(token));
     for (const token of tokens) ring.walk(token);
     const again = tokens.slice(0, 5).map((token) => ring.walk(token));
     expect(again).toEqual(first);
-    expect(again[0]).not.toBe(first[0]); // the ring was evicted from the cache
+    expect(again[0]).not.toBe(first[0]); // recomputed, not served from the cache
   });
 
-  it('lists each node once, with all fallbacks after the home replicas', () => {
+  it('contains every node exactly once when it is extended with the fallbacks', () => {
     const ring = createRing(settingsFrom({ nodes: 7 }));
     for (let i = 0; i < 200; i++) {
       const walk = ring.walk(tokenOf(`key ${i}`));

@@ -1,4 +1,5 @@
-// Rule 32: an unowned key is deleted only when every owner has acknowledged it in its current incarnation.
+// A node deletes a key that it no longer owns only after every owner has acknowledged it and has not restarted since
+// (rule 32).
 import { expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../base/ids';
 import { dataKey, encodeSet } from '../records';
@@ -25,7 +26,7 @@ const sentTo = ({ outputs }: LeavingNode): string[] =>
 const isDeleted = ({ outputs }: LeavingNode): boolean =>
   outputs.some((output) => output.kind === 'Event' && output.event.kind === 'KeyHandedOff');
 
-it('deletes an unowned key once all owners have acknowledged it', () => {
+it('a leaving node deletes a key that it no longer owns once all owners have acknowledged it', () => {
   const node = leavingNode();
   for (const ms of [500, 1000]) node.tick(ms);
   expect(sentTo(node).sort()).toEqual([...OWNERS]);
@@ -33,7 +34,7 @@ it('deletes an unowned key once all owners have acknowledged it', () => {
   expect(isDeleted(node)).toBe(true);
 });
 
-it('keeps and resends an unowned key if an owner restarts after acknowledging it', () => {
+it('a leaving node keeps and resends a handed-off key if an owner restarts after acknowledging it', () => {
   const node = leavingNode();
   for (const ms of [500, 1000]) node.tick(ms);
   const [first, wiped, last] = OWNERS as [NodeId, NodeId, NodeId];
@@ -50,7 +51,7 @@ it('keeps and resends an unowned key if an owner restarts after acknowledging it
   expect(sentTo(node).filter((to) => to !== wiped)).toHaveLength(2);
 });
 
-it('rule 32: a leaving node hands off all keys even if they overflow its table of unowned keys', () => {
+it('a leaving node hands off all its keys even if there are more than it can track at once (rule 32)', () => {
   const disk = new Map(
     Array.from({ length: 600 }, (_, i): [string, Uint8Array] => [dataKey(String(1000 + i)), copy.value]),
   );

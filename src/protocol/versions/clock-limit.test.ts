@@ -11,7 +11,7 @@ const cut = (clock: Clock, limit: number, live: readonly string[] = []): string 
   return clockText(truncateClock({ clock, siblings }, limit).set.clock);
 };
 
-describe('rule 14: vector clock truncation', () => {
+describe('vector clock truncation (rule 14)', () => {
   it('drops the oldest entries first and breaks ties by node name', () => {
     const clock = [pair('a', 9, 20), pair('b', 1, 10), pair('c', 1, 30), pair('d', 1, 10)];
     expect(cut(clock, 4)).toBe('a:9 b:1 c:1 d:1');
@@ -19,17 +19,18 @@ describe('rule 14: vector clock truncation', () => {
     expect(cut(clock, 1)).toBe('c:1');
   });
 
-  it('always keeps the entries of live siblings', () => {
+  it('always keeps the entries of current siblings, even beyond the limit', () => {
     const clock = [pair('a', 1, 10), pair('b', 1, 20), pair('c', 1, 30)];
     expect(cut(clock, 2, ['a'])).toBe('a:1 c:1');
     expect(cut(clock, 1, ['a', 'b'])).toBe('a:1 b:1');
   });
 
-  // Three replicas write, truncate and merge at random, then merge until nothing changes.
+  // Random steps in which three replicas write, truncate their clocks and merge. The test then merges them until they
+  // converge.
   const steps = fc.array(fc.record({ at: fc.nat(2), from: fc.nat(2), blind: fc.boolean(), merge: fc.boolean() }), {
     maxLength: 25,
   });
-  it.each([1, 2, 3])('with a limit of %i, replicas converge and lose no write', (limit) => {
+  it.each([1, 2, 3])('with a limit of %i entries lets replicas converge without losing a write', (limit) => {
     fc.assert(
       fc.property(steps, (history) => {
         const replicas: VersionSet[] = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
@@ -81,7 +82,7 @@ describe('rule 14: vector clock truncation', () => {
           const isCovered = covered.some((past) =>
             past.some((one) => one.actor === actor && one.counter >= Number(counter)),
           );
-          if (!isCovered) expect([...held]).toContain(text); // extra false siblings are allowed
+          if (!isCovered) expect([...held]).toContain(text); // truncation may add false siblings but must lose none
         }
       }),
       { numRuns: 300 },

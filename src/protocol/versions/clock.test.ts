@@ -9,7 +9,7 @@ const draw = (): Clock =>
     random.chance(0.6) ? [{ actor, counter: random.integer(1, 2), timeMs: 0 }] : [],
   );
 
-it('rule 13: an ancestor’s counters are all at most those of its descendant', () => {
+it('compareClocks finds an ancestor exactly when none of its counters exceeds the other clock’s (rule 13)', () => {
   const seen = new Set<string>();
   for (let i = 0; i < 5000; i++) {
     const [a, b] = [draw(), draw()];

@@ -1,5 +1,6 @@
-// Tests rule 15 after Riak's EQC model (basho/riak_test @8170137b, kv679_eqc): random puts with or without a context,
-// replication, and coordinators that lose their replica. Exactly the values that no later put has seen must survive.
+// Tests that counters are never reused (rule 15), following Riak's QuickCheck model (basho/riak_test @8170137b,
+// kv679_eqc): random puts with or without a context, replication, and coordinators that lose their replica. Exactly the
+// values that no later put has seen must survive.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { valueFrom } from '../value';
@@ -35,7 +36,10 @@ interface Write {
   readonly context: Clock;
 }
 
-/** With `renews`, a node that loses its replica takes a new actor ID. */
+/**
+ * Runs the steps, and returns the versions that survive and those that should. If `renews` is true, a node that loses
+ * its replica takes a new actor ID.
+ */
 function play(
   history: readonly Step[],
   renews: boolean,
@@ -79,8 +83,8 @@ function play(
   return { survivors: survivors.sort(), expected: expected.map(({ dot }) => dotText(dot)).sort() };
 }
 
-describe('rule 15: counters are not reused after a replica is lost', () => {
-  it('keeps exactly the values that no later put has seen', () => {
+describe('when a node has lost its replica of a key (rule 15)', () => {
+  it('a new actor ID ensures that exactly the values that no later put has seen survive', () => {
     fc.assert(
       fc.property(steps, (history) => {
         const { survivors, expected } = play(history, true);
@@ -90,7 +94,7 @@ describe('rule 15: counters are not reused after a replica is lost', () => {
     );
   });
 
-  it('a write is lost if the node keeps its actor ID: kv679_dataloss', () => {
+  it('its next write is lost unless it takes a new actor ID (Riak’s kv679_dataloss)', () => {
     const put = (at: number, replica: number, from?: number): Step => ({ kind: 'put', at, replica, from });
     // After three writes the coordinator loses the key. Its next blind write reuses a low counter that other replicas
     // already cover.
@@ -99,28 +103,31 @@ describe('rule 15: counters are not reused after a replica is lost', () => {
     expect(play(dataloss, true).survivors).toEqual(['n0~1:3', 'n0~2:1']);
   });
 
-  // Rule 28: the tombstone is purged from the home replicas but survives as a hint on a fallback. Riak calls this a
-  // doomstone.
+  // The tombstone is purged from the home replicas (rule 28) but survives as a hint on a fallback, where it can delete
+  // a later write that reuses a low counter. Riak calls this a doomstone.
   it.each([
     [0, 'a:2'],
     [2, 'a:3'],
-  ])('with a counter floor of %i after a tombstone purge, %s survives: kv679_tombstone', (above, survivor) => {
-    const put = (stored: VersionSet, value: string | undefined, context: Clock, floor = 0): VersionSet =>
-      createVersion(stored, {
-        context,
-        value: value === undefined ? undefined : valueFrom(value),
-        actor: 'a',
-        above: floor,
-        timeMs: 0,
-        writtenUs: 0,
-      }).set;
-    const created = put(EMPTY_SET, 'old', EMPTY_CLOCK);
-    const tombstone = put(created, undefined, created.clock);
-    const written = put(EMPTY_SET, 'new', EMPTY_CLOCK, above);
-    expect(mergeSets(written, tombstone).siblings.map(({ dot }) => dotText(dot))).toEqual([survivor]);
-  });
+  ])(
+    'after a tombstone purge, starting counters above %i makes %s survive (Riak’s kv679_tombstone)',
+    (above, survivor) => {
+      const put = (stored: VersionSet, value: string | undefined, context: Clock, floor = 0): VersionSet =>
+        createVersion(stored, {
+          context,
+          value: value === undefined ? undefined : valueFrom(value),
+          actor: 'a',
+          above: floor,
+          timeMs: 0,
+          writtenUs: 0,
+        }).set;
+      const created = put(EMPTY_SET, 'old', EMPTY_CLOCK);
+      const tombstone = put(created, undefined, created.clock);
+      const written = put(EMPTY_SET, 'new', EMPTY_CLOCK, above);
+      expect(mergeSets(written, tombstone).siblings.map(({ dot }) => dotText(dot))).toEqual([survivor]);
+    },
+  );
 
-  it('a new actor ID is needed even if a stale fallback repairs the coordinator first: kv679_dataloss_fb', () => {
+  it('it needs a new actor ID even if a stale fallback repairs it first (Riak’s kv679_dataloss_fb)', () => {
     const put = (at: number, replica: number, from?: number): Step => ({ kind: 'put', at, replica, from });
     const dataloss: Step[] = [
       put(0, 3), // to the fallback

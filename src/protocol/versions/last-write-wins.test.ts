@@ -16,7 +16,7 @@ const isLater = (a: Sibling, b: Sibling): boolean =>
     (a.dot.actor > b.dot.actor || (a.dot.actor === b.dot.actor && a.dot.counter > b.dot.counter)));
 
 describe('last-write-wins', () => {
-  it('keeps the write with the later timestamp, and reports the loser even if it is causally newer', () => {
+  it('keeps the later timestamp even against a causally newer write, and reports that write as lost', () => {
     const first = put(EMPTY_SET, 'a', 100).set;
     const { set, dropped, overruled } = put(first, 'b', 50, first.clock);
     expect([winnerOf(set), dropped]).toEqual(['a:1', []]);
@@ -29,7 +29,7 @@ describe('last-write-wins', () => {
     expect([winnerOf(mergeLww(first, second)), winnerOf(mergeLww(second, first))]).toEqual(['a:1', 'a:1']);
   });
 
-  it('does not report a write that was replaced by its descendant', () => {
+  it('does not report a write as lost if its descendant replaced it', () => {
     const first = put(EMPTY_SET, 'a', 100).set;
     const { set, dropped, overruled } = put(first, 'b', 150, first.clock);
     expect([winnerOf(set), dropped.length, overruled]).toEqual(['b:1', 1, undefined]);
@@ -51,7 +51,7 @@ describe('last-write-wins', () => {
     expect(winnerOf(put(tied, 'b', 100).set)).toBe('b:2');
   });
 
-  // Random puts at three replicas with any context and any clock, and random merges between them.
+  // Random puts and merges among three replicas. Each put has a random timestamp, and may or may not have a context.
   const steps = fc.array(
     fc.record({
       at: fc.nat(2),

@@ -30,8 +30,8 @@ const ancestorsOf = (merge: SiblingMerge | undefined): string => (merge?.ancesto
 const merge = (...sets: readonly VersionSet[]): SiblingMerge | undefined =>
   mergeSiblings(sets.reduce(mergeWithAncestors, EMPTY_SET), LIMIT);
 
-describe('conflicts: merge', () => {
-  it('finds the best common ancestor, not merely a common one', () => {
+describe('mergeSiblings', () => {
+  it('uses the most recent common ancestor as the merge base', () => {
     const first = put(EMPTY_SET, 'a', { n: 1 });
     const second = put(first, 'a', { n: 5 }, first.clock);
     const [ours, theirs] = [put(second, 'a', { n: 7 }, second.clock), put(second, 'b', { n: 6 }, second.clock)];
@@ -48,7 +48,7 @@ describe('conflicts: merge', () => {
   });
 
   // A criss-cross merge: two clients merge the same two versions differently, and their results are then merged.
-  it('merges several best ancestors into one first, as git does', () => {
+  it('first merges multiple most recent common ancestors into one base, as Git does', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
     const both = mergeWithAncestors(put(base, 'a', { n: 11 }, base.clock), put(base, 'b', { n: 12 }, base.clock));
     expect(valueIn(mergeSiblings(both, LIMIT))).toEqual({ n: 13 });
@@ -67,7 +67,7 @@ describe('conflicts: merge', () => {
     expect(edited('what')).toBe('conflict');
   });
 
-  it('keeps siblings that changed the same field, and reports its path', () => {
+  it('reports a conflict, with the field’s path, if two siblings changed the same field differently', () => {
     const base = put(EMPTY_SET, 'a', { colour: 'red' });
     const found = merge(
       put(base, 'a', { colour: 'blue' }, base.clock),
@@ -103,7 +103,7 @@ describe('conflicts: merge', () => {
     expect(merge(deleted, put(base, 'b', { n: 2 }, base.clock))).toMatchObject({ outcome: 'conflict' });
   });
 
-  it('treats bytes as opaque', () => {
+  it('treats binary values as indivisible, so two different changes to one conflict', () => {
     const bytes = (byte: number) => Uint8Array.of(1, 2, byte);
     const base = put(EMPTY_SET, 'a', bytes(1));
     const same = put(base, 'a', bytes(1), base.clock);
@@ -112,7 +112,7 @@ describe('conflicts: merge', () => {
     expect(valueIn(merge(put(base, 'a', 'text', base.clock), put(base, 'b', bytes(2), base.clock)))).toBe('conflict');
   });
 
-  it('counts the increment of a re-forwarded write once, even if a later put descends from only one duplicate', () => {
+  it('counts an increment once even if forwarding made two coordinators store the same write', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
     const [one, other] = [put(base, 'b', { n: 11 }, base.clock, 'r2'), put(base, 'c', { n: 11 }, base.clock, 'r2')];
     expect(valueIn(merge(one, other))).toEqual({ n: 11 });
@@ -130,7 +130,7 @@ describe('conflicts: merge', () => {
     expect(valueIn(mergeSiblings(put(set, 'n0', { one: 'more' }), LIMIT))).toBe('too-many');
   });
 
-  it('rejects a result that is too large to store', () => {
+  it('reports a conflict if the merged value would be too large to store', () => {
     const halfLimitValue = (letter: string) => ({ [letter]: letter.repeat(600_000) });
     expect(merge(put(EMPTY_SET, 'a', halfLimitValue('a')), put(EMPTY_SET, 'b', halfLimitValue('b')))).toMatchObject({
       outcome: 'conflict',
@@ -138,8 +138,8 @@ describe('conflicts: merge', () => {
   });
 });
 
-describe('superseded versions', () => {
-  it('are limited to the newest 16, and siblings stay if their ancestor was evicted', () => {
+describe('superseded versions kept as merge ancestors', () => {
+  it('are limited to the newest 16, and siblings whose ancestor was evicted are not merged', () => {
     const base = put(EMPTY_SET, 'a', { n: 1 });
     const left = put(base, 'b', { n: 2 }, base.clock);
     let right = base;
@@ -148,7 +148,8 @@ describe('superseded versions', () => {
     expect(valueIn(merge(left, right))).toEqual({ n: 19 });
     right = put(right, 'a', { n: 100 }, right.clock);
     const beyond = mergeWithAncestors(left, right);
-    // Replica b still had the ancestor, but replica a's newer versions push it out of the 16 that are retained.
+    // `left` still had the common ancestor, but the merge keeps only the 16 newest superseded versions, all from
+    // `right`.
     expect([beyond.superseded?.length, valueIn(mergeSiblings(beyond, LIMIT))]).toEqual([16, 'no-ancestor']);
   });
 
@@ -158,7 +159,7 @@ describe('superseded versions', () => {
     expect([left.superseded, valueIn(merge(left, right))]).toEqual([[], 'no-ancestor']);
   });
 
-  it('are not used as ancestors if a clock may have been truncated (rule 14)', () => {
+  it('are not used if a clock may have been truncated (rule 14)', () => {
     const base = put(EMPTY_SET, 'a', { n: 1 });
     const both = mergeWithAncestors(put(base, 'a', { n: 2 }, base.clock), put(base, 'b', { n: 3 }, base.clock));
     expect(mergeSiblings(both, 2)).toMatchObject({ outcome: 'merged' });
@@ -194,7 +195,7 @@ describe('concurrent increments', () => {
     return plainOf(found.value) as unknown as Cart;
   };
 
-  it('are each counted once, in any merge order', { tags: 'long' }, () => {
+  it('are each counted once by the three-way merge, in any merge order', { tags: 'long' }, () => {
     let merges = 0;
     fc.assert(
       fc.property(steps, (history) => {

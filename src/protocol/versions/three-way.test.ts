@@ -131,7 +131,7 @@ describe('three-way merge', () => {
   })).part;
   const textOf = (part: OptionalJson): string => (part === undefined ? 'absent' : canonicalText(part));
 
-  it('is symmetric', () => {
+  it('gives the same result if the two sides are swapped', () => {
     fc.assert(
       fc.property(small, small, small, (base, ours, theirs) => {
         const [one, other] = [mergeThreeWay(base, ours, theirs), mergeThreeWay(base, theirs, ours)];
@@ -164,7 +164,7 @@ describe('three-way merge', () => {
     );
   });
 
-  it('returns the changed side if only one changed, and the common value if both agree, except for counters', () => {
+  it('returns the changed side if only one side changed, and the shared value if both sides created it', () => {
     fc.assert(
       fc.property(fc.oneof(json, small), fc.oneof(json, small), (base, changed) => {
         expect(textOf(merged(base, base, changed))).toBe(textOf(changed));

@@ -21,7 +21,7 @@ const put = (stored: VersionSet, actor: string, value: string, context: Clock = 
 const formatSet = (set: VersionSet): string =>
   `[${clockText(set.clock)}] ${set.siblings.map((s) => `${dotText(s.dot)}=${s.value?.type === 'string' ? s.value.text : '✝'}`).join(' ')}`;
 
-describe('rule 13: ancestors and siblings', () => {
+describe('compareClocks (rule 13)', () => {
   // Source: basho/riak_core @25d9a6fa src/vclock.erl eunit; Dynamo SOSP 2007 §4.4.
   it.each([
     ['a:1', '', 'descendant'],
@@ -30,19 +30,19 @@ describe('rule 13: ancestors and siblings', () => {
     ['s0:1 s1:1', 's0:1 s1:2', 'ancestor'],
     ['s0:1 s1:2', 's0:2 s1:1', 'concurrent'],
     ['a:1 b:1', 'a:1 b:1', 'equal'],
-  ] as const)('[%s] compared with [%s] is %s', (a, b, order) => {
+  ] as const)("classifies [%s] relative to [%s] as '%s'", (a, b, order) => {
     expect(compareClocks(clock(a), clock(b))).toBe(order);
-  });
-
-  it('keeps both values when their clocks are equal but the values differ', () => {
-    const one = put(EMPTY_SET, 'a', 'x');
-    const other = put(EMPTY_SET, 'a', 'y');
-    expect(mergeSets(one, other).siblings).toHaveLength(2);
   });
 });
 
-describe('rules 9 and 10: creating a version', () => {
-  it('replays Dynamo’s figure 3: D1 … D5', () => {
+it('mergeSets keeps both values when two versions have equal clocks but different values (rule 13)', () => {
+  const one = put(EMPTY_SET, 'a', 'x');
+  const other = put(EMPTY_SET, 'a', 'y');
+  expect(mergeSets(one, other).siblings).toHaveLength(2);
+});
+
+describe('creating a version (rules 9, 10)', () => {
+  it('produces the clocks of versions D1 to D5 in figure 3 of the Dynamo paper', () => {
     const d1 = put(EMPTY_SET, 'Sx', 'D1');
     const d2 = put(d1, 'Sx', 'D2', d1.clock);
     const d3 = put(d2, 'Sy', 'D3', d2.clock);
@@ -64,8 +64,8 @@ describe('rules 9 and 10: creating a version', () => {
   });
 });
 
-describe('rule 15: the counter floor', () => {
-  it('puts new counters above the floor, even if the clock’s counter is lower', () => {
+describe('a new version’s counter (rule 15)', () => {
+  it('is higher than the given minimum (`above`), even if the clock’s counter is lower', () => {
     const write = { context: EMPTY_CLOCK, value: valueFrom('v'), actor: 'a', above: 7, timeMs: 0, writtenUs: 0 };
     expect(formatSet(createVersion(EMPTY_SET, write).set)).toBe('[a:8] a:8=v');
     expect(formatSet(createRegisterVersion(put(EMPTY_SET, 'b', 'old'), write).set)).toBe('[a:8 b:1] a:8=v');
@@ -75,8 +75,8 @@ describe('rule 15: the counter floor', () => {
   });
 });
 
-describe('rule 11: syntactic merge', () => {
-  // Random histories of puts at three actors with random contexts and random merges between three replicas.
+describe('merging version sets (rule 11)', () => {
+  // Random sequences of puts, with or without a context, and merges among three replicas.
   const histories = fc.array(fc.record({ at: fc.nat(2), withContext: fc.boolean(), from: fc.nat(2) }), {
     maxLength: 12,
   });
@@ -103,7 +103,7 @@ describe('rule 11: syntactic merge', () => {
     );
   });
 
-  it('keeps exactly the values that no later context covers', () => {
+  it('produces a clock that covers every remaining sibling', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const merged = replicasOf(steps).reduce(mergeSets);
@@ -113,7 +113,7 @@ describe('rule 11: syntactic merge', () => {
     );
   });
 
-  it('round-trips through the record format', () => {
+  it('preserves clocks and values when each resulting set is encoded and decoded', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         for (const set of replicasOf(steps)) expect(formatSet(decodeSet(encodeSet(set).slice()))).toBe(formatSet(set));
@@ -122,7 +122,7 @@ describe('rule 11: syntactic merge', () => {
   });
 });
 
-describe('plain vector clocks, shared by all siblings', () => {
+describe('version sets with plain vector clocks', () => {
   const steps = fc.array(
     fc.record({ at: fc.nat(2), withContext: fc.boolean(), from: fc.nat(2), merge: fc.boolean() }),
     { maxLength: 12 },

@@ -55,8 +55,8 @@ const levelsOf = (engine: Engine): Map<number, { bytes: number; ranges: [string,
   return levels;
 };
 
-describe('rule 36: compaction bounds read amplification', () => {
-  it.each(STYLES)('without changing any read result (%s)', (style) => {
+describe('compaction (rule 36)', () => {
+  it.each(STYLES)('bounds the number of tables per read without changing any read result (%s)', (style) => {
     for (const seed of [1, 2]) {
       const { engine, only, disk } = observed(style);
       const model = writeAtRandom(engine, seed, 4_000);
@@ -70,21 +70,21 @@ describe('rule 36: compaction bounds read amplification', () => {
     }
   });
 
-  it('keeps the tables in each deeper level disjoint and within the level’s size limit', () => {
+  it('keeps the tables of each level above 0 disjoint, and the level close to its size limit', () => {
     const { engine } = observed('levelled');
     for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
     const levels = levelsOf(engine);
     expect([...levels.keys()].sort()).toEqual(expect.arrayContaining([1, 2, 3]));
     for (const [level, { bytes, ranges }] of levels) {
       if (level === 0) continue;
-      // Exceeding the limit by one table starts the next compaction.
+      // A level is compacted only after it exceeds its limit, so allow it a few extra tables.
       const tableBytes = 2 * MEMTABLE_BYTES;
       expect(bytes).toBeLessThanOrEqual(4 * MEMTABLE_BYTES * 10 ** (level - 1) + 5 * tableBytes);
       for (const [i, [smallest]] of ranges.entries()) expect(smallest > (ranges[i - 1]?.[1] ?? '')).toBe(true);
     }
   });
 
-  it('starts at four level 0 tables, and allows each level ten times the size of the previous one', () => {
+  it('starts when level 0 has four tables, and allows each level ten times the size of the previous one', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 12_000; n++) expectSync(engine.append([put(key((n * 7_919) % 6_000), 'v'.repeat(40))]));
     const merges = only('CompactionStarted');
@@ -102,7 +102,7 @@ describe('rule 36: compaction bounds read amplification', () => {
     }
   });
 
-  it('size-tiered writes less, and levelled checks fewer tables per read', () => {
+  it('has lower write amplification when size-tiered, and bounded space amplification in both styles', () => {
     const run = (style: CompactionStyle) => {
       const { engine } = observed(style);
       for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
@@ -125,18 +125,21 @@ describe('rule 36: compaction bounds read amplification', () => {
   });
 });
 
-describe('rule 36: what compaction drops', () => {
-  it.each(STYLES)('drops tombstones and the versions they shadow once nothing older lies below (%s)', (style) => {
-    const { engine, only } = observed(style);
-    for (let round = 0; round < 6; round++) {
-      for (let n = 0; n < 200; n++) expectSync(engine.append([put(key(n), 'v'.repeat(30))]));
-      for (let n = 0; n < 200; n++) expectSync(engine.append([remove(key(n))]));
-    }
-    for (let n = 0; n < 2_000; n++) expectSync(engine.append([put(`zzz-${n % 100}`, 'v'.repeat(30))]));
-    expect(scanText(engine, 'key-')).toEqual({});
-    expect(only('CompactionEnded').reduce((sum, each) => sum + each.droppedTombstones, 0)).toBeGreaterThan(200);
-    expect(engine.stats().tables.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(30_000);
-  });
+describe('during a merge of tables, compaction (rule 36)', () => {
+  it.each(STYLES)(
+    'drops tombstones and the versions they shadow once no deeper level can hold the key (%s)',
+    (style) => {
+      const { engine, only } = observed(style);
+      for (let round = 0; round < 6; round++) {
+        for (let n = 0; n < 200; n++) expectSync(engine.append([put(key(n), 'v'.repeat(30))]));
+        for (let n = 0; n < 200; n++) expectSync(engine.append([remove(key(n))]));
+      }
+      for (let n = 0; n < 2_000; n++) expectSync(engine.append([put(`zzz-${n % 100}`, 'v'.repeat(30))]));
+      expect(scanText(engine, 'key-')).toEqual({});
+      expect(only('CompactionEnded').reduce((sum, each) => sum + each.droppedTombstones, 0)).toBeGreaterThan(200);
+      expect(engine.stats().tables.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(30_000);
+    },
+  );
 
   it.each(STYLES)('keeps a tombstone until it is compacted with the older value (%s)', (style) => {
     const { engine } = observed(style);
@@ -172,8 +175,8 @@ describe('rule 36: what compaction drops', () => {
   });
 });
 
-describe('rule 36: installing the result of a compaction', () => {
-  it('abandons a compaction when a read fails, and starts the next one afresh', () => {
+describe('a compaction (rule 36)', () => {
+  it('loses no data if a disk read fails while it runs', () => {
     for (let at = 100; at < 400; at += 30) {
       const disk = faultyDisk(memoryDisk());
       const engine = openEngineSync(disk, { memtableBytes: 20_000, cacheBytes: 0 });
@@ -194,7 +197,7 @@ describe('rule 36: installing the result of a compaction', () => {
     }
   });
 
-  it('writes tables of similar size, wherever the compaction starts', () => {
+  it('writes no single-entry table, except possibly its last output', () => {
     const { engine, only } = observed('levelled');
     const random = randomStream(4, 'sizes');
     for (let n = 0; n < 12_000; n++) expectSync(engine.append([put(key(random.integer(0, 9_999)), 'v'.repeat(20))]));
@@ -203,7 +206,7 @@ describe('rule 36: installing the result of a compaction', () => {
     expect(merged.filter(({ entries }) => entries === 1)).toEqual([]);
   });
 
-  it('leaks no tables, even with an iterator open', () => {
+  it('leaves no unused table files behind, even if an iterator was open while it ran', () => {
     const { engine, disk } = observed('levelled');
     const model = writeAtRandom(engine, 8, 1_000);
     const iterator = expectSync(engine.iterator({}));
@@ -217,7 +220,7 @@ describe('rule 36: installing the result of a compaction', () => {
     expect(files).toHaveLength(openEngineSync(disk).stats().tables.length);
   });
 
-  it('deletes the outputs of a compaction interrupted by a crash', () => {
+  it('that is interrupted by a crash has its partial outputs deleted during recovery', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; only('CompactionStarted').length <= only('CompactionEnded').length; n++) {
       expectSync(engine.append([put(key((n * 37) % 500), 'v'.repeat(700))]));
@@ -236,7 +239,7 @@ describe('rule 36: installing the result of a compaction', () => {
     expect(observed('levelled', cut).only('EngineRecovered')[0]?.orphans).toBe(0);
   });
 
-  it('compacts a level’s key ranges in round-robin order, even across a restart', () => {
+  it('of level 1 starts at varying keys, not always at the first', () => {
     const { engine, disk, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key((n * 37) % 1_000), 'v'.repeat(40))]));
     const outputs = only('CompactionEnded').filter(({ level }) => level === 1);
@@ -249,32 +252,35 @@ describe('rule 36: installing the result of a compaction', () => {
   });
 });
 
-describe('rule 36: the limits of level 0', () => {
+describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
   it.each([
     ['levelled', 1_000, 250],
     ['levelled', 90_000, 40],
     ['size-tiered', 600_000, 20],
-  ] as const)('hold on a corrupt disk and across restarts (%s, values of %i bytes)', (compaction, valueBytes, keys) => {
-    const disk = faultyDisk(memoryDisk());
-    const options = { memtableBytes: Math.max(16_000, valueBytes / 3), compaction };
-    let engine = openEngineSync(disk, options);
-    let written = 0;
-    const writeSome = (): void => {
-      for (let n = 0; n < Math.min(150, 4e6 / valueBytes); n++) {
-        const name = key((written++ * 37) % keys);
-        expectSync(engine.append([{ key: utf8(name), value: new Uint8Array(valueBytes).fill(n) }]));
-        expectSync(engine.commit());
-      }
-    };
-    writeSome();
-    disk.inject({ kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0.5, offset: 0.5 });
-    for (let life = 0; life < 12; life++) {
+  ] as const)(
+    'keeps compacting on a corrupt disk and across restarts (%s, values of %i bytes)',
+    (compaction, valueBytes, keys) => {
+      const disk = faultyDisk(memoryDisk());
+      const options = { memtableBytes: Math.max(16_000, valueBytes / 3), compaction };
+      let engine = openEngineSync(disk, options);
+      let written = 0;
+      const writeSome = (): void => {
+        for (let n = 0; n < Math.min(150, 4e6 / valueBytes); n++) {
+          const name = key((written++ * 37) % keys);
+          expectSync(engine.append([{ key: utf8(name), value: new Uint8Array(valueBytes).fill(n) }]));
+          expectSync(engine.commit());
+        }
+      };
       writeSome();
-      expect(engine.stats().tables.filter(({ level }) => level === 0).length).toBeLessThan(13);
-      expectSync(engine.close());
-      engine = openEngineSync(disk, options);
-    }
-  });
+      disk.inject({ kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0.5, offset: 0.5 });
+      for (let life = 0; life < 12; life++) {
+        writeSome();
+        expect(engine.stats().tables.filter(({ level }) => level === 0).length).toBeLessThan(13);
+        expectSync(engine.close());
+        engine = openEngineSync(disk, options);
+      }
+    },
+  );
 
   it('makes large writes wait for compaction', () => {
     const { engine, only } = observed('levelled');

@@ -32,7 +32,7 @@ const value = async ({ engine }: Opened, key: string): Promise<string | undefine
   return found === undefined ? undefined : textOf(found);
 };
 
-/** Text in which no two segments are equal. */
+/** Returns about `bytes` characters of non-repeating text, so that swapped chunks change the value. */
 const textFor = (i: number, bytes: number): string =>
   `${i} ${Array.from({ length: bytes / 10 }, (_, k) => String(i * 10_000 + k).padStart(10, 'x')).join('')}`;
 
@@ -53,7 +53,7 @@ const refusal = async (work: () => unknown): Promise<unknown> => {
 };
 
 describe('a faulty disk', () => {
-  it('fails one commit without writing any of it', async () => {
+  it('can fail one commit without writing any of it', async () => {
     const one = await opened();
     await put(one, 'a', 'kept');
     one.disk.inject({ kind: 'FailCommit' });
@@ -62,7 +62,7 @@ describe('a faulty disk', () => {
   });
 
   it.each([0, 0.3, 0.9])(
-    'rule 37: tears a commit at %d of its bytes, and the torn record is dropped',
+    'can tear a commit after a fraction %d of its bytes, and recovery drops the torn record (rule 37)',
     async (share) => {
       const one = await opened();
       await put(one, 'a', 'kept');
@@ -75,14 +75,14 @@ describe('a faulty disk', () => {
     },
   );
 
-  it('fails one read, and the next succeeds', async () => {
+  it('can fail one read and let the next succeed', async () => {
     const disk = await filled();
     disk.inject({ kind: 'FailRead' });
     expect(await refusal(() => opened(disk))).toMatchObject({ code: 'disk-failed' });
     expect(await value(await opened(disk), 'key 3')).toMatch(/^3 /);
   });
 
-  it('loses its connection, and keeps what was committed', async () => {
+  it('can lose its connection and still keep what was committed', async () => {
     const one = await opened();
     await put(one, 'a', 'kept');
     one.disk.inject({ kind: 'Disconnect' });
@@ -92,7 +92,7 @@ describe('a faulty disk', () => {
     await put(again, 'b', 'new');
   });
 
-  it('rejects one open, and the next succeeds', async () => {
+  it('can reject one attempt to open it and let the next succeed', async () => {
     const disk = await filled();
     disk.inject({ kind: 'RefuseOpen' });
     expect(await refusal(() => opened(disk))).toMatchObject({ code: 'disk-blocked' });
@@ -118,18 +118,19 @@ describe('a faulty disk', () => {
   });
 });
 
-// Fractions that cover a file's first and last chunks, and a chunk's header, middle and end.
+// Relative positions (0 to 1) that select which chunk of a file to damage, and which byte of that chunk.
 const PLACES = [0, 0.01, 0.3, 0.5, 0.77, 0.99];
 const DAMAGES = (['flipped', 'truncated', 'missing'] as const).flatMap((how) =>
   PLACES.flatMap((chunk) => PLACES.map((offset): DiskFault => ({ kind: 'Damage', store: 'sst', how, chunk, offset }))),
 );
 
-describe('rule 37: a damaged table', () => {
+describe('a damaged table (rule 37)', () => {
   it.each(DAMAGES)('is never returned as data: %j', (damage) => neverReturned(damage, 100));
 
-  // Use only these positions: others select a file's last chunk, which has no successor to swap with.
-  it.each([0, 0.3, 0.5, 0.99])('is never returned as data when its chunks are swapped: %d', (chunk) =>
-    neverReturned({ kind: 'Damage', store: 'sst', how: 'swapped', chunk, offset: 0 }, 40_000),
+  // These positions avoid a file's last chunk, which has no next chunk to swap with.
+  it.each([0, 0.3, 0.5, 0.99])(
+    'is never returned as data when two adjacent chunks are swapped at relative position %d',
+    (chunk) => neverReturned({ kind: 'Damage', store: 'sst', how: 'swapped', chunk, offset: 0 }, 40_000),
   );
 });
 
@@ -149,7 +150,7 @@ async function neverReturned(damage: DiskFault, valueBytes: number): Promise<voi
     failures.push(await refusal(async () => expect(await value(one, `key ${i}`)).toBe(expected)));
   }
   const seen = failures.filter((failure) => failure !== undefined);
-  const isInFooter = damage.kind === 'Damage' && damage.how === 'flipped' && damage.offset > 0.9; // the footer has unused padding
+  const isInFooter = damage.kind === 'Damage' && damage.how === 'flipped' && damage.offset > 0.9; // unused padding
   if (!isInFooter) expect(seen.length).toBeGreaterThan(0);
   for (const failure of seen) expect(failure).toMatchObject({ code: 'corrupt' });
 }

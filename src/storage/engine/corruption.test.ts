@@ -32,8 +32,8 @@ function readAll(disk: Disk): { found: Record<string, string | undefined>; fault
   return { found, faults, events };
 }
 
-describe('rule 37: corruption is detected, reported, never returned as data', () => {
-  it('whichever bit of a database flips', { tags: 'long' }, () => {
+describe('the engine reports corruption (rule 37)', () => {
+  it('when any single bit of a database flips, except in unused padding', { tags: 'long' }, () => {
     const { files, content } = smallDatabase();
     expect(files.map(([name]) => name)).toEqual([
       'CURRENT',
@@ -96,7 +96,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
     expect(tried).toBeGreaterThan(50);
   });
 
-  it('when a MANIFEST’s file or sequence numbers are exhausted', () => {
+  it('when a MANIFEST’s file number or sequence number is out of range', () => {
     const { files } = smallDatabase();
     for (const counters of [{ nextFile: 1e15 }, { lastSequence: Number.MAX_SAFE_INTEGER }]) {
       const edit = encodeEdit({ ...counters, deleted: [], added: [] });
@@ -109,7 +109,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
     }
   });
 
-  it('for one corrupt block: the error names it, while other blocks and newer versions stay readable', () => {
+  it('in one block by name, while other blocks and newer versions stay readable', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 10_000 });
     for (let n = 0; n < 101; n++)
@@ -186,7 +186,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
   it.each([
     ['CURRENT', /^CURRENT is missing/],
     ['MANIFEST-000001', /^MANIFEST 1 is missing/],
-  ])('when %s is gone', (name, message) => {
+  ])('when the file %s is missing', (name, message) => {
     const disk = diskOf(smallDatabase().files.filter(([each]) => each !== name));
     const events: StorageEvent[] = [];
     expect(() => openEngineSync(disk, { onEvent: (event) => events.push(event) })).toThrow(message);
@@ -223,7 +223,7 @@ describe('rule 37: corruption is detected, reported, never returned as data', ()
     expect(() => getText(openEngineSync(diskOf(turned)), 'key-001')).toThrow(CorruptionError);
   });
 
-  it('when a whole table is missing: its keys raise errors instead of reading as absent', () => {
+  it('when a whole table is missing, instead of treating its keys as absent', () => {
     const { found, faults } = readAll(diskOf(smallDatabase().files.filter(([name]) => name !== '000004.ldb')));
     expect(faults).toBeGreaterThan(0);
     expect(found['key-1']).toBe('changed');

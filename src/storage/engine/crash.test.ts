@@ -1,5 +1,5 @@
-// Tests rules 34, 36 and 37 exhaustively. Runs all workloads of up to three operations from several initial states,
-// and crashes at every disk step, including during recovery, with every legal outcome of the writes in flight.
+// Exhaustive crash test (rules 34, 36, 37). Runs every workload of up to three operations from several initial states,
+// and simulates a crash after each disk transaction, including those made during recovery.
 // @module-tag long
 import { createHash } from 'node:crypto';
 import { serialize } from 'node:v8';
@@ -50,7 +50,7 @@ const OPERATIONS: readonly Operation[] = [
   { name: 'commit', isCommit: true, run: (engine) => expectSync(engine.commit()), apply: (content) => content },
 ];
 
-/** Every workload is followed by a commit, so those that end in one are omitted. */
+/** All sequences of one to three operations. The test adds a final commit, so sequences ending in one are omitted. */
 const WORKLOADS: readonly (readonly Operation[])[] = [1, 2, 3].flatMap((length) =>
   Array.from({ length: OPERATIONS.length ** length }, (_, n) =>
     Array.from({ length }, (_, i) => OPERATIONS[Math.floor(n / OPERATIONS.length ** i) % OPERATIONS.length]).filter(
@@ -87,7 +87,7 @@ interface Recovery {
   readonly foundAgain: readonly Content[];
 }
 
-/** Memoised by disk contents, because many workloads share a prefix. */
+/** Caches recovery results by disk contents, because many workloads start with the same operations. */
 const recoveries = new Map<string, Recovery>();
 
 function recoveryOf(transactions: Transactions, options: EngineOptions): Recovery {
@@ -122,31 +122,34 @@ function expectRecovered(transactions: Transactions, content: Content, options: 
   }
 }
 
-describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%s)', (style) => {
-  it.each(STATES)('leaves the old or the new state, after %i writes', (written) => {
-    let crashes = 0;
-    for (const workload of WORKLOADS) {
-      const { engine, transactions, content: before, options } = prepare(style, written);
-      let content = before;
-      const first = transactions.length;
-      // The contents that each transaction makes durable: everything appended before its commit.
-      const durable = transactions.map(() => before);
-      for (const operation of [...workload, OPERATIONS.at(-1)]) {
-        operation?.run(engine);
-        content = operation?.apply(content) ?? content;
-        while (durable.length < transactions.length) durable.push(content);
+describe.each(['levelled', 'size-tiered'] as const)('with %s compaction, a crash at any disk step', (style) => {
+  it.each(STATES)(
+    'leaves the state from just before or just after a commit (database preloaded with %i writes)',
+    (written) => {
+      let crashes = 0;
+      for (const workload of WORKLOADS) {
+        const { engine, transactions, content: before, options } = prepare(style, written);
+        let content = before;
+        const first = transactions.length;
+        // durable[i] is the expected database content once disk transaction i has completed.
+        const durable = transactions.map(() => before);
+        for (const operation of [...workload, OPERATIONS.at(-1)]) {
+          operation?.run(engine);
+          content = operation?.apply(content) ?? content;
+          while (durable.length < transactions.length) durable.push(content);
+        }
+        // A crash leaves a prefix of whole transactions on disk. With strict durability, the prefix includes all
+        // acknowledged ones; with relaxed durability and a power loss, it may be shorter. So try every prefix.
+        for (let step = first; step <= transactions.length; step++) {
+          expectRecovered(transactions.slice(0, step), durable[step - 1] ?? {}, options);
+          crashes++;
+        }
       }
-      // With strict durability, the disk holds all acknowledged transactions and possibly the one in flight. With
-      // relaxed durability and a power loss, it holds some prefix of them. Either way, only whole transactions.
-      for (let step = first; step <= transactions.length; step++) {
-        expectRecovered(transactions.slice(0, step), durable[step - 1] ?? {}, options);
-        crashes++;
-      }
-    }
-    expect(crashes).toBeGreaterThan(WORKLOADS.length);
-  });
+      expect(crashes).toBeGreaterThan(WORKLOADS.length);
+    },
+  );
 
-  it('is also injected during compaction, including with partial output on disk', () => {
+  it('of a compaction loses no committed data, even with partial output on disk', () => {
     const { events } = prepare(style, Math.max(...STATES));
     expect(events.map(({ kind }) => kind)).toContain('CompactionEnded');
     const { engine, transactions, options, events: all } = prepare(style, 0);
@@ -154,7 +157,7 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
     let content: Content = {};
     const durable: Content[] = transactions.map(() => content);
     for (let n = 0; n < 120; n++) {
-      // A small write does little compaction, so several are needed to finish what the large writes started.
+      // Each write advances compaction in proportion to its size, so the small writes leave a compaction unfinished.
       const value = `${n}`.padEnd(n % 4 === 0 ? 6_000 : 50, 'v');
       expectSync(engine.append([put(random(n), value)]));
       content = { ...content, [random(n)]: value };
@@ -175,10 +178,10 @@ describe.each(['levelled', 'size-tiered'] as const)('a crash at any disk step (%
     expect(orphans).toBeGreaterThan(0);
   });
 
-  it('is also injected while a large immutable memtable awaits its flush', () => {
+  it('loses no committed data while a large immutable memtable awaits its flush', () => {
     const { disk, transactions } = recordingDisk();
     const events: StorageEvent[] = [];
-    // The flush is deferred for a few of these writes.
+    // With a memtable this large, a flush is spread over several writes.
     const options: EngineOptions = {
       memtableBytes: 300_000,
       compaction: style,

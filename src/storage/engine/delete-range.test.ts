@@ -25,7 +25,7 @@ describe('deleting a range', () => {
     expect(Object.keys(scanText(openEngineSync(disk), ''))).toEqual(kept);
   });
 
-  it('is one batch: a crash keeps all of it or nothing', () => {
+  it('is not applied at all if the engine crashes before the commit', () => {
     const { engine, disk } = filled();
     const { lastSequence } = engine.stats();
     expectSync(engine.deleteRange({}));
@@ -33,7 +33,7 @@ describe('deleting a range', () => {
     expect(Object.keys(scanText(openEngineSync(disk), ''))).toHaveLength(100);
   });
 
-  it('rejects more keys than fit in one batch, and deletes none', { tags: 'long' }, () => {
+  it('fails and deletes nothing if it has more keys than fit in one batch', { tags: 'long' }, () => {
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 50_000_000 });
     expectSync(engine.append(Array.from({ length: 100_001 }, (_, n) => put(`k${n}`, ''))));
     expect(() => engine.deleteRange({})).toThrow('The range holds more than 100000 keys');

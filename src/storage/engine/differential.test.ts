@@ -1,4 +1,4 @@
-// A short run of the differential test. `npm run differential` runs a million operations.
+// A short differential test of the engine against LevelDB. `npm run differential` runs a million operations.
 import { describe, expect, it } from 'vitest';
 import { compareWithLevel } from '../testing/differential';
 

@@ -15,37 +15,40 @@ describe('a full disk', () => {
     ['the log', writesTo('wal')],
     ['a flush', writesTo('sst')],
     ['a compaction', removesTables],
-  ])('at %s makes the engine read-only, and loses nothing once space is freed', (_, meetsTheLimit) => {
-    let isFull = false;
-    const disk = limitedDisk((writes) => isFull && meetsTheLimit(writes));
-    const engine = openEngineSync(disk, { memtableBytes: 200 });
-    const expected: Record<string, string> = {};
-    const write = (n: number): void => {
-      expectSync(engine.append([put(`key-${n % 30}`, `${n}`.padEnd(20, '.'))]));
-      expected[`key-${n % 30}`] = `${n}`.padEnd(20, '.');
+  ])(
+    'during a write for %s makes the engine read-only, and nothing is lost once space is freed',
+    (_, meetsTheLimit) => {
+      let isFull = false;
+      const disk = limitedDisk((writes) => isFull && meetsTheLimit(writes));
+      const engine = openEngineSync(disk, { memtableBytes: 200 });
+      const expected: Record<string, string> = {};
+      const write = (n: number): void => {
+        expectSync(engine.append([put(`key-${n % 30}`, `${n}`.padEnd(20, '.'))]));
+        expected[`key-${n % 30}`] = `${n}`.padEnd(20, '.');
+        expectSync(engine.commit());
+      };
+      for (let n = 0; n < 100; n++) write(n);
+      isFull = true;
+      let refused = 100;
+      expect(() => {
+        for (; refused < 300; refused++) write(refused);
+      }).toThrow('The storage of this site is full.');
+      for (let n = 0; n < 3; n++) {
+        expect(() => engine.append([put('new', '1')])).toThrow('The storage of this site is full.');
+        expect(() => engine.commit()).toThrow('The storage of this site is full.');
+      }
+      expect(scanText(engine, 'key-')).toEqual(expected);
+      // Once space is freed, the pending commit succeeds and writing continues.
+      isFull = false;
       expectSync(engine.commit());
-    };
-    for (let n = 0; n < 100; n++) write(n);
-    isFull = true;
-    let refused = 100;
-    expect(() => {
-      for (; refused < 300; refused++) write(refused);
-    }).toThrow('The storage of this site is full.');
-    for (let n = 0; n < 3; n++) {
-      expect(() => engine.append([put('new', '1')])).toThrow('The storage of this site is full.');
-      expect(() => engine.commit()).toThrow('The storage of this site is full.');
-    }
-    expect(scanText(engine, 'key-')).toEqual(expected);
-    // Reopening the disk in the meantime finds all acknowledged writes.
-    isFull = false;
-    expectSync(engine.commit());
-    for (let n = 300; n < 400; n++) write(n);
-    expect(scanText(engine, '')).toEqual(expected);
-    expectSync(engine.close());
-    expect(scanText(openEngineSync(disk), '')).toEqual(expected);
-  });
+      for (let n = 300; n < 400; n++) write(n);
+      expect(scanText(engine, '')).toEqual(expected);
+      expectSync(engine.close());
+      expect(scanText(openEngineSync(disk), '')).toEqual(expected);
+    },
+  );
 
-  it('keeps acknowledged writes readable when reopened while still full', () => {
+  it('still serves acknowledged writes when the engine is reopened on it', () => {
     let isFull = false;
     const disk = limitedDisk(() => isFull);
     const engine = openEngineSync(disk, { memtableBytes: 40 });
@@ -64,7 +67,7 @@ describe('a full disk', () => {
     expect(getText(openEngineSync(disk), 'more')).toBe('1');
   });
 
-  it('makes each retried commit send the same writes, without accumulating more', () => {
+  it('does not make the pending transaction grow when its commit is retried', () => {
     const asked: number[] = [];
     const engine = openEngineSync(limitedDisk((writes) => asked.push(writes.length) > 1));
     expectSync(engine.append([put('waits', '1')]));

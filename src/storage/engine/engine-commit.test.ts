@@ -12,10 +12,10 @@ import { diskOf, filesOf } from '../testing/level-files';
 import { slowDisk } from '../testing/slow-disk';
 import { openEngine } from './engine';
 
-// Strings compare much faster than byte arrays.
+// Returns the disk's files as hex, because the test compares strings much faster than byte arrays.
 const hexFiles = (disk: Disk): string[][] => filesOf(disk).map(([name, bytes]) => [name, hexOf(bytes)]);
 
-describe('rule 34: an engine’s behaviour depends only on its sequence of calls', () => {
+describe('an engine’s events, results and files (rule 34)', () => {
   const SMALL = 2_000;
 
   /** Runs a fixed script. `commits` decides when to commit, and the disk's speed decides when reads finish. */
@@ -43,22 +43,26 @@ describe('rule 34: an engine’s behaviour depends only on its sequence of calls
     { seed: 3, memtableBytes: SMALL },
     // Large enough that tables are built incrementally while the disk is busy.
     { seed: 4, memtableBytes: 280_000 },
-  ])('not on commit timing or disk speed ($seed: $memtableBytes bytes)', { tags: 'long' }, async (each) => {
-    const { seed, memtableBytes } = each;
-    const referenceDisk = memoryDisk();
-    const reference = await run(referenceDisk, memtableBytes, 'never', 0);
-    expect(reference.events.filter(({ kind }) => kind === 'TableWritten').length).toBeGreaterThan(1);
-    for (const commits of ['always', 'sometimes'] as const) {
-      const disk = memoryDisk();
-      const outcome = await run(slowDisk(disk, randomStream(seed, commits)), memtableBytes, commits, seed);
-      expect(outcome.events).toEqual(reference.events);
-      expect(outcome.answers).toEqual(reference.answers);
-      expect(hexFiles(disk)).toEqual(hexFiles(referenceDisk));
-    }
-  });
+  ])(
+    'do not depend on commit timing or disk speed (seed $seed, memtable of $memtableBytes bytes)',
+    { tags: 'long' },
+    async (each) => {
+      const { seed, memtableBytes } = each;
+      const referenceDisk = memoryDisk();
+      const reference = await run(referenceDisk, memtableBytes, 'never', 0);
+      expect(reference.events.filter(({ kind }) => kind === 'TableWritten').length).toBeGreaterThan(1);
+      for (const commits of ['always', 'sometimes'] as const) {
+        const disk = memoryDisk();
+        const outcome = await run(slowDisk(disk, randomStream(seed, commits)), memtableBytes, commits, seed);
+        expect(outcome.events).toEqual(reference.events);
+        expect(outcome.answers).toEqual(reference.answers);
+        expect(hexFiles(disk)).toEqual(hexFiles(referenceDisk));
+      }
+    },
+  );
 });
 
-describe('rule 34: group commit', () => {
+describe('the engine (rule 34)', () => {
   /** A slow disk that records its transactions. */
   function watchedDisk() {
     const disk = slowDisk(memoryDisk(), randomStream(1, 'watched'));
@@ -83,7 +87,7 @@ describe('rule 34: group commit', () => {
     return { watched, transactions, mostInFlight: () => mostInFlight };
   }
 
-  it('keeps one transaction in flight; commits in the same tick share it, and later ones share the next', async () => {
+  it('keeps one disk transaction in flight, and groups the commits made meanwhile into the next', async () => {
     const { watched, transactions, mostInFlight } = watchedDisk();
     const engine = await openEngine(watched, { onEvent: () => undefined });
     transactions.length = 0;
@@ -104,7 +108,7 @@ describe('rule 34: group commit', () => {
     expect(transactions).toHaveLength(3);
   });
 
-  it('does not let a client that commits again immediately overtake queued commits', async () => {
+  it('keeps grouping commits when fifty clients each commit again as soon as they are acknowledged', async () => {
     const { watched, transactions } = watchedDisk();
     const engine = await openEngine(watched, { onEvent: () => undefined });
     transactions.length = 0;
@@ -118,7 +122,7 @@ describe('rule 34: group commit', () => {
     expect(transactions.length).toBeLessThanOrEqual(21);
   });
 
-  it('resolves only when all earlier appends are durable', async () => {
+  it('resolves a commit only when all earlier appends are durable', async () => {
     const disk = slowDisk(memoryDisk(), randomStream(2, 'durable'));
     const engine = await openEngine(disk, { memtableBytes: 200, onEvent: () => undefined });
     for (let n = 0; n < 40; n++) {
@@ -134,7 +138,7 @@ describe('rule 34: group commit', () => {
     }
   });
 
-  it('has fully closed the engine by the time any call to close resolves', async () => {
+  it('has made its data durable by the time a second, overlapping close() resolves', async () => {
     const disk = memoryDisk();
     const engine = await openEngine(slowDisk(disk, randomStream(4, 'closed')), { onEvent: () => undefined });
     void engine.append([put('kept', '1')]);
@@ -143,7 +147,7 @@ describe('rule 34: group commit', () => {
     expect(getText(openEngineSync(disk), 'kept')).toBe('1');
   });
 
-  it('releases the disk when an export fails', () => {
+  it('closes its disk session when an export fails', () => {
     const disk = faultyDisk(memoryDisk());
     const engine = openEngineSync(disk);
     expectSync(engine.append([put('kept', '1')]));
@@ -187,7 +191,7 @@ describe('rule 34: group commit', () => {
     }
   });
 
-  it('makes the engine read-only after a failed commit', async () => {
+  it('becomes read-only after a failed commit', async () => {
     const disk = memoryDisk();
     let isFull = false;
     const failing: Disk = {

@@ -15,7 +15,7 @@ function fill(engine: Engine, keys: number, valueBytes: number): void {
   expectSync(engine.commit());
 }
 
-it('inspecting an engine leaves its cache, statistics, events and any injected read failure untouched', () => {
+it('inspecting an engine changes no statistics, emits no events and does not consume an injected read failure', () => {
   const [disk, events] = [faultyDisk(memoryDisk()), [] as StorageEvent[]];
   const engine = openEngineSync(disk, { memtableBytes: 2000, onEvent: (event) => events.push(event) });
   fill(engine, 100, 20);
@@ -31,7 +31,7 @@ it('inspecting an engine leaves its cache, statistics, events and any injected r
   expect(() => getText(engine, 'k1002')).toThrow('The disk could not be read');
 });
 
-it('lists a limited number of tables, always including those that can hold the key', () => {
+it('readContents lists the entries of only a limited number of tables, including those that can hold the key', () => {
   const engine = openEngineSync(memoryDisk(), { memtableBytes: 256 });
   fill(engine, 400, 60);
   const { tables } = contentsOf(engine, 'k1000');
@@ -40,7 +40,7 @@ it('lists a limited number of tables, always including those that can hold the k
   expect(tables.find(({ search }) => search !== undefined)).toHaveProperty('listing.entries.0.key', 'k1000');
 });
 
-it('does not read a log that exceeds the byte limit', () => {
+it('readContents does not list a log that is larger than MAX_INSPECTED_BYTES', () => {
   const engine = openEngineSync(memoryDisk(), { memtableBytes: MAX_INSPECTED_BYTES });
   fill(engine, 5, MAX_INSPECTED_BYTES / 8);
   expect(contentsOf(engine, '')).toMatchObject({

@@ -6,7 +6,7 @@ import type { StorageEvent } from '../storage-event';
 import { expectSync, getText, openEngineSync, put, remove, scanText } from '../testing/engine-helpers';
 import { filesOf } from '../testing/level-files';
 
-describe('rule 34: write path', () => {
+describe('the write path (rule 34)', () => {
   it('moves data through the log, memtable, immutable memtable and table', () => {
     const events: StorageEvent[] = [];
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 60, onEvent: (event) => events.push(event) });
@@ -72,7 +72,7 @@ describe('rule 34: write path', () => {
     expect(engine.stats()).toMatchObject({ lastSequence: 0, uncommittedBytes: 0 });
   });
 
-  it('deletes the log in the transaction that publishes its table', () => {
+  it('deletes a memtable’s log once its table is committed', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 60 });
     for (const n of [1, 2, 3, 4]) expectSync(engine.append([put(`key-${n}`, 'v'.repeat(20))]));
@@ -81,8 +81,8 @@ describe('rule 34: write path', () => {
   });
 });
 
-describe('rule 35: read path', () => {
-  it('checks the memtable, the immutable memtable, then tables newest first, and reports the path', () => {
+describe('the read path (rule 35)', () => {
+  it('checks the memtable, the immutable memtable, then tables newest first, and reports each step', () => {
     const events: StorageEvent[] = [];
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 60, onEvent: (event) => events.push(event) });
     const big = 'v'.repeat(60);
@@ -135,7 +135,7 @@ describe('rule 35: read path', () => {
     expect(expectSync(engine.scan(new Uint8Array(0)))).toHaveLength(6);
   });
 
-  it('formats distinct keys as distinct text', () => {
+  it('escapes keys in its events so that different keys never print the same', () => {
     const events: StorageEvent[] = [];
     const engine = openEngineSync(memoryDisk(), { onEvent: (event) => events.push(event) });
     for (const key of [utf8('ключ'), utf8('a\\x00'), utf8('a\0'), Uint8Array.of(0xff, 0x61)])
@@ -168,8 +168,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constantFrom('kill' as const, 'close' as const, 'read' as const) }) },
 );
 
-describe('rules 34 and 37: an engine is a map that keeps what was committed', () => {
-  it('through any appends, commits, kills and restarts', () => {
+describe('an engine (rules 34, 37)', () => {
+  it('behaves like a map that keeps what was committed, through any appends, commits, kills and restarts', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.integer({ min: 1, max: 3_000 }), (steps, memtableBytes) => {
         const disk = memoryDisk();
@@ -209,7 +209,7 @@ describe('rules 34 and 37: an engine is a map that keeps what was committed', ()
     );
   });
 
-  it('a kill between append and commit loses exactly what was not committed', () => {
+  it('loses exactly the uncommitted writes if it is killed between an append and its commit', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 100 });
     for (let n = 0; n < 20; n++) expectSync(engine.append([put(`kept-${n}`, `${n}`)]));
@@ -224,7 +224,7 @@ describe('rules 34 and 37: an engine is a map that keeps what was committed', ()
     expect(getText(restarted, 'late')).toBeUndefined();
   });
 
-  it('an append rejected for too much uncommitted data changes nothing', { tags: 'long' }, () => {
+  it('changes nothing when it rejects an append because too much data is uncommitted', { tags: 'long' }, () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 2 ** 30 });
     const value = new Uint8Array(32 * 1024 * 1024);
@@ -239,7 +239,7 @@ describe('rules 34 and 37: an engine is a map that keeps what was committed', ()
     expect(expectSync(openEngineSync(disk).scan(utf8('')))).toHaveLength(appended + 1);
   });
 
-  it('fails without hanging if the caller mutates a key after appending it', () => {
+  it('throws instead of hanging if the caller mutates a key after appending it', () => {
     const engine = openEngineSync(memoryDisk(), { memtableBytes: 100 });
     const key = utf8('aaaa');
     expectSync(engine.append([{ key, value: utf8('1') }]));

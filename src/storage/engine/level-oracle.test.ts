@@ -17,7 +17,7 @@ import { type Engine, type EngineOptions, openEngine } from './engine';
 type Pair = [key: Uint8Array, value: Uint8Array];
 
 const bytewise = { keyEncoding: 'view', valueEncoding: 'view' } as const;
-/** LevelDB compresses blocks with Snappy by default. */
+/** LevelDB options without and with Snappy compression, which is LevelDB's default. */
 const plain = { ...bytewise, compression: false };
 const packed = { ...bytewise, compression: true };
 
@@ -65,14 +65,14 @@ function* randomBatches(seed: number, count: number) {
   }
 }
 
-describe('rules 34 to 37: the real LevelDB opens what the engine wrote', () => {
+describe('the real LevelDB opens the engine’s files (rules 34–37)', () => {
   it.each([
     [1, 'levelled', 'none'],
     [2, 'levelled', 'snappy'],
     [3, 'size-tiered', 'none'],
     [4, 'size-tiered', 'snappy'],
   ] as const)(
-    'and reads every key, from logs and merged tables (seed %i, %s, %s)',
+    'and reads every key, from logs and compacted tables (seed %i, %s, %s)',
     async (seed, compaction, compression) => {
       const disk = memoryDisk();
       const engine = await openQuietly(disk, { memtableBytes: 5_000, compaction, compression });
@@ -95,7 +95,7 @@ describe('rules 34 to 37: the real LevelDB opens what the engine wrote', () => {
   );
 
   it.each(['levelled', 'size-tiered'] as const)(
-    'and reads what was durable when the node died, at any moment (%s)',
+    'and reads all committed data from copies taken while the engine is running (%s)',
     async (compaction) => {
       const disk = memoryDisk();
       const engine = await openQuietly(disk, { memtableBytes: 5_000, compaction });
@@ -136,11 +136,11 @@ describe('rules 34 to 37: the real LevelDB opens what the engine wrote', () => {
   });
 });
 
-describe('rules 34 to 37: the engine opens what the real LevelDB wrote', () => {
+describe('the engine (rules 34–37)', () => {
   it.each([
     ['plain', plain],
     ['Snappy', packed],
-  ])('and reads every key, from logs and from tables of every level (%s blocks)', async (_, options) => {
+  ])('reads every key from the logs and tables that LevelDB wrote (%s blocks)', async (_, options) => {
     await inDirectory([], async (path) => {
       const writeAll = async (level: ClassicLevel<Uint8Array, Uint8Array>): Promise<Pair[]> => {
         for (const batch of randomBatches(4, 700)) {
@@ -174,7 +174,7 @@ describe('rules 34 to 37: the engine opens what the real LevelDB wrote', () => {
     });
   });
 
-  it('and builds tables that are byte-identical to LevelDB’s', async () => {
+  it('builds tables that are byte-identical to LevelDB’s', async () => {
     const pairs: Pair[] = Array.from({ length: 900 }, (_, i) => [
       utf8(`${'shared prefix/'.repeat(i % 3)}${String(i).padStart(5, '0')}`),
       new Uint8Array((i * 37) % 400).fill(i),
@@ -195,13 +195,13 @@ describe('rules 34 to 37: the engine opens what the real LevelDB wrote', () => {
   });
 });
 
-describe('rule 37: a LevelDB directory after a power cut', () => {
+describe('a LevelDB directory after a power cut (rule 37)', () => {
   const behind =
     (name: RegExp, tail: Uint8Array) =>
     ([each, bytes]: ExportedFile): ExportedFile => [each, name.test(each) ? concatBytes([bytes, tail]) : bytes];
   const halfRecord = Uint8Array.of(1, 2, 3, 4, 40, 0, 1, 9, 9);
 
-  it('opens in both engines if LevelDB was killed just after opening and left an empty log', async () => {
+  it('opens in our engine and in LevelDB if it was left with an empty log just after being opened', async () => {
     const files = await inDirectory([], async (path) => {
       await withLevel(path, async (level) => {
         for (let n = 0; n < 20; n++) await level.put(utf8(`key ${n}`), utf8(`${n}`));
@@ -232,11 +232,11 @@ describe('rule 37: a LevelDB directory after a power cut', () => {
   });
 
   it.each([
-    ['a log that was made longer and never written', behind(/\.log$/, new Uint8Array(500))],
+    ['a log that ends in unwritten zeros', behind(/\.log$/, new Uint8Array(500))],
     ['a log with half a record at its end', behind(/\.log$/, halfRecord)],
-    ['a MANIFEST that was made longer and never written', behind(/^MANIFEST/, new Uint8Array(100))],
+    ['a MANIFEST that ends in unwritten zeros', behind(/^MANIFEST/, new Uint8Array(100))],
     ['a MANIFEST with half a record at its end', behind(/^MANIFEST/, halfRecord)],
-  ])('opens in both engines with the same keys: %s', async (_, change) => {
+  ])('opens with the same keys in our engine and in LevelDB if it has %s', async (_, change) => {
     const files = await inDirectory([], (path) =>
       withLevel(path, async (level) => {
         for (let n = 0; n < 20; n++) await level.put(utf8(`key ${n}`), utf8(`${n}`));

@@ -4,24 +4,24 @@ import { describe, expect, it } from 'vitest';
 import { CRC_MASK_DELTA } from './constants';
 import { crc32c, maskedCrc } from './crc32c';
 
-/** Removes the mask, to compare with the published CRCs. */
+/** Undoes LevelDB's CRC masking, so that the result can be compared with published CRC values. */
 function unmasked(masked: number): number {
   const rotated = (masked - CRC_MASK_DELTA) >>> 0;
   return ((rotated >>> 17) | (rotated << 15)) >>> 0;
 }
 
-describe('rule 34: CRC-32C on every block', () => {
+describe('CRC-32C (rule 34)', () => {
   it.each([
     ['zeros', new Uint8Array(32), 0x8a9136aa],
     ['ones', new Uint8Array(32).fill(0xff), 0x62a8ab43],
     ['rising', Uint8Array.from({ length: 32 }, (_, i) => i), 0x46dd794e],
     ['falling', Uint8Array.from({ length: 32 }, (_, i) => 31 - i), 0x113fdb5c],
-  ])('agrees with RFC 3720 B.4: 32 bytes, %s', (_name, bytes, crc) => {
+  ])('matches the test vector in RFC 3720 B.4 for 32 bytes: %s', (_name, bytes, crc) => {
     expect(unmasked(maskedCrc(bytes))).toBe(crc);
     expect(maskedCrc(bytes.subarray(5), crc32c(bytes.subarray(0, 5)))).toBe(maskedCrc(bytes));
   });
 
-  it('agrees with another implementation on bytes of any length, in one piece or two', () => {
+  it('matches another implementation for input of any length, whether given in one piece or two', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
         const expected = new Crc32c().update(bytes).digest();

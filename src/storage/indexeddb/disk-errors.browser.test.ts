@@ -1,4 +1,4 @@
-// Errors that only a real browser produces.
+// Tests how an IndexedDB disk handles errors that only a real browser produces.
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { textOf, utf8 } from '../../base/bytes';
@@ -25,7 +25,7 @@ function abortNextTransaction(errorName: string): void {
   });
 }
 
-describe('rule 34: the browser runs out of space or removes the database', () => {
+describe('an IndexedDB disk (rule 34)', () => {
   it.each([
     ['disk-quota', 'QuotaExceededError'],
     ['disk-failed', 'UnknownError'],
@@ -77,7 +77,7 @@ describe('rule 34: the browser runs out of space or removes the database', () =>
     await reopened.close();
   });
 
-  it('writes nothing if creating a write request throws', async () => {
+  it('commits none of a transaction if one of its IndexedDB requests throws', async () => {
     const disk = indexedDbDisk({ name: 'detached', startTimer, onError: () => undefined });
     onTestFinished(async () => disk.destroy());
     const session = await disk.open();
@@ -90,7 +90,7 @@ describe('rule 34: the browser runs out of space or removes the database', () =>
   });
 
   // Clearing the whole origin is safe, because test files in one browser context run sequentially.
-  it('reports disk-lost when site data is cleared during a session', async () => {
+  it("reports 'disk-lost' when the site’s data is cleared while it is open", async () => {
     let report = (_: LabError): void => undefined;
     const reportedError = new Promise<LabError>((resolve) => {
       report = resolve;

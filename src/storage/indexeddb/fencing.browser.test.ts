@@ -1,4 +1,5 @@
-// Cases that a memory disk cannot cover: workers terminated mid-transaction, and other tabs.
+// Tests that only one session can write to an IndexedDB disk, even if a worker is terminated mid-transaction or another
+// tab opens the database. A memory disk cannot cover these cases.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { LabError } from '../../base/lab-error';
 import type { Disk, DiskSession } from '../disk/disk';
@@ -15,7 +16,7 @@ const diskOf = (name: string, onError: (fault: LabError) => void = () => undefin
   return disk;
 };
 
-/** Starts a worker that writes to the disk. `acknowledged` resolves once it has acknowledged `count` commits. */
+/** Starts a worker that keeps writing to the disk. `acknowledged(count)` resolves after `count` commits. */
 function startZombie(name: string): { worker: Worker; acknowledged(count: number): Promise<number[]> } {
   const worker = new Worker(new URL('./testing/zombie-worker.ts', import.meta.url), { type: 'module', name });
   const messages: ZombieMessage[] = [];
@@ -37,7 +38,7 @@ const countOf = async (session: DiskSession): Promise<number> => {
   return (bytes?.[0] ?? 0) + 256 * (bytes?.[1] ?? 0);
 };
 
-/** Opens a connection without taking the lock. */
+/** Opens the IndexedDB database directly, bypassing the disk's lock. */
 function rawConnection(name: string, version?: number): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open(name, version);
@@ -46,8 +47,8 @@ function rawConnection(name: string, version?: number): Promise<IDBDatabase> {
   });
 }
 
-describe('rule 34: a terminated worker and its successor', () => {
-  it('every acknowledged commit survives, and the old worker commits nothing after the successor opens', async () => {
+describe('when a new worker takes over a disk from an old one (rule 34)', () => {
+  it('every acknowledged commit survives, and the terminated worker commits nothing afterwards', async () => {
     const name = freshName();
     const disk = diskOf(name);
     for (let round = 0; round < 12; round++) {
@@ -65,7 +66,7 @@ describe('rule 34: a terminated worker and its successor', () => {
     }
   });
 
-  it('the successor opens only after all of the old worker’s transactions have finished', async () => {
+  it('it opens the disk only after all of the old worker’s transactions have finished', async () => {
     const name = freshName();
     const disk = diskOf(name);
     await (await disk.open()).close();
@@ -81,7 +82,7 @@ describe('rule 34: a terminated worker and its successor', () => {
     expect(await successor.listFiles('sst')).toEqual([{ file: 1, chunks: 300, nextChunk: 300 }]);
   });
 
-  it('the successor waits while a live worker has the disk, and opens it once that worker is terminated', async () => {
+  it('it waits while the old worker is alive, and opens the disk once that worker is terminated', async () => {
     const name = freshName();
     const { worker, acknowledged } = startZombie(name);
     await acknowledged(5);
@@ -97,7 +98,7 @@ describe('rule 34: a terminated worker and its successor', () => {
   });
 });
 
-describe('rule 34: database failures raise errors instead of hanging', () => {
+describe('an IndexedDB disk (rule 34)', () => {
   /** A disk whose open timeout is triggered manually by the test. */
   function manualTimeoutDisk(
     name: string,
@@ -116,7 +117,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     return { disk, timeOut: () => timeOut() };
   }
 
-  it('reports disk-locked when another holder keeps the lock', async () => {
+  it("reports 'disk-locked' if another session does not release the disk’s lock in time", async () => {
     const name = freshName();
     const holder = await diskOf(name).open();
     const { disk, timeOut } = manualTimeoutDisk(name);
@@ -127,7 +128,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     await (await disk.open()).close();
   });
 
-  it('reports disk-blocked while an older connection stays open, and opens once it closes', async () => {
+  it("reports 'disk-blocked' while an older connection stays open, and opens once it closes", async () => {
     const name = freshName();
     await (await diskOf(name).open()).close();
     const stubborn = await rawConnection(name);
@@ -142,7 +143,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     await (await disk.open()).close();
   });
 
-  it('reports disk-open-timeout when the browser does not respond', async () => {
+  it("reports 'disk-open-timeout' when the browser does not respond", async () => {
     const databases = indexedDB.databases;
     onTestFinished(() => {
       indexedDB.databases = databases;
@@ -159,7 +160,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     answer([]);
   });
 
-  it('tolerates a browser that takes half a minute to open', async () => {
+  it('does not time out if the browser takes half a minute to open the database', async () => {
     const { databases } = indexedDB;
     onTestFinished(() => {
       indexedDB.databases = databases;
@@ -183,7 +184,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     await disk.destroy();
   });
 
-  it('reports disk-superseded and closes when a newer version is opened', async () => {
+  it("reports 'disk-superseded' and closes when another connection upgrades the database", async () => {
     const name = freshName();
     const errors: string[] = [];
     const session = await diskOf(name, ({ code }) => errors.push(code)).open();
@@ -194,7 +195,7 @@ describe('rule 34: database failures raise errors instead of hanging', () => {
     intruder.close();
   });
 
-  it('reports disk-superseded when the lock is stolen', async () => {
+  it("reports 'disk-superseded' when its Web Lock is stolen", async () => {
     const name = freshName();
     const reportedError = new Promise<LabError>(
       (resolve) =>

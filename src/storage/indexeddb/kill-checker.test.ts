@@ -23,8 +23,8 @@ function checkerOf(target: Target, acknowledged: number): KillChecker {
   return checker;
 }
 
-describe.each(TARGETS)('rules 34, 36: the check of recovered contents, %s', (target) => {
-  it('passes with all acknowledged transactions, with or without in-flight ones', () => {
+describe.each(TARGETS)("KillChecker for the target '%s' (rules 34, 36)", (target) => {
+  it('passes if all acknowledged transactions were recovered, with or without in-flight ones', () => {
     for (const landed of [20, 21, 28]) {
       expect(checkerOf(target, 20).opened(2, contentsAfter(target, 1, upTo(landed)))).toBeUndefined();
     }

@@ -1,4 +1,5 @@
-// Exhausts the real storage quota. Chromium's quota is a fraction of the disk, so the end-to-end tests set it instead.
+// Fills the browser's real storage quota. Chromium's quota is a fraction of the whole disk, so for Chromium the
+// end-to-end tests set a small quota instead.
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { expect, it, onTestFinished } from 'vitest';
 import type { LabError } from '../../base/lab-error';
@@ -62,7 +63,7 @@ async function freeBytes(): Promise<number> {
   return quota - usage;
 }
 
-it('rule 34: with its storage quota exhausted, a disk rejects commits but serves reads, even after a restart, until space is freed', async () => {
+it('a disk over its quota is read-only, even after a restart, until space is freed (rule 34)', async () => {
   const other = await OtherDatabase.open();
   await other.fill(10_000_000);
   const engine = await open();

@@ -1,11 +1,11 @@
-// Terminates writers at random moments with many commits in flight. `npm run torture` runs any number of rounds.
+// Terminates writer workers at random moments, with many commits in flight. `npm run torture` runs more rounds.
 import { expect, it } from 'vitest';
 import { terminateRounds } from './testing/terminate-rounds';
 
 const SEED = 34;
 const ROUNDS = 15;
 
-it('rules 34, 36, 37: after worker.terminate(), all acknowledged writes survive intact and the dead worker writes nothing more', async () => {
+it('a terminated worker loses no acknowledged write and writes nothing more (rules 34, 36, 37)', async () => {
   const result = await terminateRounds({ database: 'terminated', seed: SEED, rounds: ROUNDS });
   // biome-ignore lint/suspicious/noConsole: how much was checked is part of what this proves
   console.log(`terminated writers, seed ${SEED}: ${JSON.stringify(result)}`);

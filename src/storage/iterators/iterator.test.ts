@@ -40,7 +40,7 @@ async function drainIterator(iterator: EngineIterator): Promise<string[]> {
   }
 }
 
-/** The expected result, from a sorted map. */
+/** Returns the entries that an iterator over `range` should yield, computed from the model map. */
 function modelRange(model: ReadonlyMap<string, string>, range: TextRange): string[] {
   const keys = [...model.keys()].sort().filter((key) => {
     const { gt, gte, lt, lte } = range;
@@ -91,9 +91,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('compare' as const), range: textRange }) },
 );
 
-describe('iterators and snapshots behave like a point-in-time sorted map', () => {
+describe('iterators and snapshots', () => {
   it.each(['memory', 'slow'] as const)(
-    'in both directions, whatever is written and flushed meanwhile (%s disk)',
+    'keep a sorted point-in-time view, forwards and backwards, during later writes and flushes (%s disk)',
     async (speed) => {
       await fc.assert(
         fc.asyncProperty(
@@ -227,7 +227,7 @@ describe('an iterator', () => {
     expect(firstKeys(iterator, 100)).toEqual(['key-099', 'key-100', 'key-101']);
   });
 
-  it('rejects calls after close, but releasing a snapshot twice is allowed', () => {
+  it('rejects reads after it is closed; closing it or releasing a snapshot twice is harmless', () => {
     const engine = filled();
     const iterator = expectSync(engine.iterator({}));
     iterator.close();
@@ -238,26 +238,26 @@ describe('an iterator', () => {
     snapshot.release();
     expect(getText(engine, 'key-0001')).toBe('v'.repeat(100));
   });
+});
 
-  it('keeps an overwritten version in the memtable only while a snapshot can see it', () => {
-    const engine = openEngineSync(memoryDisk(), { memtableBytes: 100_000 });
-    const write = (n: number) => engine.append([put('hot', `${n}`)]);
-    for (let n = 0; n < 10; n++) expectSync(write(n));
-    const snapshot = expectSync(engine.snapshot());
-    for (let n = 10; n < 20; n++) expectSync(write(n));
-    const value = expectSync(engine.get(utf8('hot'), snapshot));
-    expect([value && textOf(value), getText(engine, 'hot')]).toEqual(['9', '19']);
-    snapshot.release();
-    expectSync(write(20));
-    const events: StorageEvent[] = [];
-    const flushed = openEngineSync(memoryDisk(), { memtableBytes: 1_000, onEvent: (event) => events.push(event) });
-    for (let n = 0; n < 200; n++) expectSync(flushed.append([put('hot', `${n}`)]));
-    expect(events.filter(({ kind }) => kind === 'TableWritten')).toMatchObject([{ entries: 1 }, { entries: 1 }]);
-  });
+it('a memtable keeps an overwritten version only while a snapshot can see it', () => {
+  const engine = openEngineSync(memoryDisk(), { memtableBytes: 100_000 });
+  const write = (n: number) => engine.append([put('hot', `${n}`)]);
+  for (let n = 0; n < 10; n++) expectSync(write(n));
+  const snapshot = expectSync(engine.snapshot());
+  for (let n = 10; n < 20; n++) expectSync(write(n));
+  const value = expectSync(engine.get(utf8('hot'), snapshot));
+  expect([value && textOf(value), getText(engine, 'hot')]).toEqual(['9', '19']);
+  snapshot.release();
+  expectSync(write(20));
+  const events: StorageEvent[] = [];
+  const flushed = openEngineSync(memoryDisk(), { memtableBytes: 1_000, onEvent: (event) => events.push(event) });
+  for (let n = 0; n < 200; n++) expectSync(flushed.append([put('hot', `${n}`)]));
+  expect(events.filter(({ kind }) => kind === 'TableWritten')).toMatchObject([{ entries: 1 }, { entries: 1 }]);
+});
 
-  it('cannot take more snapshots than the limit allows', () => {
-    const engine = openEngineSync(memoryDisk());
-    for (let n = 0; n < 10_000; n++) expectSync(engine.snapshot());
-    expect(() => engine.snapshot()).toThrow('10000 snapshots are open, which is the limit. Release unused snapshots.');
-  });
+it('an engine rejects a new snapshot when 10,000 are already open', () => {
+  const engine = openEngineSync(memoryDisk());
+  for (let n = 0; n < 10_000; n++) expectSync(engine.snapshot());
+  expect(() => engine.snapshot()).toThrow('10000 snapshots are open, which is the limit. Release unused snapshots.');
 });

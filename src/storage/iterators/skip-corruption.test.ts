@@ -18,21 +18,24 @@ function damagedEngine(how: 'flipped' | 'missing'): Engine {
   return openEngineSync(disk, { memtableBytes: 40_000 });
 }
 
-it.each(['flipped', 'missing'] as const)('skips a table chunk that is %s', (how) => {
-  const engine = damagedEngine(how);
-  expect(() => expectSync(expectSync(engine.iterator({})).next(100))).toThrow('table');
-  const damage: string[] = [];
-  const iterator = expectSync(engine.iterator({ onDamage: ({ where }) => damage.push(where) }));
-  const found = expectSync(iterator.next(100)).map(([name]) => textOf(name));
-  iterator.close();
-  expect(damage.length).toBeGreaterThan(0);
-  const unreadable = Array.from({ length: 60 }, (_, i) => key(i)).filter((name) => {
-    try {
-      return expectSync(engine.get(utf8(name))) === undefined;
-    } catch {
-      return true;
-    }
-  });
-  expect(unreadable.length).toBeGreaterThan(0);
-  expect([...found, ...unreadable].sort()).toEqual(Array.from({ length: 60 }, (_, i) => key(i)));
-});
+it.each(['flipped', 'missing'] as const)(
+  'an iterator with `onDamage` skips a damaged table chunk (%s) and returns all readable keys',
+  (how) => {
+    const engine = damagedEngine(how);
+    expect(() => expectSync(expectSync(engine.iterator({})).next(100))).toThrow('table');
+    const damage: string[] = [];
+    const iterator = expectSync(engine.iterator({ onDamage: ({ where }) => damage.push(where) }));
+    const found = expectSync(iterator.next(100)).map(([name]) => textOf(name));
+    iterator.close();
+    expect(damage.length).toBeGreaterThan(0);
+    const unreadable = Array.from({ length: 60 }, (_, i) => key(i)).filter((name) => {
+      try {
+        return expectSync(engine.get(utf8(name))) === undefined;
+      } catch {
+        return true;
+      }
+    });
+    expect(unreadable.length).toBeGreaterThan(0);
+    expect([...found, ...unreadable].sort()).toEqual(Array.from({ length: 60 }, (_, i) => key(i)));
+  },
+);

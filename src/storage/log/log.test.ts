@@ -6,7 +6,7 @@ import { LOG_BLOCK_BYTES } from '../format/constants';
 import { readLog } from './log-reader';
 import { LogWriter } from './log-writer';
 
-/** The bytes of a log with these records, and where each record ends. */
+/** Writes the records to a log, and returns its bytes and the offset at which each record ends. */
 function logOf(records: readonly Uint8Array[]): { bytes: Uint8Array; ends: number[] } {
   const writer = new LogWriter();
   const out = new ByteWriter();
@@ -20,13 +20,13 @@ function logOf(records: readonly Uint8Array[]): { bytes: Uint8Array; ends: numbe
 const filled = (length: number, seed: number): Uint8Array =>
   Uint8Array.from({ length }, (_, i) => (seed + i * 31) % 251);
 
-describe("rule 34: the commit log in LevelDB's format", () => {
+describe("the commit log in LevelDB's format (rule 34)", () => {
   it('frames a record with masked CRC, length and type', () => {
     // The masked CRC of type 1 and "foo", computed bit by bit from the polynomial 0x82f63b78.
     expect(hexOf(logOf([utf8('foo')]).bytes)).toBe('dd5fb37a030001666f6f');
   });
 
-  it('reads back what was written, whatever the sizes', () => {
+  it('reads back the records that were written, whatever their sizes', () => {
     const size = fc.oneof(
       fc.nat(200),
       fc.integer({ min: LOG_BLOCK_BYTES - 30, max: LOG_BLOCK_BYTES + 30 }),
@@ -50,7 +50,7 @@ describe("rule 34: the commit log in LevelDB's format", () => {
     expect(readLog(bytes).records.map((record) => record.length)).toEqual([LOG_BLOCK_BYTES - 14, 50]);
   });
 
-  it('appends to an existing log', () => {
+  it('can be appended to by a new writer', () => {
     const first = logOf([filled(32_700, 1)]).bytes;
     const whole = new ByteWriter().raw(first);
     new LogWriter(first.length).write(filled(100, 2), whole);
@@ -58,7 +58,7 @@ describe("rule 34: the commit log in LevelDB's format", () => {
   });
 });
 
-describe('rule 37: a torn last record is dropped', () => {
+describe('readLog drops a torn last record (rule 37)', () => {
   const expectTornAt = (bytes: Uint8Array, ends: readonly number[], cut: number): void => {
     const whole = ends.filter((end) => end <= cut);
     const { records, tornBytes, damage } = readLog(bytes.subarray(0, cut));
@@ -87,8 +87,8 @@ describe('rule 37: a torn last record is dropped', () => {
   });
 });
 
-describe('rule 37: a damaged record is detected', () => {
-  it('after any single-byte change, only written records are returned and dropped ones are reported', () => {
+describe('readLog (rule 37)', () => {
+  it('returns only intact records, and reports the rest, after any single byte is changed', () => {
     const records = [filled(20, 1), filled(0, 2), filled(150, 3), filled(60, 4)];
     const { bytes } = logOf(records);
     const last = records.length - 1;
@@ -104,7 +104,7 @@ describe('rule 37: a damaged record is detected', () => {
     }
   });
 
-  it('even if a corrupt length makes a record in the middle of the log look torn', () => {
+  it('reports damage, not a torn write, if a record in the middle of the log has a corrupt length', () => {
     const { bytes, ends } = logOf([filled(20, 1), filled(30, 2), filled(40, 3)]);
     bytes[(ends[0] ?? 0) + 4] = 200;
     expect(readLog(bytes)).toMatchObject({ damage: { fault: { code: 'fragment-torn' }, offset: 27 } });

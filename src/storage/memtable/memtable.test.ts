@@ -26,11 +26,11 @@ describe('sortByKey', () => {
   );
 });
 
-describe('memtable', () => {
+describe('a memtable', () => {
   const listOf = (view: MemtableView): string[] =>
     Array.from(view.forward(), ({ key, newest }) => `${textOf(key)}@${newest.sequence}`);
 
-  it('isolates a view from later writes', () => {
+  it('returns views that later writes do not change', () => {
     const memtable = new Memtable();
     const put = (sequence: number, key: string): void => memtable.put(sequence, utf8(key), utf8('v'), NO_SNAPSHOT);
     put(1, 'b');
@@ -51,7 +51,7 @@ describe('memtable', () => {
     expect(Array.from(second.forward(utf8('aa')), ({ key }) => textOf(key))).toEqual(['b', 'd']);
   });
 
-  it('can be viewed during an incremental sort', () => {
+  it('returns a correctly sorted view while an incremental sort is in progress', () => {
     const memtable = new Memtable();
     const keys = Array.from({ length: 20_000 }, (_, n) => `key-${String((n * 7_919) % 20_000).padStart(5, '0')}`);
     for (const [n, key] of keys.entries()) memtable.put(n + 1, utf8(key), utf8('v'), NO_SNAPSHOT);
@@ -64,7 +64,7 @@ describe('memtable', () => {
     expect(namesOf(memtable.view())).toEqual(sorted);
   });
 
-  it('finds every key among many', () => {
+  it('finds each of 2,000 keys, and no key that was not written', () => {
     const memtable = new Memtable();
     for (let n = 0; n < 2_000; n++) memtable.put(n + 1, utf8(`key-${n}`), utf8(`${n}`), NO_SNAPSHOT);
     for (let n = 0; n < 2_000; n++) expect(memtable.get(utf8(`key-${n}`))?.sequence).toBe(n + 1);

@@ -13,8 +13,8 @@ import { expectSync, getText, openEngineSync, put, scanText } from '../testing/e
 import { diskOf, filesOf } from '../testing/level-files';
 import { reopen, replaced, smallDatabase } from '../testing/small-database';
 
-describe('rule 37: recovery replays the log', () => {
-  it('and continues appending to it', () => {
+describe('recovery (rule 37)', () => {
+  it('replays the log, and the engine then continues appending to it', () => {
     const disk = memoryDisk();
     const first = openEngineSync(disk);
     expectSync(first.append([put('a', '1')]));
@@ -76,7 +76,7 @@ describe('rule 37: recovery replays the log', () => {
     expect(scanText(reopened, 'key-')).toEqual(content);
   });
 
-  it('removes files that nothing refers to, and never uses their numbers again', () => {
+  it('deletes files that the MANIFEST does not refer to', () => {
     const { files, content } = smallDatabase();
     const orphans: ExportedFile[] = [
       ['000077.ldb', utf8('left over')],
@@ -91,8 +91,8 @@ describe('rule 37: recovery replays the log', () => {
   });
 });
 
-describe('rule 37: a torn last record is dropped', () => {
-  it('wherever the log is truncated, and writes made after recovery are kept', () => {
+describe('recovery drops a torn last record (rule 37)', () => {
+  it('wherever the log is truncated, and later writes are kept', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk);
     const ends = [1, 2, 3].map((n) => {
@@ -117,14 +117,14 @@ describe('rule 37: a torn last record is dropped', () => {
   });
 });
 
-describe('rules 15, 37: data missing from the log tail is reported', () => {
+describe('when the end of a log is missing or damaged, recovery (rules 15, 37)', () => {
   const write = (disk: Disk, n: number): void => {
     const engine = openEngineSync(disk, { memtableBytes: 100 });
     expectSync(engine.append([put(`key-${n}`, `value-${n}`)]));
     expectSync(engine.close());
   };
 
-  it('whether the last chunk, the whole newest log or only its last bytes are missing', () => {
+  it('reports lost bytes, whether the last chunk, the whole newest log or only its last bytes are missing', () => {
     for (const how of ['missing', 'truncated'] as const) {
       for (let writes = 1; writes <= 12; writes++) {
         const disk = faultyDisk(memoryDisk());
@@ -141,7 +141,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     }
   });
 
-  it('even for a log that is not the newest', () => {
+  it('reports lost bytes even for a log that is not the newest', () => {
     for (const offset of [0, 0.5]) {
       const disk = faultyDisk(memoryDisk());
       const engine = openEngineSync(disk, { memtableBytes: 20 });
@@ -156,7 +156,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     }
   });
 
-  it('and a corrupt LOG-END record counts as data loss at the first recovery only', () => {
+  it('reports data loss once if the LOG-END record, which stores the log’s length, is corrupt', () => {
     const disk = memoryDisk();
     write(disk, 1);
     const session = expectSync(disk.open());
@@ -171,7 +171,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(reopen(disk).events.at(-1)).toMatchObject({ lostBytes: 0 });
   });
 
-  it('but a torn write does not count as lost', () => {
+  it('does not report a torn write as lost data', () => {
     const disk = faultyDisk(memoryDisk());
     write(disk, 1);
     const engine = openEngineSync(disk);
@@ -184,7 +184,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(scanText(recovered, '')).toEqual({ 'key-1': 'value-1' });
   });
 
-  it('and later writes are kept, even if the MANIFEST refers to lost entries', () => {
+  it('keeps later writes, even if the MANIFEST refers to entries that were lost', () => {
     const disk = faultyDisk(memoryDisk());
     const options = { memtableBytes: 2_000 };
     const merged: StorageEvent[] = [];
@@ -192,7 +192,8 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
       if (event.kind === 'CompactionEnded') merged.push(event);
     };
     const engine = openEngineSync(disk, { ...options, onEvent });
-    // Write until a compaction finishes during an append that is not the first in its log.
+    // Write until a compaction has just finished and the current log holds at least two entries. The MANIFEST then
+    // refers to log entries that the damage below removes.
     for (let n = 0; n < 1_000 && (merged.length === 0 || engine.stats().memtable.entries < 2); n++) {
       merged.length = 0;
       expectSync(engine.append([put(`key-${n % 50}`, `${n}`.padEnd(60, '.'))]));
@@ -206,7 +207,7 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(getText(openEngineSync(disk, options), 'later')).toBe('kept');
   });
 
-  it('and a torn record counts as torn even if its value contains log records', () => {
+  it('drops a torn record even if its value contains valid log records', () => {
     const log = smallDatabase().files.find(([name]) => name.endsWith('.log'))?.[1] ?? new Uint8Array(0);
     const disk = faultyDisk(memoryDisk());
     write(disk, 1);
@@ -216,11 +217,11 @@ describe('rules 15, 37: data missing from the log tail is reported', () => {
     expect(() => expectSync(engine.commit())).toThrow('could not be written');
     expect(scanText(openEngineSync(disk), '')).toEqual({ 'key-1': 'value-1' });
   });
+});
 
-  it('but an imported log is not compared with the log length recorded before the import', () => {
-    const disk = memoryDisk();
-    for (let n = 1; n <= 12; n++) write(disk, n);
-    expectSync(runSteps(replaceFiles(disk, smallDatabase().files)));
-    expect(reopen(disk).events.at(-1)).toMatchObject({ kind: 'EngineRecovered', droppedBytes: 0, lostBytes: 0 });
-  });
+it('recovery reports no data loss when an import replaces the log with a shorter one (rules 15, 37)', () => {
+  const disk = memoryDisk();
+  for (let n = 1; n <= 12; n++) write(disk, n);
+  expectSync(runSteps(replaceFiles(disk, smallDatabase().files)));
+  expect(reopen(disk).events.at(-1)).toMatchObject({ kind: 'EngineRecovered', droppedBytes: 0, lostBytes: 0 });
 });

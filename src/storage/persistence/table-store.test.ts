@@ -71,8 +71,8 @@ function removeChunks(disk: Disk, file: number, from: number): void {
   expectSync(session.close());
 }
 
-describe('rule 35: tables are read with the chunk size they were written with', () => {
-  it('reads both flushed and compacted tables, before and after a restart', () => {
+describe('the table store (rule 35)', () => {
+  it('reads flushed and compacted tables, which use different chunk sizes, before and after a restart', () => {
     const { disk, model } = filledDisk(10_000);
     const sizes = chunkSizes(disk);
     expect(sizes).toContain(FLUSHED_CHUNK_BYTES);
@@ -95,7 +95,7 @@ describe('rule 35: tables are read with the chunk size they were written with', 
     expectSync(engine.close());
   });
 
-  it('never mistakes a compacted table with missing chunks for a flushed one', () => {
+  it('reports a compacted table with missing chunks as corrupt, instead of mistaking it for a flushed table', () => {
     const { disk } = filledDisk();
     const counts = rechunk(disk, TABLE_CHUNK_BYTES);
     const [table, count] = Object.entries(counts)

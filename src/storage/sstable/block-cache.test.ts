@@ -30,7 +30,7 @@ describe('the block cache', () => {
     expect(cache.stats.bytes).toBe(0);
   });
 
-  it('counts a block’s size only once if it is added twice', () => {
+  it('keeps its byte count correct when the same block is added repeatedly', () => {
     const cache = new BlockCache(1_000);
     const random = randomStream(1, 'cache');
     for (let n = 0; n < 2_000; n++)
@@ -41,7 +41,7 @@ describe('the block cache', () => {
   });
 });
 
-describe('rule 35: reads report cache hits and misses', () => {
+describe('an engine with a block cache (rule 35)', () => {
   const populatedDisk = (disk = memoryDisk()): Disk => {
     const engine = openEngineSync(disk, { memtableBytes: 20_000 });
     for (let n = 0; n < 210; n++)
@@ -50,7 +50,7 @@ describe('rule 35: reads report cache hits and misses', () => {
     return disk;
   };
 
-  it('a block is read from disk only once until it is evicted', () => {
+  it('reads a block from disk only once until it is evicted, and reports each hit and miss', () => {
     const events: StorageEvent[] = [];
     const engine = openEngineSync(populatedDisk(), { cacheBytes: 10_000, onEvent: (event) => events.push(event) });
     const cacheOf = (key: string): unknown => {
@@ -64,7 +64,7 @@ describe('rule 35: reads report cache hits and misses', () => {
     expect(engine.stats().cache.bytes).toBeLessThanOrEqual(10_000);
   });
 
-  it('rule 37: a corrupt block is never cached', () => {
+  it('never caches a corrupt block (rule 37)', () => {
     const files = filesOf(populatedDisk()).map(([name, bytes]): [string, Uint8Array] => [
       name,
       name.endsWith('.ldb') ? bytes.map((byte, i) => (i === 100 ? byte ^ 1 : byte)) : bytes,

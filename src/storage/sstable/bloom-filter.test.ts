@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
 import { bloomHash, bloomMayContain, buildBloomFilter } from './bloom-filter';
 
-describe('rule 34: Bloom filters with about 10 bits per key', () => {
+describe('a Bloom filter with 10 bits per key (rule 34)', () => {
   it.each([
     [[], 0xbc9f1d34],
     [[0x62], 0xef1345c4],
@@ -23,7 +23,7 @@ describe('rule 34: Bloom filters with about 10 bits per key', () => {
     );
   });
 
-  it('has a false positive rate of about one in a hundred', () => {
+  it('has a false positive rate below 2 %', () => {
     const keys = Array.from({ length: 10_000 }, (_, i) => bloomHash(utf8(`key-${i}`)));
     const filter = buildBloomFilter(keys);
     const through = Array.from({ length: 10_000 }, (_, i) => bloomHash(utf8(`other-${i}`))).filter((hash) =>

@@ -32,7 +32,7 @@ function tableOf(versions: readonly Version[], chunkBytes?: number): BuiltTable 
   return builder.finish();
 }
 
-/** A synchronous in-memory reader. `reads` records each offset, and `seen` also receives the length. */
+/** Opens a reader over the table's bytes. Each read appends its offset to `reads` and calls `seen`. */
 function readerOf(
   { bytes, smallest, largest }: BuiltTable,
   reads: number[] = [],
@@ -62,8 +62,8 @@ const userKeys = fc.uniqueArray(fc.uint8Array({ minLength: 1, maxLength: 12 }), 
   maxLength: 300,
 });
 
-describe('rule 34: SSTables', () => {
-  it('return the same entries when chunk-aligned, and a get of a small entry reads one chunk', () => {
+describe('SSTables (rule 34)', () => {
+  it('that are aligned to disk chunks return the same entries, and read only one chunk per small entry', () => {
     const sizes = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 400 });
     fc.assert(
       fc.property(sizes, (lengths) => {
@@ -113,7 +113,7 @@ describe('rule 34: SSTables', () => {
     );
   });
 
-  it('index blocks with correct short separator keys', () => {
+  it('use index keys that separate adjacent blocks and are no longer than the keys they replace', () => {
     fc.assert(
       fc.property(userKeys, (keys) => {
         const sorted = keys.sort(compareBytes).map((key) => internalKey(key, 7, TYPE_VALUE));
@@ -129,8 +129,8 @@ describe('rule 34: SSTables', () => {
   });
 });
 
-describe('rule 35: the Bloom filter is checked before a block is read', () => {
-  it('a negative result reads nothing', () => {
+describe('a get from an SSTable (rule 35)', () => {
+  it('reads no block if the Bloom filter rules the key out', () => {
     const reads: number[] = [];
     const reader = readerOf(tableOf(numbered(500)), reads);
     reads.length = 0;
@@ -144,7 +144,7 @@ describe('rule 35: the Bloom filter is checked before a block is read', () => {
     expect(probes.every(({ bloom, block }) => (bloom === 'no') === (block === undefined))).toBe(true);
   });
 
-  it('a positive result reads only the block that can hold the key', () => {
+  it('reads only the block that can hold the key if the Bloom filter matches', () => {
     const reads: number[] = [];
     const reader = readerOf(tableOf(numbered(500)), reads);
     reads.length = 0;
@@ -160,8 +160,8 @@ describe('rule 35: the Bloom filter is checked before a block is read', () => {
   });
 });
 
-describe('rule 37: a corrupt block is never returned as data', () => {
-  it('an index entry pointing outside the file is never followed', () => {
+describe('an SSTable reader reports corruption (rule 37)', () => {
+  it('when an index entry points outside the file', () => {
     const key = internalKey(utf8('key'), 7, TYPE_VALUE);
     const index = new BlockBuilder(1);
     index.add(key, encodeHandle({ offset: 0, size: 2 ** 45 }));
@@ -174,7 +174,7 @@ describe('rule 37: a corrupt block is never returned as data', () => {
     expect(() => readerOf(table)).toThrow('table 5 has a block outside the file');
   });
 
-  it('whichever byte of a table changes', { tags: 'long' }, () => {
+  it('when any byte of the table changes, except in the footer’s padding', { tags: 'long' }, () => {
     const versions = numbered(45);
     const table = tableOf(versions);
     const { bytes, blocks } = table;

@@ -1,4 +1,4 @@
-// A full read of the disk always detects an injected bit flip.
+// Flips a bit in one of the disk's tables, and asserts that a full scan reports the corruption.
 import { expect, it } from 'vitest';
 import { runSteps } from '../../base/maybe-promise';
 import type { Disk } from '../disk/disk';
@@ -14,7 +14,7 @@ function expectFound(disk: Disk): void {
   expect(() => scanText(openEngineSync(disk), '')).toThrow(CorruptionError);
 }
 
-it('a bit flip corrupts a live table, not the newer output of an interrupted compaction', () => {
+it('an injected bit flip corrupts a live table, not the newer output of an interrupted compaction', () => {
   const engine = openEngineSync(memoryDisk(), { memtableBytes: 1_000 });
   for (let n = 0; n < 400; n++) {
     expectSync(engine.append([put(`key-${(n * 37) % 500}`, 'v'.repeat(700))]));
@@ -26,7 +26,7 @@ it('a bit flip corrupts a live table, not the newer output of an interrupted com
   expect.fail('no merge was cut short');
 });
 
-it('a bit flip corrupts a block, never the padding between blocks', () => {
+it('an injected bit flip corrupts a block, never the padding between blocks', () => {
   for (let entries = 20; entries < 60; entries++) {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: entries * 1_200 });

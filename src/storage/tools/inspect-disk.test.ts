@@ -12,7 +12,7 @@ import { type DiskInspection, inspectDisk } from './inspect-disk';
 const inspect = (disk: Disk, prefix = 'm/'): DiskInspection => expectSync(runSteps(inspectDisk(disk, utf8(prefix))));
 const textsOf = ({ entries }: DiskInspection) => entries?.map(([key, value]) => `${textOf(key)}=${textOf(value)}`);
 
-/** Creates a disk with tables and a log, and one key that is in both. */
+/** Creates a disk with tables and a log. The log overwrites and deletes keys that the tables hold. */
 function usedDisk(disk = memoryDisk()): Disk {
   const engine = openEngineSync(disk, { memtableBytes: 100 });
   for (const n of [0, 1, 2, 3, 4, 5])
@@ -24,7 +24,7 @@ function usedDisk(disk = memoryDisk()): Disk {
 }
 
 describe('inspecting a disk', () => {
-  it('finds what is durable, and changes nothing', () => {
+  it('returns only committed entries, and does not modify the disk', () => {
     const disk = usedDisk();
     const before = filesOf(disk);
     expect(textsOf(inspect(disk))).toEqual([
@@ -36,7 +36,7 @@ describe('inspecting a disk', () => {
     expect(scanText(openEngineSync(disk), 'm/1')).toEqual({ 'm/1': 'new' });
   });
 
-  it('finds the latest committed watermark; an imported disk has none', () => {
+  it('returns the last marker passed to commit(), or none after an import', () => {
     const disk = usedDisk();
     expect(inspect(disk).mark).toEqual(utf8('first'));
     const engine = openEngineSync(disk);
@@ -49,7 +49,7 @@ describe('inspecting a disk', () => {
     expect(inspect(disk)).toMatchObject({ mark: undefined, entries: { length: 7 } });
   });
 
-  it('finds nothing on an empty disk, and only the watermark on a corrupt one', () => {
+  it('finds nothing on an empty disk, and only the commit marker if the MANIFEST is corrupt', () => {
     expect(inspect(memoryDisk())).toEqual({ mark: undefined, entries: [] });
     const disk = faultyDisk(memoryDisk());
     usedDisk(disk);

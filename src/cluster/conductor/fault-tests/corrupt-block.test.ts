@@ -9,8 +9,8 @@ import { get, kill, kinds, put, start } from '../../testing/scripts';
 const SECOND = 1_000_000;
 
 /**
- * Three nodes (those in `away` are down) and eight large values. `key 0` is in the first block of each node's first
- * table.
+ * Creates three nodes, kills those in `away`, and writes eight large values. `key 0` ends up in the first block of each
+ * live node's first table.
  */
 function clusterOf(config: SettingsInput, away: readonly string[] = []): FaultyCluster {
   const cluster = faultyCluster({ nodes: 3, ...config });
@@ -25,8 +25,8 @@ function clusterOf(config: SettingsInput, away: readonly string[] = []): FaultyC
 const siblingsIn = ({ run }: FaultyCluster, request: string): number | undefined =>
   run.takeReplies().find(({ reply }) => reply.request === request)?.reply.siblings?.length;
 
-describe('rule 37: a corrupt block', () => {
-  it('rule 15: is reported; the replica counts as missing and is restored by read repair, and the node takes a new identity', () => {
+describe('a corrupt block (rule 37)', () => {
+  it('is reported on a read; read repair restores the key, and the node switches to a new actor ID (rule 15)', () => {
     const cluster = clusterOf({});
     const { submit: give, runFor: further } = cluster;
     damageTable(cluster, 'n1');
@@ -56,10 +56,10 @@ describe('rule 37: a corrupt block', () => {
     expect(last.map(({ outcome }) => outcome)).toEqual(Array(6).fill('agreed'));
   });
 
-  it('rule 18: stops a cp node from serving reads until it is rebuilt, so a write stored on a bare majority survives', () => {
+  it('stops a cp node from serving reads until it is rebuilt, so that no read misses a write (rule 18)', () => {
     const cluster = clusterOf({ consistency: 'cp', readRepair: false, antiEntropy: false }, ['n3']);
     const { run, submit: give, runFor: further } = cluster;
-    // Of the two nodes with the value, one is down and the other cannot read it.
+    // Only n1 and n2 have the value. Make n1's copy unreadable and kill n2.
     damageTable(cluster, 'n1');
     give(kill('n2'), start('n3'), get(100, 'key 0', 'n3'));
     expect(kinds(further(2 * SECOND), 'CopiesForgotten')).toMatchObject([{ node: 'n1', because: 'unreadable' }]);
@@ -75,7 +75,7 @@ describe('rule 37: a corrupt block', () => {
   });
 });
 
-it('rules 26, 37: an unreadable hint is dropped instead of retried indefinitely', () => {
+it('an unreadable hint is dropped instead of retried indefinitely (rules 26, 37)', () => {
   const { run, submit: give, inject: inflict, runFor: further } = faultyCluster({ nodes: 4, memtableBytes: 256 });
   further(SECOND);
   give(put(0, 'cart', 'first'));
@@ -83,7 +83,7 @@ it('rules 26, 37: an unreadable hint is dropped instead of retried indefinitely'
   const [coordinator = '', owner = ''] = preference;
   const fallback = ['n1', 'n2', 'n3', 'n4'].find((node) => !preference.includes(nodeId(node))) ?? '';
   give(kill(owner));
-  further(10 * SECOND); // until delivery attempts stop
+  further(10 * SECOND); // wait until the others detect that the owner is down
   give(put(1, 'cart', 'x'.repeat(300), coordinator));
   expect(kinds(further(2 * SECOND), 'HintStored')).toMatchObject([{ node: fallback, owner }]);
   // Flush the hint into a table without reading it.

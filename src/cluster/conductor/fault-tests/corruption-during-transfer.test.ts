@@ -22,7 +22,7 @@ function clusterOf(config: SettingsInput): FaultyCluster {
   return cluster;
 }
 
-/** Returns the keys that a get through `via` finds. */
+/** Returns the keys for which a get through node `via` finds a value. */
 const found = ({ run, submit: give, runFor: further }: FaultyCluster, via: string): string[] =>
   every.filter((key, i) => {
     const request = 100 * (1 + Math.floor(run.now / SECOND)) + i;
@@ -32,7 +32,7 @@ const found = ({ run, submit: give, runFor: further }: FaultyCluster, via: strin
     return reply?.outcome === 'ok' && (reply.siblings?.length ?? 0) > 0;
   });
 
-describe('rules 32, 37: a leaving node with a corrupt block', () => {
+describe('a leaving node with a corrupt block (rules 32, 37)', () => {
   it('hands off all readable data, including data after the block, and reports the rest', () => {
     const cluster = clusterOf({ nodes: 4 });
     damageTable(cluster, 'n2');
@@ -71,7 +71,7 @@ describe('rules 32, 37: a leaving node with a corrupt block', () => {
   });
 });
 
-describe('rules 18, 37: a cp node that rebuilds from a peer with a corrupt block', () => {
+describe('a cp node that rebuilds from a peer with a corrupt block (rules 18, 37)', () => {
   it('receives all readable data, and the peer is then rebuilt too', () => {
     const cluster = clusterOf({ nodes: 3, consistency: 'cp' });
     damageTable(cluster, 'n2');
@@ -91,7 +91,7 @@ describe('rules 18, 37: a cp node that rebuilds from a peer with a corrupt block
   });
 });
 
-describe('rules 34, 37: a replica that is still cached but corrupt on disk', () => {
+describe('a replica that is still cached but corrupt on disk (rules 34, 37)', () => {
   it('is rewritten when a peer sends it (swarm seeds 906, 8563)', () => {
     const cluster = clusterOf({ nodes: 4, n: 3, antiEntropy: true, antiEntropyIntervalMs: 1000, cacheBytes: 1 << 20 });
     cluster.submit(kill('n2'), start('n2'));

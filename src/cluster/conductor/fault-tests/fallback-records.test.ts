@@ -1,4 +1,4 @@
-// The records that a node keeps while acting as a fallback, and their lifetime (rules 15, 26).
+// A fallback stores hints and a per-key actor ID. Tests when these records are deleted (rules 15, 26).
 import { expect, it } from 'vitest';
 import { textOf, utf8 } from '../../../base/bytes';
 import { prepareBoot } from '../../../protocol/boot';
@@ -12,7 +12,7 @@ import { ClusterRun } from '../run/cluster-run';
 
 const SECOND = 1_000_000;
 
-it('rule 15: a fallback deletes its clock actor for a key along with the key’s last hint, and never reuses the actor', () => {
+it('a fallback deletes its actor ID for a key along with the key’s last hint, and never reuses it (rule 15)', () => {
   const disks = new Map<string, Disk>();
   const diskOf = (node: string): Disk => {
     const disk = disks.get(node) ?? memoryDisk();

@@ -42,8 +42,8 @@ const storedBy = (events: readonly LabEvent[], node: string): readonly LabEvent[
 const logFullDisk = (isLogFull: () => boolean): Disk =>
   limitedDisk((writes) => isLogFull() && writes.some((write) => write.kind === 'PutChunk' && write.store === 'wal'));
 
-describe('rule 34: a node that starts on a full disk', () => {
-  it('serves gets, is seen as up and forwards puts; coordinates again once space is freed', () => {
+describe('a node that starts on a full disk (rule 34)', () => {
+  it('serves gets but forwards puts to other nodes until space is freed', () => {
     const cluster = faultyCluster({ nodes: 5 });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -66,7 +66,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(further(2 * SECOND), 'VersionMinted')).toMatchObject([{ node: first, request: 'r4' }]);
   });
 
-  it('rule 17: rejects a replica write immediately, and the next fallback keeps a hint until space is freed', () => {
+  it('rejects a replica write immediately, so a fallback keeps it as a hint until space is freed (rule 17)', () => {
     const cluster = faultyCluster({ nodes: 5, readRepair: false, antiEntropy: false });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first, second = ''] = homeReplicasOf(cluster);
@@ -79,7 +79,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(refused).toMatchObject({ replica: second, because: 'disk-full', replacement: expect.any(String) });
     expect(kinds(events, 'ReplicaTimedOut')).toEqual([]);
     expect(kinds(events, 'HintStored')).toMatchObject([{ node: refused?.replacement, owner: second }]);
-    // Delivery is retried, and the hint is never reported as delivered.
+    // While the disk is full, delivery keeps failing, so the fallback must keep its hint.
     expect(kinds(further(5 * SECOND), 'HintDeleted')).toEqual([]);
     inflict(second, { kind: 'Mend' });
     const later = further(5 * SECOND);
@@ -87,7 +87,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(later, 'VersionStored')).toMatchObject([{ node: second, cause: 'hint-delivery' }]);
   });
 
-  it('lets the cluster become idle', () => {
+  it('does not keep the cluster busy or append to its log while the disk stays full', () => {
     const cluster = faultyCluster({ nodes: 5 });
     const { run, submit: give, runFor: further } = cluster;
     const [first, second = ''] = homeReplicasOf(cluster);
@@ -103,7 +103,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(perSecond).toEqual([]);
   });
 
-  it('rule 16: reports a write as failed, not unknown, if no other node may coordinate it', () => {
+  it("reports a write as 'failed', not 'unknown', if no other node may coordinate it (rule 16)", () => {
     const cluster = faultyCluster({ nodes: 3, replication: 'primary-secondary' });
     const { submit: give, runFor: further } = cluster;
     const [first = '', second] = homeReplicasOf(cluster);
@@ -126,7 +126,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toEqual([]);
   });
 
-  it('rule 16: reports a write as failed, not unknown, if every disk is full', () => {
+  it("reports a write as 'failed', not 'unknown', if every disk is full (rule 16)", () => {
     const cluster = faultyCluster({ nodes: 4 });
     const { run, runFor: further } = cluster;
     homeReplicasOf(cluster);
@@ -141,7 +141,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toEqual([]);
   });
 
-  it('rule 18: does not count towards a cp write quorum, but serves reads', () => {
+  it('does not count towards a cp write quorum, but serves reads (rule 18)', () => {
     const cluster = faultyCluster({ nodes: 3, consistency: 'cp' });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = '', second = '', third = ''] = homeReplicasOf(cluster);
@@ -167,7 +167,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(answersOf(events)).toMatchObject([{ outcome: 'ok' }, { outcome: 'ok' }]);
   });
 
-  it('rule 19: makes a ca write fail immediately, and stores nothing', () => {
+  it("in ca mode, reports a write as 'failed' and creates no version (rule 19)", () => {
     const cluster = faultyCluster({ nodes: 3, consistency: 'ca' });
     const { submit: give, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -181,7 +181,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toEqual([]);
   });
 
-  it('rule 24: refutes suspicions and never reuses an incarnation', () => {
+  it('refutes suspicions and never reuses an incarnation (rule 24)', () => {
     const cluster = faultyCluster({ nodes: 4 });
     const { submit: give, runFor: further } = cluster;
     homeReplicasOf(cluster);
@@ -199,7 +199,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(started?.incarnation).toBeGreaterThan(Math.max(...refuted.map(({ incarnation }) => incarnation)));
   });
 
-  it('rule 15: creates no versions until its new identity is durable, and then keeps that identity', () => {
+  it('after a wipe, takes a new actor ID once space is freed, and keeps it across a restart (rule 15)', () => {
     const cluster = faultyCluster({ nodes: 3 });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -218,7 +218,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(minted).toMatchObject([{ dot: { actor: `${first}~${again?.incarnation}`, counter: 2 } }]);
   });
 
-  it('rule 15: takes a new identity after losing its log tail, even if there was only space to clean up the log', () => {
+  it('takes a new actor ID after losing its log tail, even if it restarts before recording the loss (rule 15)', () => {
     let isLogFull = false;
     const cluster = faultyCluster({ nodes: 3 }, () => logFullDisk(() => isLogFull));
     const { submit: give, inject: inflict, runFor: further } = cluster;
@@ -236,7 +236,7 @@ describe('rule 34: a node that starts on a full disk', () => {
     expect(kinds(events, 'VersionMinted')).toMatchObject([{ dot: { actor: `${first}~${started?.incarnation}` } }]);
   });
 
-  it('rule 26: keeps its hints, and delivers them once the disk has space to record their deletion', () => {
+  it('keeps its hints, and delivers them once the disk has space to record their deletion (rule 26)', () => {
     const cluster = faultyCluster({ nodes: 4, antiEntropy: false, readRepair: false });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const primaries = homeReplicasOf(cluster);
@@ -254,8 +254,8 @@ describe('rule 34: a node that starts on a full disk', () => {
   });
 });
 
-describe('rule 34: a node whose disk fills up while it runs', () => {
-  it('crashes, discards the uncommitted window and is restarted once to serve reads', () => {
+describe('a node whose disk fills up while it runs (rule 34)', () => {
+  it('crashes, loses the uncommitted write and is restarted automatically to serve reads', () => {
     const cluster = faultyCluster({ nodes: 5 });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -272,7 +272,7 @@ describe('rule 34: a node whose disk fills up while it runs', () => {
     ]);
   });
 
-  it('stays down if it is killed before the restart', () => {
+  it('stays down if it is killed before its automatic restart', () => {
     const cluster = faultyCluster({ nodes: 5 });
     const { submit: give, inject: inflict, runFor: further } = cluster;
     const [first = ''] = homeReplicasOf(cluster);
@@ -309,7 +309,7 @@ describe('rule 34: a node whose disk fills up while it runs', () => {
     for (const request of acknowledged) expect(found.get(`r${100 + Number(request.slice(1))}`)).toBe(1);
   });
 
-  it('rules 15, 31: does not report data loss if its previous start stored nothing (swarm seed 1614)', () => {
+  it('reports no data loss on restart if it could never store anything (swarm seed 1614; rules 15, 31)', () => {
     const disks: FaultyDisk[] = [];
     const fullDisk = (): Disk => {
       const disk = faultyDisk(memoryDisk());
@@ -328,7 +328,7 @@ describe('rule 34: a node whose disk fills up while it runs', () => {
   });
 });
 
-it('rule 34: a node whose disk is nearly full crashes once, and is read-only until the write fits', () => {
+it('a node with too little disk space for a write crashes once, then is read-only until it fits (rule 34)', () => {
   let room = Number.POSITIVE_INFINITY;
   const isTooLarge = (writes: readonly DiskWrite[]): boolean =>
     writes.reduce((sum, write) => sum + ('value' in write ? write.value.length : 0), 0) > room;

@@ -18,7 +18,7 @@ import { RetryingWriter } from './retrying-writer';
 const FIRST = { settings: settingsFrom({ nodes: 4, r: 1 }), seed: 7, executor: 'workers', created: 1234 } as const;
 const SNAPSHOT = { ...defaultSnapshot(FIRST.settings), session: 1, at: labTime(50) };
 
-/** The snapshot after a JSON round trip, which drops undefined fields. */
+/** SNAPSHOT as it is read back from the journal: the JSON round trip drops undefined fields. */
 const READ = JSON.parse(JSON.stringify(SNAPSHOT));
 
 const SESSION_START = { session: 1, standing: undefined, disks: [] } as const;
@@ -37,7 +37,7 @@ const open = (disk: Disk): DiskSession => expectSync(disk.open());
 const journalOn = (disk: Disk, maxLogBytes?: number): Journal =>
   new Journal(FIRST, INITIAL_HEAD, new RetryingWriter(disk, open(disk)), undefined, maxLogBytes);
 
-/** Reads the journal as the next session would. */
+/** Reads the journal from disk, as the lab does after a page reload. */
 const pagesOf = (disk: Disk) => {
   const stored = expectSync(runSteps(readPages(open(disk))));
   return stored && parseJournal(stored);
@@ -45,7 +45,7 @@ const pagesOf = (disk: Disk) => {
 const logOf = (disk: Disk) => expectSync(runSteps(readLog(open(disk))));
 
 describe('a journal', () => {
-  it('returns the cluster, its snapshot and every command', () => {
+  it('reads back the cluster’s settings, its snapshot and every logged command', () => {
     const disk = memoryDisk();
     expect(pagesOf(disk)).toBeUndefined();
     const journal = journalOn(disk);
@@ -57,7 +57,7 @@ describe('a journal', () => {
     expect(logOf(disk)).toEqual([{ session: 1, standing: undefined, disks: [], commands: COMMANDS }]);
   });
 
-  it('keeps the time of the last command and the latest snapshot, even if it is shorter than the previous one', () => {
+  it('reads back the latest snapshot, with the time of the last command, even if it replaced a longer one', () => {
     const disk = memoryDisk();
     const journal = journalOn(disk);
     journal.setSnapshot({
@@ -127,7 +127,7 @@ describe('a journal', () => {
     expect(logOf(disk)?.[0]?.commands).toEqual([...COMMANDS, at(70, kill('n3'))]);
   });
 
-  it('writes the cluster’s record again after the browser has deleted the journal’s disk', () => {
+  it('saves the cluster’s settings and snapshot again after the browser has deleted its database', () => {
     const inner = memoryDisk();
     const disk = faultyDisk(inner);
     const journal = journalOn(disk);
@@ -146,7 +146,7 @@ describe('a journal', () => {
   });
 });
 
-describe('a new cluster in a journal', () => {
+describe('resetting a journal for a new cluster', () => {
   const NEXT = { ...FIRST, seed: 8, created: 5678 };
 
   function usedDisk(): ReturnType<typeof faultyDisk> {
@@ -166,7 +166,7 @@ describe('a new cluster in a journal', () => {
     expect(logOf(disk)).toEqual([]);
   });
 
-  it('frees space on a full disk by discarding the old cluster’s data, never mixing the two', () => {
+  it('discards the old cluster’s data to free space on a full disk, and never mixes the two clusters', () => {
     const disk = usedDisk();
     disk.inject({ kind: 'Full' });
     const seen: unknown[] = [];
@@ -180,11 +180,11 @@ describe('a new cluster in a journal', () => {
     expectSync(runSteps(resetJournal(open(disk), NEXT, freeSpace)));
     expect(pagesOf(disk)?.first).toEqual(NEXT);
   });
+});
 
-  it('is rejected if its format is unknown', () => {
-    const disk = memoryDisk();
-    const value = new TextEncoder().encode('{"format":99}');
-    expectSync(open(disk).commit([{ kind: 'PutChunk', store: 'manifest', file: 1, chunk: 0, value }]));
-    expect(() => pagesOf(disk)).toThrow('its format is 99, and this version reads 2');
-  });
+it('reading a journal fails if its format version is unknown', () => {
+  const disk = memoryDisk();
+  const value = new TextEncoder().encode('{"format":99}');
+  expectSync(open(disk).commit([{ kind: 'PutChunk', store: 'manifest', file: 1, chunk: 0, value }]));
+  expect(() => pagesOf(disk)).toThrow('its format is 99, and this version reads 2');
 });

@@ -39,7 +39,7 @@ const hostsOf = ({ hosts }: ReturnType<typeof reconcileSnapshot>) =>
   hosts.map(({ node, state, incarnation }) => `${node} ${state} ${incarnation}`);
 
 describe('reconciling a snapshot with the disks', () => {
-  it('resumes after the latest watermark and never reuses an incarnation', () => {
+  it('resumes at the latest lab time recorded on any disk, with each node’s highest known incarnation', () => {
     const reach = { session: 3, start: 1, from: labTime(4990), until: labTime(5000), events: 0, commands: 9, flips: 0 };
     const resumed = reconcileSnapshot(
       SETTINGS,
@@ -65,19 +65,19 @@ describe('reconciling a snapshot with the disks', () => {
     expect(resumed.asked).toEqual([add('n4'), add('n5')]);
   });
 
-  it('drops a requested removal that reached no node', () => {
+  it('drops a requested node removal that no disk has recorded', () => {
     const standing = { ...SNAPSHOT, asked: [add('n4'), remove('n1'), remove('n2')] };
     const resumed = reconcileSnapshot(SETTINGS, standing, [disk('n1', { proposals: [remove('n2')] })], undefined);
     expect(resumed.asked).toEqual([add('n4'), remove('n2')]);
   });
 
-  it('treats a removed node with nothing to hand off as departed', () => {
+  it("marks a removed node as 'left' if it has no disk to hand off data from", () => {
     const ring = ringOf(9, [add('n4'), remove('n1'), remove('n4'), remove('n3')]);
     const resumed = reconcileSnapshot(SETTINGS, SNAPSHOT, [disk('n2', { ring }), disk('n3')], undefined);
     expect(hostsOf(resumed)).toEqual(['n1 left 4', 'n2 up 4', 'n3 up 4']);
   });
 
-  it('uses the fallback incarnation if a disk records none and the snapshot may be stale', () => {
+  it('uses the given default incarnation for a node whose disk is missing or records no incarnation', () => {
     const resumed = reconcileSnapshot(
       SETTINGS,
       SNAPSHOT,
@@ -89,7 +89,7 @@ describe('reconciling a snapshot with the disks', () => {
 });
 
 describe('resuming a cluster from its disks alone', () => {
-  it('uses default settings with the original nodes in order, including those that left', () => {
+  it('infers the cluster’s original nodes in numeric order, including those that have since left', () => {
     const ring = ringOf(3, [add('n12'), { kind: 'replace', node: nodeId('n2'), member: member('n13') }]);
     const disks = [disk('n10', { ring }), disk('n9'), disk('n1'), disk('n12'), disk('n13')];
     const settings = inferSettings(disks, settingsFrom({}));

@@ -1,5 +1,5 @@
-// A put's context is logged as a reference to an earlier response. A replay with other settings or another seed
-// therefore never overwrites versions that the client has not read (rules 8, 9).
+// A put's context is logged as a reference to the response that supplied it. A replay with other settings or another
+// seed uses that response's new context, so it never overwrites versions that the client has not read (rules 8, 9).
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime, requestId } from '../../../base/ids';
@@ -92,7 +92,7 @@ const putWith = (number: number, key: string, context: GivenContext): Command =>
 });
 
 describe('the command log', () => {
-  it('refers to the response that supplied a clock, and stores any other clock literally', () => {
+  it('records a put’s context as a reference to the response that returned it, or literally if no response did', () => {
     const run = openRun(runOptions());
     const first = oneByOne(run, [put(1, 'cart', 'milk'), get(2, 'cart')]);
     const clock = answerTo(first, 'r2')?.context;
@@ -138,7 +138,7 @@ describe('a log replayed with another seed or other settings', () => {
     pauseMs: fc.constantFrom(0, 0, 3, 50),
   });
 
-  /** Anonymous clients send the clock from their last response as the context, as user programs do. */
+  /** Runs the steps. A put without a client name sends the last context returned for its key, as a script would. */
   function programs(steps: readonly (typeof step extends fc.Arbitrary<infer Step> ? Step : never)[]): ClusterRun {
     const run = openRun(runOptions());
     const last = new Map<string, Clock>();

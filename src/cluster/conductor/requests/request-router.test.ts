@@ -8,14 +8,14 @@ import type { ClusterRun } from '../run/cluster-run';
 
 const SECOND = 1_000_000;
 
-describe('the lab responds to requests that no node can serve', () => {
+describe('the lab itself responds to a request', () => {
   const onlyReply = (run: ClusterRun) => {
     const replies = run.takeReplies();
     expect(replies).toHaveLength(1);
     return replies[0]?.reply;
   };
 
-  it('when the request is sent through a dead node', () => {
+  it("with 'failed' if it is sent through a dead node", () => {
     const run = openRun();
     expectSync(run.apply([kill('n3'), put(1, 'cart', 'milk', 'n3')]));
     expect(onlyReply(run)).toMatchObject({
@@ -32,7 +32,7 @@ describe('the lab responds to requests that no node can serve', () => {
     ]);
   });
 
-  it('when every node is down', () => {
+  it("with 'failed' if every node is down", () => {
     const run = openRun();
     expectSync(run.apply([...['n1', 'n2', 'n3', 'n4', 'n5'].map(kill), get(1, 'cart')]));
     expect(onlyReply(run)).toMatchObject({
@@ -41,7 +41,7 @@ describe('the lab responds to requests that no node can serve', () => {
     });
   });
 
-  it('when the node is killed, a put it had received has an unknown outcome; gets and undelivered puts fail', () => {
+  it("whose node is killed: 'unknown' for a put that the node had received, 'failed' for gets and other puts", () => {
     const run = putInProgress(500);
     expectSync(run.apply([get(2, 'cart', 'n1')]));
     runTo(run, run.now + 10);
@@ -55,7 +55,7 @@ describe('the lab responds to requests that no node can serve', () => {
   });
 });
 
-describe('a request that names no node', () => {
+describe('a request without a `via` node', () => {
   it('goes to the first live node in the key’s preference list', () => {
     const run = openRun();
     runTo(run, SECOND);

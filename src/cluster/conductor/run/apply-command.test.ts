@@ -28,7 +28,7 @@ describe('a run rejects', () => {
     expect(codeOf(() => run.check([get(1, 'a')]))).toBe('duplicate-request');
   });
 
-  it('more commands than it can log, and a log out of order or with unknown nodes', () => {
+  it('a command log that is too long, is out of order or names an unknown node', () => {
     const log = Array.from({ length: 1_000_000 }, () => ({ at: labTime(5), command: kill('n1') }));
     expect(codeOf(() => openRun(OPTIONS, log).check([kill('n1')]))).toBe('log-full');
     expect(codeOf(() => openRun(OPTIONS, [...log, ...log]))).toBe('log-full');
@@ -37,7 +37,7 @@ describe('a run rejects', () => {
   });
 });
 
-it('the log stores each link once, however many commands name it', () => {
+it('LinkInterner makes commands that name the same link share one link object', () => {
   const known = new LinkInterner();
   const heal = (): Command => known.intern({ kind: 'Heal', links: [{ from: nodeId('n1'), to: nodeId('n2') }] });
   const [first, second] = [heal(), heal()];

@@ -39,7 +39,7 @@ const outcomeOf = (run: ClusterRun, events: LabEvent[]): Outcome => ({
   events: [...events, ...run.takeEvents()],
 });
 
-/** Replays the log with windows of maximum length. */
+/** Replays the log in one call, so that the clock advances in the largest possible increments. */
 function inOneGo(seed: number, log: readonly LoggedCommand[], until: LabTime): Outcome {
   const events: LabEvent[] = [];
   const executor = new InProcessExecutor({ boot: crashingBoot(MEAN_STEPS_BEFORE_CRASH) });
@@ -71,12 +71,12 @@ function expectSame(a: Outcome, b: Outcome): void {
   expect(b.hash).toBe(a.hash);
 }
 
-describe('the trace depends on config, seed and log, not on how the clock was moved', () => {
+describe('the trace depends only on settings, seed and commands', () => {
   const seeds = sweep({ whole: 20, sample: 3 });
   const until = labTime(12 * SECOND);
   const logOf = (seed: number) => randomLog(seed, options(seed).settings, 60, 10 * SECOND);
 
-  it.each(seeds)('seed %i: with windows of random length', (seed) => {
+  it.each(seeds)('so advancing the clock in random increments does not change it: seed %i', (seed) => {
     const random = randomStream(seed, 'test pacing');
     const paced = live(seed, logOf(seed), until, (run, to) => {
       while (run.now < to) runTo(run, Math.min(to, run.now + random.integer(1, 8_000)));
@@ -84,7 +84,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, logOf(seed), until), paced);
   });
 
-  it.each(seeds)('seed %i: with single steps between commands', (seed) => {
+  it.each(seeds)('so single-stepping between commands does not change it: seed %i', (seed) => {
     const random = randomStream(seed, 'test steps');
     const stepped = live(seed, logOf(seed), until, (run, to) => {
       while (run.nextAt < to && random.chance(0.999)) expectSync(run.step());
@@ -92,7 +92,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, logOf(seed), until), stepped);
   });
 
-  it.each(seeds)('seed %i: a stepped and paced run replays from its log', (seed) => {
+  it.each(seeds)('so a run that mixes single steps and time jumps replays exactly from its log: seed %i', (seed) => {
     const random = randomStream(seed, 'test both');
     const run = openRun(options(seed), [], crashingBoot(MEAN_STEPS_BEFORE_CRASH));
     for (const { command } of logOf(seed)) {
@@ -105,7 +105,7 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, run.log, end), outcomeOf(run, []));
   });
 
-  it.each(seeds)('seed %i: with nodes crashing under heavy traffic', (seed) => {
+  it.each(seeds)('even when nodes crash under heavy traffic: seed %i', (seed) => {
     const random = randomStream(seed, 'test dense');
     const end = labTime(SECOND);
     const log = Array.from({ length: 600 }, (_, i) => ({
@@ -119,13 +119,13 @@ describe('the trace depends on config, seed and log, not on how the clock was mo
     expectSame(inOneGo(seed, log, end), paced);
   });
 
-  it('a different seed gives a different trace', () => {
+  it('and changes when the seed changes', () => {
     expect(inOneGo(1, [], until).hash).not.toBe(inOneGo(2, [], until).hash);
   });
 });
 
-describe('the trace is complete', () => {
-  it('records the outcome of every message exactly once, in time order', () => {
+describe('the trace', () => {
+  it('records exactly one delivery or loss for every message, in time order', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000 }), (seed) => {
         const log = randomLog(seed, options(seed).settings, 30, 5 * SECOND);
@@ -138,7 +138,7 @@ describe('the trace is complete', () => {
     );
   });
 
-  it('a restarted node continues its message and event numbering', () => {
+  it('continues a node’s message IDs and event numbers after the node restarts', () => {
     const run = openRun(options(1));
     runTo(run, 2 * SECOND);
     expectSync(run.apply([kill('n1'), start('n1')]));
@@ -153,8 +153,9 @@ describe('the trace is complete', () => {
   });
 });
 
-// A message due at a paused node waits until the node resumes or goes down. A crash is traced 1 µs after it happens,
-// together with the loss of any messages that were due at that instant but not yet handled.
+// Asserts that each sent message is delivered when due, or lost, exactly once. Two exceptions shift the due time: a
+// message to a paused node waits until the node resumes or goes down, and a message that is due just as its receiver
+// crashes is traced as lost 1 µs later, with the crash.
 function checkMessages(events: readonly LabEvent[], until: number): void {
   const under = new Map<string, { readonly to: string; due: number }>();
   const paused = new Set<string>();

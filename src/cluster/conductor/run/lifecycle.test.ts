@@ -1,4 +1,4 @@
-// Nodes that stay down, pause, crash, are wiped, or get a slower disk.
+// Tests nodes that stay down, pause, crash, are wiped, or get a slower disk.
 import { describe, expect, it } from 'vitest';
 import { requestId } from '../../../base/ids';
 import {
@@ -64,7 +64,7 @@ describe('a paused node', () => {
     expect(run.isAnswered(requestId('r2'))).toBe(true);
   });
 
-  it('rules 23, 24: is suspected and marked down, and refutes this when resumed', () => {
+  it('is marked down by its peers, and refutes that status when it is resumed (rules 23, 24)', () => {
     const run = openRun();
     runTo(run, SECOND);
     expectSync(run.apply([pause('n2')]));
@@ -94,7 +94,7 @@ describe('a paused node', () => {
 });
 
 describe('a disk whose latency is changed', () => {
-  it('uses the new latency from the next access, and after a restart', () => {
+  it('uses the new latency for the next write, and keeps it after a restart', () => {
     const run = openRun();
     const mintedAfter = (number: number): number => {
       const from = run.now;
@@ -112,7 +112,7 @@ describe('a disk whose latency is changed', () => {
 });
 
 describe('a node that throws', () => {
-  it('crashes with a traced reason, leaves the others running and can be restarted', () => {
+  it('crashes with the error message in the trace, and can be restarted', () => {
     const run = openRun(runOptions(), [], crashingBoot(50));
     runTo(run, 300 * SECOND);
     const crashed = kinds(run.takeEvents(), 'NodeCrashed');
@@ -124,7 +124,7 @@ describe('a node that throws', () => {
   });
 });
 
-it('rules 24, 31: a wiped node restarts with an unused incarnation, even after refuting a suspicion', () => {
+it('a wiped node restarts with an unused incarnation, even after refuting a suspicion (rules 24, 31)', () => {
   const run = openRun();
   runTo(run, 3 * SECOND);
   expectSync(run.apply([pause('n2')]));

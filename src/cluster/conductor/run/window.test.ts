@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { visitInOrder } from './window';
 
-it('merges event lists by time, with ties going to the earlier list, like a stable sort', () => {
+it('visitInOrder merges event lists by time, and breaks ties in favour of the earlier list', () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 })).map((list) => list.sort((a, b) => a - b));
   fc.assert(
     fc.property(fc.array(times, { maxLength: 60, size: 'max' }), (lists) => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Pacer, paceOf, RepetitionSpeedup } from './pacer';
 
-describe('pacing', () => {
-  it('allows as much lab time as wall time has passed, times the pace', () => {
+describe('playback pacing', () => {
+  it('allows lab time to advance by the elapsed wall time multiplied by the pace', () => {
     const pacer = new Pacer(1000);
     expect(pacer.allow(1016, 0.25)).toBe(4000);
     pacer.spend(4000);
@@ -20,12 +20,12 @@ describe('pacing', () => {
     expect(ran).toBe(45);
   });
 
-  it('catches up at most a fifth of a second after a hidden tab', () => {
+  it('catches up on at most 0.2 s of wall time after the tab was hidden', () => {
     const pacer = new Pacer(0);
     expect(pacer.allow(3_600_000, 2)).toBe(400_000);
   });
 
-  it('discards allowance accumulated at a higher pace', () => {
+  it('discards unused lab time that built up at a higher pace', () => {
     const pacer = new Pacer(0);
     pacer.allow(100, 10);
     expect(pacer.allow(100, 0.05)).toBe(10_000);
@@ -33,7 +33,7 @@ describe('pacing', () => {
 
   const calm = { followedMs: undefined, busy: false, unsettled: false };
 
-  it('auto speed shows a message for 1.5 s or the chosen time, and speeds up while a fault takes effect', () => {
+  it("at 'auto' speed, shows a message for 1.5 s or a chosen time, and speeds up while a fault takes effect", () => {
     const flying = { ...calm, followedMs: 10, busy: true, unsettled: true };
     expect(10 / 1000 / paceOf('auto', flying, 1)).toBeCloseTo(1.5);
     expect(10 / 1000 / paceOf({ messageSeconds: 3 }, flying, 1)).toBeCloseTo(3);
@@ -42,7 +42,7 @@ describe('pacing', () => {
     expect([paceOf(7, flying, 1), paceOf('max', flying, 1)]).toEqual([7, Number.POSITIVE_INFINITY]);
   });
 
-  it('speeds up when many requests follow each other', () => {
+  it("at 'auto' speed, accelerates when many requests arrive in quick succession", () => {
     const flying = { ...calm, followedMs: 10 };
     const speedup = new RepetitionSpeedup();
     const slowly = Array.from({ length: 5 }, (_, i) => paceOf('auto', flying, speedup.factor(10_000 * (i + 1), 1)));

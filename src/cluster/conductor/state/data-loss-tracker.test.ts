@@ -20,7 +20,7 @@ function flip({ submit: give, runFor: further }: FaultyCluster, node: string): r
   return further(0);
 }
 
-describe('rule 37: a disk found corrupt at start-up', () => {
+describe('a disk found corrupt at start-up (rule 37)', () => {
   const config = { nodes: 5, antiEntropyIntervalMs: 500, readRepair: false } as const;
   const FLIPPED = { how: 'flipped', chunk: 0, offset: 0.5 } as const;
   const faults: [what: string, fault: DiskFault][] = [
@@ -31,29 +31,32 @@ describe('rule 37: a disk found corrupt at start-up', () => {
   const holdersOf = (events: readonly LabEvent[], key: string): ReadonlySet<string> =>
     new Set(kinds(events, 'VersionStored').flatMap((event) => (event.key === key ? [String(event.node)] : [])));
 
-  it.each(faults)('is replaced and rebuilt from the other replicas after damage to %s', (_, fault) => {
-    const { submit: give, inject: inflict, runFor: further } = faultyCluster(config);
-    further(SECOND);
-    for (let i = 0; i < 20; i++) give(put(i, `key ${i}`, i));
-    const written = further(2 * SECOND);
-    const held = Array.from({ length: 20 }, (_, i) => `key ${i}`).filter((key) => holdersOf(written, key).has('n2'));
-    expect(held.length).toBeGreaterThan(5);
-    give(kill('n2'));
-    inflict('n2', fault);
-    give(start('n2'));
-    const events = further(20 * SECOND);
-    expect(kinds(events, 'CorruptionFound').length).toBeGreaterThan(0);
-    expect(kinds(events, 'NodeCrashed')).toMatchObject([{ subject: 'n2', code: 'corrupt' }]);
-    expect(kinds(events, 'DiskPutAside')).toMatchObject([{ subject: 'n2', damage: expect.any(String) }]);
-    expect(kinds(events, 'NodeStarted')).toMatchObject([{ subject: 'n2', freshDisk: true }]);
-    for (const key of held) expect(holdersOf(events, key)).toContain('n2');
-  });
+  it.each(faults)(
+    'is replaced with an empty disk and rebuilt from the other replicas after damage to %s',
+    (_, fault) => {
+      const { submit: give, inject: inflict, runFor: further } = faultyCluster(config);
+      further(SECOND);
+      for (let i = 0; i < 20; i++) give(put(i, `key ${i}`, i));
+      const written = further(2 * SECOND);
+      const held = Array.from({ length: 20 }, (_, i) => `key ${i}`).filter((key) => holdersOf(written, key).has('n2'));
+      expect(held.length).toBeGreaterThan(5);
+      give(kill('n2'));
+      inflict('n2', fault);
+      give(start('n2'));
+      const events = further(20 * SECOND);
+      expect(kinds(events, 'CorruptionFound').length).toBeGreaterThan(0);
+      expect(kinds(events, 'NodeCrashed')).toMatchObject([{ subject: 'n2', code: 'corrupt' }]);
+      expect(kinds(events, 'DiskPutAside')).toMatchObject([{ subject: 'n2', damage: expect.any(String) }]);
+      expect(kinds(events, 'NodeStarted')).toMatchObject([{ subject: 'n2', freshDisk: true }]);
+      for (const key of held) expect(holdersOf(events, key)).toContain('n2');
+    },
+  );
 
   it.each([
     { w: 1, damaged: ['n2'] },
     { w: 2, damaged: ['n2', 'n3'] },
   ])(
-    'is kept if it may hold the only replica of an acknowledged write: $damaged corrupted together, W=$w',
+    'is kept if it may hold the only copy of an acknowledged write: W=$w, corrupt disks $damaged',
     ({ w, damaged }) => {
       const disks = new Map(['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => [node, faultyDisk(memoryDisk())]));
       const diskOf = (node: string): Disk => disks.get(node) ?? memoryDisk();
@@ -95,7 +98,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(kinds(further(30 * SECOND), 'DiskRebuilt')).toMatchObject([{ subject: 'n3' }]);
   });
 
-  it('is replaced two seconds after another node lost its disk, since that node starts anti-entropy immediately', () => {
+  it('is kept just after another node was wiped, but replaced two seconds later, once that node is rebuilt', () => {
     const flippedAfter = (us: number): readonly string[] => {
       const cluster = faultyCluster({});
       const { submit: give, runFor: further } = cluster;
@@ -109,7 +112,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(flippedAfter(2 * SECOND)).toEqual(['DiskPutAside']);
   });
 
-  it('is kept longer if the lost disk held a hint, because all nodes must run anti-entropy', () => {
+  it('is kept for longer if a wiped node held a hint, because every node must then finish anti-entropy', () => {
     const cluster = faultyCluster({});
     const { submit: give, runFor: further } = cluster;
     further(SECOND);
@@ -124,7 +127,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(kinds(flip(cluster, first), 'DiskKept')).toMatchObject([{ subject: first, lost: [hint?.node] }]);
   });
 
-  it('is kept if the other replica was a hint on a lost disk or was in a corrupt block', () => {
+  it('is kept if a write’s only other copy was a hint on a disk that has been replaced', () => {
     const cluster = faultyCluster({ nodes: 4, antiEntropyIntervalMs: 500, readRepair: false });
     const { submit: give, runFor: further } = cluster;
     further(SECOND);
@@ -140,7 +143,7 @@ describe('rule 37: a disk found corrupt at start-up', () => {
     expect(kinds(flip(cluster, first), 'DiskKept')).toMatchObject([{ subject: first, lost: [keeper] }]);
   });
 
-  it('reports the same corruption for the same bit flip, regardless of window boundaries', () => {
+  it('gets the same damage report for the same bit flip, whether the clock advanced in small or large steps', () => {
     const damageAfter = (stepUs: number): readonly string[] => {
       const cluster = faultyCluster({ nodes: 3 });
       const { run, submit: give } = cluster;

@@ -5,7 +5,7 @@ import { LAB } from '../../wire/lab-event';
 
 const SECOND = 1_000_000;
 
-describe('faults while messages are in flight', () => {
+describe('when nodes die or links are cut', () => {
   it('killing a node immediately drops the messages in flight to it', () => {
     const run = putInProgress(3_000);
     const flying = kinds(run.takeEvents(), 'MessageSent').filter(({ type }) => type !== 'Gossip');
@@ -17,7 +17,7 @@ describe('faults while messages are in flight', () => {
     expect(lost.map(({ id }) => id)).toContain(flying[0]?.id);
   });
 
-  it('a message to a dead node is lost when it is due', () => {
+  it('a message sent to a dead node is traced as lost at the time it would have arrived', () => {
     const run = openRun();
     runTo(run, SECOND);
     expectSync(run.apply([kill('n2')]));
@@ -32,7 +32,7 @@ describe('faults while messages are in flight', () => {
     }
   });
 
-  it('an in-flight message is lost if its link is still cut when it is due', () => {
+  it('an in-flight message is lost only if its link is still cut when it should arrive', () => {
     for (const healedInTime of [false, true]) {
       const run = putInProgress(3_000);
       const message = kinds(run.takeEvents(), 'MessageSent').find(({ type }) => type !== 'Gossip');

@@ -4,15 +4,19 @@ import { labTime, nodeId } from '../../../base/ids';
 import { type Reason, reasonFor } from '../../../base/reasons';
 import { TraceRecorder } from './trace-recorder';
 
-test.each([1, 1000, 2500, 400_000])('the hash is complete if hashing may lag by %i events', (backlog) => {
-  const recorder = new TraceRecorder(true, backlog);
-  const expected = createHash('sha256');
-  for (const count of [3001, 7]) {
-    for (let i = 0; i < count; i++) recorder.recordLabEvent(labTime(i), { kind: 'NodeKilled', subject: nodeId('n1') });
-    for (const event of recorder.takeEvents()) expected.update(`${JSON.stringify(event)}\n`);
-    expect(recorder.hash()).toBe(expected.copy().digest('hex'));
-  }
-});
+test.each([1, 1000, 2500, 400_000])(
+  'the trace hash covers every event, even when hashing is deferred for up to %i events',
+  (backlog) => {
+    const recorder = new TraceRecorder(true, backlog);
+    const expected = createHash('sha256');
+    for (const count of [3001, 7]) {
+      for (let i = 0; i < count; i++)
+        recorder.recordLabEvent(labTime(i), { kind: 'NodeKilled', subject: nodeId('n1') });
+      for (const event of recorder.takeEvents()) expected.update(`${JSON.stringify(event)}\n`);
+      expect(recorder.hash()).toBe(expected.copy().digest('hex'));
+    }
+  },
+);
 
 function hashOf(reason: string, reasonData: Reason): string {
   const recorder = new TraceRecorder(true);
@@ -25,12 +29,12 @@ const hashOfText = (reason: string): string =>
     .update(`${JSON.stringify({ kind: 'DiskFull', reason, at: 0, node: 'lab', seq: 0 })}\n`)
     .digest('hex');
 
-test('a failure reason from an earlier release is hashed by its frozen text, whatever its current wording', () => {
+test('the trace hash uses a failure reason’s original wording, so rewording does not change the hash', () => {
   expect(hashOf('reworded', reasonFor('disk-full'))).toBe(
     hashOfText('The disk is full: nothing more can be stored. Make room.'),
   );
 });
 
-test('a failure reason without a frozen text is hashed by its code', () => {
+test('the trace hash uses a failure reason’s code if no original wording is recorded for it', () => {
   expect(hashOf('reworded', reasonFor('error', 'reworded'))).toBe(hashOfText('error'));
 });
