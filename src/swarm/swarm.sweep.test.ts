@@ -1,4 +1,5 @@
-// A short swarm. To debug seed 17, run `npm run swarm -- --seeds 17..17 --operations 100`, then `--minimise 17`.
+// A short run of the swarm, the randomised whole-cluster test. To debug seed 17, run
+// `npm run swarm -- --seeds 17..17 --operations 100`, then `--minimise 17`.
 // @module-tag long
 
 import { describe, expect, it } from 'vitest';
@@ -14,7 +15,7 @@ import { SCENARIO_NAMES } from './scenarios';
 const OPERATIONS = 100;
 const SEEDS = sweep({ whole: 40, sample: 8 });
 
-describe('the swarm: all guarantees hold under random settings, workloads and faults', () => {
+describe('all guarantees hold under random settings, workloads and faults', () => {
   it.each(SEEDS)('seed %i', (seed) => {
     expect(runSeed(seed, { operations: OPERATIONS }).findings).toEqual([]);
   });
@@ -28,82 +29,84 @@ describe('the swarm: all guarantees hold under random settings, workloads and fa
       expect(runSeed(seed, { operations: OPERATIONS, scenario }).findings).toEqual([]);
     });
   });
+});
 
-  it('rule 23: all nodes mark a dead node down, even if some did so before its last heartbeat, seed 1153', () => {
+describe('in swarm seeds that once failed', () => {
+  it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
     expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
   });
 
-  it('rule 28: data streamed before a change was suspended does not outlive its tombstone, seed 3100154', () => {
+  it('a value streamed before a ring change was paused does not outlive its tombstone (seed 3100154; rule 28)', () => {
     expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
   });
 
-  it('rule 28: a resurrection is reported although the key was purged twice before the restart, seed 4300306', () => {
+  it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('rule 28: with grace-only, a wiped register replica may keep a handed-off deleted value, seed 5301399', () => {
+  it('with `grace-only`, a wiped cp replica may keep a deleted value from a handoff (seed 5301399; rule 28)', () => {
     expect(runSeed(5301399, { operations: 60, scenario: 'forgotten-ring' }).findings).toEqual([]);
   });
 
-  it('rule 33: a claimant resumes although it promised its vote to a candidate that has left, seed 5306282', () => {
+  it('a claimant resumes ring changes even if it voted for a candidate that has left (seed 5306282; rule 33)', () => {
     expect(runSeed(5306282, { operations: 60, scenario: 'slow-links' }).findings).toEqual([]);
   });
 
-  it('rule 33: a joining node that was marked down is up when its suspended change resumes, seed 5105961', () => {
+  it('a joining node that was marked down is seen as up when its suspended join resumes (seed 5105961; rule 33)', () => {
     const outcome = runPlan(generatePlan(5105961, { operations: 60 }));
     expect(outcome.findings).toEqual([]);
     expect(foldOf(outcome.events).membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
   });
 
-  it('rule 30: a cluster settles although its anti-entropy rounds always overlap, seed 3203944', () => {
+  it('a cluster becomes idle even if its anti-entropy rounds always overlap (seed 3203944; rule 30)', () => {
     expect(runSeed(3203944, { operations: 60, quorums: true }).findings).toEqual([]);
   });
 
-  it('rule 28: with grace-only, a register replica that missed a delete may keep the value, seed 300321', () => {
+  it('with `grace-only`, a cp replica that missed a delete may keep the value (seed 300321; rule 28)', () => {
     expect(runSeed(300321, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('rule 28: a new owner that inherited a purge record may drop a handed-off value, seed 300387', () => {
+  it('a new owner may drop a handed-off value if it was told that the key was purged (seed 300387; rule 28)', () => {
     expect(runSeed(300387, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('rule 33: a new owner that was skipped while down can still be replaced after it returns, seed 500057', () => {
+  it('a node that a ring change skipped while down can be replaced after it returns (seed 500057; rule 33)', () => {
     expect(runSeed(500057, { operations: 60, quorums: true }).findings).toEqual([]);
   });
 
-  it('rule 33: two dead nodes that inherit ranges from each other can be removed, seed 601464', () => {
+  it('two dead nodes that would take over each other’s ranges can both be removed (seed 601464; rule 33)', () => {
     expect(runSeed(601464, { operations: 60, scenario: 'dead-nodes' }).findings).toEqual([]);
   });
 
-  it('rule 28: a resurrected value may be a sibling of a later write by the node that purged its tombstone', () => {
+  it('a resurrected value may be a sibling of a later write by the node that purged its tombstone (rule 28)', () => {
     const config = { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted', clockLimit: 100 } as const;
     expect(runSeed(941, { operations: 120, config }).findings).toEqual([]);
   });
 
-  it.each([3193, 3805, 4499])('rule 28: a deleted value may be a sibling of a later put, seed %i', (seed) => {
+  it.each([3193, 3805, 4499])('a deleted value may be a sibling of a later put (seed %i; rule 28)', (seed) => {
     expect(runSeed(seed, { operations: 300 }).findings).toEqual([]);
   });
 
-  it.each([20246, 20703])('rules 15, 37: a node detects its truncated log, seed %i', (seed) => {
+  it.each([20246, 20703])('a node detects that its log was truncated (seed %i; rules 15, 37)', (seed) => {
     expect(runSeed(seed, { operations: 300 }).findings).toEqual([]);
   });
 
   it.each([
-    [3971, 'rule 33: a candidate does not restart its election while waiting for distant voters'],
-    [4823, 'rule 33: a candidate does not restart its election while waiting for distant voters'],
-    [4049, 'rule 33: candidates in different datacenters back off until one wins'],
-    [8162, 'rule 33: voters start a new election if their candidate has been replaced'],
-  ])('seed %i with datacenters and quorums, %s', (seed) => {
+    [3971, 'a candidate does not restart its election while waiting for distant voters (rule 33)'],
+    [4823, 'a candidate does not restart its election while waiting for distant voters (rule 33)'],
+    [4049, 'candidates in different datacenters back off until one wins (rule 33)'],
+    [8162, 'voters start a new election if their candidate has been replaced (rule 33)'],
+  ])('in seed %i, with datacenters and per-request quorums, %s', (seed) => {
     expect(runSeed(seed, { operations: 300, quorums: true }).findings).toEqual([]);
   });
 
-  it('rule 28: a leaving node does not purge a tombstone before its handoff, seed 4269', () => {
+  it('a leaving node does not purge a tombstone before handing it off (seed 4269; rule 28)', () => {
     expect(runSeed(4269, { operations: 300, quorums: true }).findings).toEqual([]);
   });
+});
 
-  it('produces identical events for the same seed', () => {
-    const plan = generatePlan(5, { operations: OPERATIONS });
-    const copy = JSON.parse(JSON.stringify(plan)) as Plan;
-    expect(JSON.stringify(runPlan(copy).events)).toBe(JSON.stringify(runPlan(plan).events));
-  });
+it('a swarm plan produces identical events when it is run again from its JSON', () => {
+  const plan = generatePlan(5, { operations: OPERATIONS });
+  const copy = JSON.parse(JSON.stringify(plan)) as Plan;
+  expect(JSON.stringify(runPlan(copy).events)).toBe(JSON.stringify(runPlan(plan).events));
 });
