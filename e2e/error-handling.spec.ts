@@ -46,7 +46,7 @@ test('without Web Locks the page reports the problem and offers a working Simula
     delete (Navigator.prototype as { locks?: unknown }).locks;
   });
   await page.goto('/');
-  await expect(page.getByRole('alert')).toContainText('no Web Locks');
+  await expect(page.getByRole('alert')).toContainText('does not provide Web Locks');
   await page.getByRole('button', { name: 'Run as Simulation' }).click();
   await expect(liveNodes(page)).toHaveCount(5);
 });
@@ -144,9 +144,7 @@ test('foreign messages on a node’s channel are ignored, counted and reported w
   expect(hash).toBe(await runScenario(await create({}, { seed: 11 })));
   await inspectorTab(page, 'Events').click();
   await page.getByRole('button', { name: 'messages', exact: true }).click();
-  await expect(
-    page.getByText(/messages on the channel of n1 ignored, because no node of this cluster sent/),
-  ).toHaveCount(1);
+  await expect(page.getByText(/messages from outside this cluster ignored on the channel of n1/)).toHaveCount(1);
 });
 
 test('invalid API arguments are rejected with a code and a message, and change nothing', async ({ page }) => {

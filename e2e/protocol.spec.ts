@@ -217,7 +217,7 @@ test('last-write-wins with clock skew shows the skew on the node and strikes out
   await operations(page).first().getByRole('button').first().click();
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('"late');
-  await expect(lost).toHaveAttribute('aria-label', /discarded: written 00:01\.\d+, D\d 00:03\.\d+/);
+  await expect(lost).toHaveAttribute('aria-label', /discarded: written 00:01\.\d+; D\d was written 00:03\.\d+/);
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(
     /D\d \(written 00:01\.\d+\) in favour of the concurrent write D\d/,
   );

@@ -93,7 +93,7 @@ test('names the script that failed to load', async ({ page }) => {
 
 for (const [policy, target, what] of [
   ['allow-scripts', 'whole', 'This page is in a sandboxed frame'],
-  ['allow-scripts', 'open', 'This page is in a sandboxed frame, which gives it no Web Locks'],
+  ['allow-scripts', 'open', 'This page is in a sandboxed frame, so it cannot use Web Locks'],
 ] as const) {
   test(`shows an error in a frame with sandbox="${policy}", served from ${target}`, async ({ page }) => {
     await page.goto(`http://127.0.0.1:${port}/frame/${policy}/${target}`);

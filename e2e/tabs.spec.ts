@@ -37,7 +37,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(ringNode(first, 'n1')).toHaveAttribute('data-state', 'live');
 
   await second.getByRole('button', { name: 'Take over' }).click();
-  await expect(first.getByRole('alert')).toContainText('Another tab has taken this cluster over.');
+  await expect(first.getByRole('alert')).toContainText('Another tab has taken over this cluster.');
   await expect(client(first).getByRole('button', { name: 'Put' })).toBeDisabled();
   await expect(second.getByRole('status').filter({ hasText: 'watching' })).toBeHidden();
   await expect(liveNodes(second)).toHaveCount(4); // n4 is still down
@@ -66,12 +66,12 @@ test('an immediate takeover stops the other tab, which can take the cluster back
   await second.goto('/');
   await second.getByRole('button', { name: 'Take over' }).click();
   await expect(liveNodes(second)).toHaveCount(5);
-  await expect(first.getByRole('alert')).toContainText('Another tab has taken this cluster over.');
+  await expect(first.getByRole('alert')).toContainText('Another tab has taken over this cluster.');
   expect(await inPage(second, async (lab) => (await lab.get('k')).siblings)).toEqual(['one']);
   await first.getByRole('button', { name: 'Reload' }).click();
   await first.getByRole('button', { name: 'Take over' }).click();
   await expect(liveNodes(first)).toHaveCount(5);
-  await expect(second.getByRole('alert')).toContainText('Another tab has taken this cluster over.');
+  await expect(second.getByRole('alert')).toContainText('Another tab has taken over this cluster.');
   expect(await inPage(first, async (lab) => (await lab.get('k')).siblings)).toEqual(['one']);
 });
 

@@ -29,7 +29,8 @@ const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
     })
     .join('; ');
 
-const WITHOUT_MAJORITY = '; if too many nodes have failed permanently, remove or replace each and then remove it again';
+const WITHOUT_MAJORITY =
+  '; if too many nodes have failed permanently, remove or replace each of them, then remove it again to stop waiting for it';
 
 const TEXTS = {
   // Why a request failed. A code starts with `unavailable` or `conflict` if and only if its text does.
@@ -39,7 +40,7 @@ const TEXTS = {
     `unavailable: needs ${needed} of ${among.join(' ')}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-quorum': (unmet: readonly UnmetCondition[]) => `unavailable: ${unmetText(unmet, 'reachable')}`,
   'unavailable-primary': (primary: string) =>
-    `unavailable: ${primary}, the primary that takes all writes of this key, is unreachable: writes are rejected until it is back`,
+    `unavailable: ${primary}, the primary of this key, is unreachable: writes are rejected until it is back`,
   conflict: (context: string, stored: string) =>
     `conflict: the context covers [${context}], but ${stored} is now stored: read the key and retry with the new context`,
   'quorum-not-met': (isRead: boolean, count: number, needed: number, nodes: Names) =>
@@ -87,7 +88,7 @@ const TEXTS = {
   'name-used': (node: string) =>
     `the name ${node} has been used in this cluster: choose a new one, because node names cannot be reused`,
   'too-many-changes': (limit: number) =>
-    `this cluster has changed ${limit} times, which is the limit: create a new one`,
+    `this cluster has had ${limit} ring changes, which is the limit: create a new cluster`,
   'too-many-proposals': (node: string, limit: number) =>
     `${node} has ${limit} ring changes queued for the claimant: retry when one of them is done`,
   'all-members-down': () => 'every member is down or paused: start or resume one, then retry',
@@ -119,9 +120,9 @@ const TEXTS = {
   'awaiting-rebuild': (node: string, sources: Names) =>
     `${node} needs its new ranges from more previous owners, and ${sources.join(', ')} must rebuild lost data first`,
   'awaiting-dead-sources': (node: string, sources: Names) =>
-    `${node} needs its new ranges from ${sources.join(', ')}, which is down: start it, or remove it again to accept the loss of its data`,
+    `${node} needs its new ranges from ${sources.join(', ')}, which is down: start that node, or remove it again to accept the loss of its data`,
   'awaiting-contact': (node: string, contact: string) =>
-    `${node} has no response from its contact, ${contact}, and will try the other members`,
+    `${node} has no response from its seed node, ${contact}, and will try the other members`,
   'claimant-disk-full': (node: string) => `the disk of the claimant, ${node}, is full`,
 
   // Why a node crashed or cannot use its disk.
@@ -207,7 +208,7 @@ const TEXTS = {
   'code-stack': () => 'Stack overflow. Check for infinite recursion',
   'code-memory': () => 'Out of memory. Check for a loop that keeps adding to an array or string',
   'code-no-result': () => 'The function returned undefined. Check for a missing return statement',
-  'code-merge-failed': () => 'mergeCarts has failed',
+  'code-merge-failed': () => 'mergeCarts failed',
   'code-invalid-result': (path: string, requirement: Reason): string =>
     `Invalid return value: ${path} ${describeReason(requirement)}`,
   'must-be-node': (nodes: Names) => `must be one of ${nodes.join(', ')}`,

@@ -42,7 +42,7 @@ describe('checkRun', () => {
       'of cp it asks for registers',
       { consistency: 'cp' },
       [
-        'contexts-shown: a register shows its newest version only',
+        'contexts-shown: a cp register keeps only its newest version',
         'convergence: a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off',
       ],
     ],
@@ -50,11 +50,11 @@ describe('checkRun', () => {
       'of plain clocks nothing that they cannot tell',
       { versioning: 'plain' },
       [
-        'causal-maxima: plain clocks cannot tell which sibling a context covers',
+        'causal-maxima: plain vector clocks cannot tell which sibling a context covers',
         "linearizability: 'ap' does not guarantee it",
         "monotonic-reads: 'ap' does not guarantee it",
         "read-your-writes: 'ap' does not guarantee it",
-        'resurrection: plain clocks cannot tell which sibling a context covers',
+        'resurrection: plain vector clocks cannot tell which sibling a context covers',
       ],
     ],
   ])('%s', (_what, settings, expected) => {
@@ -115,7 +115,7 @@ describe('checkRun', () => {
       .at(7000)
       .by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: 1 });
     expect(reported(active.events)).toContain(
-      'convergence: healed for 6000 ms, and anti-entropy takes up to 6500 ms to cover all ranges',
+      'convergence: only 6000 ms have passed since the last fault or change, but anti-entropy takes up to 6500 ms to cover all ranges',
     );
     active.at(7500).by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: 2 });
     expect(mustHold(active.events)).toContain('convergence');
@@ -138,7 +138,7 @@ describe('checkRun', () => {
       .at(10_000)
       .by('n1', round(2));
     expect(reported(busy.events)).toContain(
-      'convergence: healed for 9000 ms, and anti-entropy takes up to 32000 ms to cover all ranges',
+      'convergence: only 9000 ms have passed since the last fault or change, but anti-entropy takes up to 32000 ms to cover all ranges',
     );
   });
 
@@ -149,9 +149,13 @@ describe('checkRun', () => {
     expect(mustHold(wiped.events)).toContain('linearizability');
     expect(mustHold(wiped.events)).toContain('acknowledged-writes-present');
     wiped.by('lab', { kind: 'DiskImported', subject: node('n2'), files: 3, bytes: 900, records: 1 });
-    const because = '2 disks were lost or damaged, and';
-    expect(reported(wiped.events)).toContain(`linearizability: ${because} the smaller of R and W is 2`);
-    expect(reported(wiped.events)).toContain(`acknowledged-writes-present: ${because} W is 2`);
+    const because = '2 disks were lost or damaged,';
+    expect(reported(wiped.events)).toContain(
+      `linearizability: ${because} at least as many as the smaller of R and W (2)`,
+    );
+    expect(reported(wiped.events)).toContain(
+      `acknowledged-writes-present: ${because} enough to lose a write with W = 2`,
+    );
   });
 
   it('counts a truncated log as a disk loss', () => {
@@ -162,8 +166,10 @@ describe('checkRun', () => {
       .by('n2', { kind: 'EngineRecovered', ...opening, lostBytes: 0 });
     expect(mustHold(run.events)).toContain('linearizability');
     run.by('n2', { kind: 'EngineRecovered', ...opening, lostBytes: 40 });
-    const because = '2 disks were lost or damaged, and';
-    expect(reported(run.events)).toContain(`linearizability: ${because} the smaller of R and W is 2`);
+    const because = '2 disks were lost or damaged,';
+    expect(reported(run.events)).toContain(
+      `linearizability: ${because} at least as many as the smaller of R and W (2)`,
+    );
   });
 
   it('requires linearizability during a ring change unless at least half of N disks are lost', () => {
@@ -181,7 +187,7 @@ describe('checkRun', () => {
     expect(mustHold(changed.events)).toContain('linearizability');
     changed.by('lab', { kind: 'DiskWiped', subject: node('n2') });
     expect(reported(changed.events)).toContain(
-      'linearizability: 2 disks were lost or damaged while the ring changed, and N is 3',
+      'linearizability: 2 disks were lost or damaged in a run with ring changes, at least half of N = 3',
     );
   });
 

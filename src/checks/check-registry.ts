@@ -67,7 +67,7 @@ const exemptWithoutAntiEntropy: Exemption = (run) => {
 };
 
 const exemptAfterDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses }) =>
-  losses < w ? undefined : `${losses} disks were lost or damaged, and W is ${w}`;
+  losses < w ? undefined : `${losses} disks were lost or damaged, enough to lose a write with W = ${w}`;
 
 /**
  * Linearizability survives fewer than min(R, W) disk losses, because a node rebuilds before serving reads. A lost disk
@@ -80,14 +80,16 @@ const exemptIfNotLinearizable: Exemption = ({
 }) => {
   if (consistency !== 'cp') return `'${consistency}' does not guarantee it`;
   if (ringChanges && losses > (n - 1) / 2)
-    return `${losses} disks were lost or damaged while the ring changed, and N is ${n}`;
+    return `${losses} disks were lost or damaged in a run with ring changes, at least half of N = ${n}`;
   const quorum = Math.min(r, w);
-  return losses < quorum ? undefined : `${losses} disks were lost or damaged, and the smaller of R and W is ${quorum}`;
+  return losses < quorum
+    ? undefined
+    : `${losses} disks were lost or damaged, at least as many as the smaller of R and W (${quorum})`;
 };
 
 const exemptWithPlainClocks: Exemption = ({ settings: { versioning, consistency } }) =>
   versioning === 'plain' && consistency !== 'cp'
-    ? 'plain clocks cannot tell which sibling a context covers'
+    ? 'plain vector clocks cannot tell which sibling a context covers'
     : undefined;
 
 const exemptWithLastWriteWins: Exemption = ({ settings: { conflicts } }) =>
@@ -108,7 +110,7 @@ const exemptIfSiblingClocksTruncated: Exemption = (run) =>
     : exemptIfClocksTruncated(run);
 
 const exemptForRegisters: Exemption = ({ settings: { consistency } }) =>
-  consistency === 'cp' ? 'a register shows its newest version only' : undefined;
+  consistency === 'cp' ? 'a cp register keeps only its newest version' : undefined;
 
 const CHECKS: readonly CheckDefinition[] = [
   {
@@ -235,7 +237,7 @@ function verdictOf(definition: CheckDefinition, run: Run): Verdict {
   if (guaranteedPart === undefined) return whole;
   const guaranteed = runCheck(definition, guaranteedPart);
   if (!guaranteed.ok) return guaranteed;
-  const because = `the number of lost or damaged disks (${run.diskLosses}) reached the W of each missing write`;
+  const because = `each missing write had a W no larger than the number of lost or damaged disks (${run.diskLosses})`;
   return { ...whole, kind: 'report', because: guaranteed.because ?? because };
 }
 

@@ -63,7 +63,7 @@ async function readFolder(path: string): Promise<[name: string, bytes: Uint8Arra
 export async function readDataFile(path: string, options: DataOptions): Promise<Data> {
   const file = await readInputFile(path, options, false);
   if (file.is === 'data') return readData(path, file.data, options);
-  throw new LabError('bad-data', `${path} is a ${file.is}, and --data takes keys and values.`);
+  throw new LabError('bad-data', `${path} is a ${file.is}, but --data needs a file of keys and values.`);
 }
 
 export const readData = (path: string, file: DataFile, options: DataOptions): Promise<Data> =>

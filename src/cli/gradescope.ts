@@ -26,7 +26,7 @@ export const DEFAULT_DEADLINE_SECONDS = 540;
 
 const OUT_OF_TIME: Outcome = {
   status: 'ungraded',
-  reason: 'The autograder ran out of time before it had replayed this item. Ask your teacher to grade it.',
+  reason: 'The autograder ran out of time before it could replay this item. Ask your teacher to grade it.',
 };
 
 interface Limits {

@@ -103,7 +103,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--seeds A..B': 'default 1..200',
       '--operations N': 'requests per seed, default 300',
       '--quorums': 'adds per-request quorums, datacenters and datacenter faults',
-      '--scenario NAME': 'adds lasting faults, such as dead-nodes or slow-links; all picks one by seed',
+      '--scenario NAME': 'adds lasting faults, such as dead-nodes or slow-links; "all" picks one per seed',
       '--config JSON|file': 'fixed settings; the others are random',
       '--minutes M': 'time limit in minutes',
       '--jobs J': 'worker threads, default one per processor',

@@ -39,7 +39,7 @@ describe('cluster settings', () => {
     [{ merkleBuckets: 2048 }, 'merkleBuckets must be a power of two'],
     [{ memtableBytes: 255 }, 'memtableBytes must be at least 256'],
     [{ consistency: 'cp', conflicts: 'last-write-wins' }, 'a key is a register with one value'],
-    [{ consistency: 'cp', conflicts: 'merge' }, "no conflicts for 'merge' to solve"],
+    [{ consistency: 'cp', conflicts: 'merge' }, "no conflicts for 'merge' to resolve"],
     [{ versioning: 'plain', conflicts: 'last-write-wins' }, "choose 'dotted'"],
     ['nonsense', 'Invalid configuration'],
   ])('rejects %j with a reason', (given, reason) => {

@@ -273,7 +273,7 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
     ...customFunctionErrors(s),
     ...(s.replicaTimeoutMs <= roundTripMs
       ? [
-          `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip can take ${roundTripMs} ms (two links, three disk accesses)`,
+          `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip can take ${roundTripMs} ms (two network hops and three disk accesses): raise it`,
         ]
       : []),
     ...(s.requestTimeoutMs < s.replicaTimeoutMs ? ['requestTimeoutMs must be at least replicaTimeoutMs'] : []),
@@ -297,7 +297,7 @@ function conflictSettingErrors({ conflicts, mergeFunction, consistency, versioni
   return [
     ...unused,
     ...(consistency === 'cp'
-      ? [`in 'cp' a key is a register with one value, so there are no conflicts for '${conflicts}' to solve`]
+      ? [`in 'cp' a key is a register with one value, so there are no conflicts for '${conflicts}' to resolve`]
       : []),
     ...(versioning === 'plain'
       ? [`'plain' vectors demonstrate sibling explosion, and '${conflicts}' would hide it: choose 'dotted'`]

@@ -94,6 +94,6 @@ export class RingMonitor {
     const done = this.#newest?.changes ?? [];
     return this.#accepted
       .filter((one) => !done.some((other) => sameChange(one, other)))
-      .map((one) => `a ring change waits: ${JSON.stringify(one)}`);
+      .map((one) => `a ring change is still pending: ${JSON.stringify(one)}`);
   }
 }

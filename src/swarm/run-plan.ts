@@ -140,7 +140,7 @@ class PlanRun implements PlanOutcome {
       while (!this.#ring.isJoiningOrAdded(subject) && this.now < limit && !isBlocked())
         this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
       if (!this.#ring.isJoiningOrAdded(subject) && !isBlocked())
-        this.findings.push(newFinding('liveness', this.now, `${subject} still waits for ${seed}`));
+        this.findings.push(newFinding('liveness', this.now, `${subject} is still waiting to join through ${seed}`));
     }
   }
 

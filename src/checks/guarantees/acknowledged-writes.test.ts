@@ -45,7 +45,7 @@ describe('checkAcknowledgedWritesPresent', () => {
     const verdict = violationsIn(written('n2'), checkAcknowledgedWritesPresent);
     expect(verdict).toMatchObject([{ at: 2000, node: 'n3', key: 'k' }]);
     expect(verdict.map(({ sentence }) => sentence)).toEqual([
-      'put r1 of k (n1:1) was acknowledged, but n3 neither holds it nor a version that supersedes it: it holds nothing',
+      'put r1 of k (n1:1) was acknowledged, but n3 holds neither that write nor a version that supersedes it: it holds nothing',
     ]);
   });
 

@@ -94,5 +94,5 @@ function lossMessage(
   node: NodeId,
 ): string {
   const ids = versions.map((version) => versionId(version.dot)).join(' or ');
-  return `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} neither holds it nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
+  return `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
 }

@@ -49,5 +49,5 @@ const violationOf = ({ at, node, key, op, request }: ResponseEvent, unseen: read
   at,
   node: nodeOf(node),
   key,
-  sentence: `the context that ${op} ${request} of ${key} returned covers ${unseen.map((version) => versionId(version.dot)).join(', ')}, which its client was not shown`,
+  sentence: `the context that ${op} ${request} of ${key} returned covers ${unseen.map((version) => versionId(version.dot)).join(', ')}, which the client never received`,
 });

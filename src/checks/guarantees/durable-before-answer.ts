@@ -103,6 +103,6 @@ function checkHintDeletion(
     at,
     node,
     key,
-    sentence: `${node} deleted its hint of ${key} for ${owner}, which never had ${versionId(dot)}`,
+    sentence: `${node} deleted its hint of ${key} for ${owner}, although ${owner} never stored ${versionId(dot)}`,
   }));
 }

@@ -99,12 +99,12 @@ describe('rules 22–24: gossipSanity', () => {
     [
       'an outdated heartbeat',
       fourStartedNodes().by('n1', heard(1, 1)),
-      'n1 accepted incarnation 1, heartbeat 1 of n3 as newer, but already knew incarnation 1',
+      'n1 accepted gossip about n3 (incarnation 1, heartbeat 1) as newer, but already knew incarnation 1',
     ],
     [
       'a heartbeat that was never issued',
       fourStartedNodes().by('n1', heard(1, 9)),
-      'n1 heard incarnation 1, heartbeat 9 of n3, but the latest that it had issued was',
+      'n1 received gossip about n3 (incarnation 1, heartbeat 9), but n3 had only reached',
     ],
     [
       'a verdict without suspicion',
@@ -119,7 +119,7 @@ describe('rules 22–24: gossipSanity', () => {
     [
       'a confirmer that confirmed nothing',
       fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 2)).by('n1', declared('n2', 'n4')),
-      'n1 declared n3 down and names n4, which had not confirmed it',
+      'n1 declared n3 down and lists n4 as a confirmer, but n4 never confirmed',
     ],
     [
       'a verdict by an isolated node',
@@ -139,7 +139,7 @@ describe('rules 22–24: gossipSanity', () => {
     [
       'a return with the incarnation that was marked down',
       markedDown().by('n1', { kind: 'NodeSeenUp', of, incarnation: 1, was: 'down' }),
-      'n1 sees n3 up again with incarnation 1, which its verdict of 1 still covers',
+      'n1 sees n3 up again with incarnation 1, although it marked incarnation 1 down',
     ],
     [
       'a refutation without a higher incarnation',

@@ -86,11 +86,13 @@ function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId,
   const invented = raised !== undefined && isNewer(heard, raised);
   return [
     ...(stale
-      ? [`${node} accepted ${heartbeatText(heard)} of ${of} as newer, but already knew ${heartbeatText(before)}`]
+      ? [
+          `${node} accepted gossip about ${of} (${heartbeatText(heard)}) as newer, but already knew ${heartbeatText(before)}`,
+        ]
       : []),
     ...(invented
       ? [
-          `${node} heard ${heartbeatText(heard)} of ${of}, but the latest that it had issued was ${heartbeatText(raised)}`,
+          `${node} received gossip about ${of} (${heartbeatText(heard)}), but ${of} had only reached ${heartbeatText(raised)}`,
         ]
       : []),
   ];
@@ -110,7 +112,7 @@ function checkMarkedDown(
     ...(distinct.size < needed ? [`${says} with ${distinct.size} of ${needed} confirmations`] : []),
     ...[...distinct]
       .filter((by) => by === node || by === of || suspicion?.confirmedBy.has(by) !== true)
-      .map((by) => `${says} and names ${by}, which had not confirmed it`),
+      .map((by) => `${says} and lists ${by} as a confirmer, but ${by} never confirmed`),
     ...(views.isIsolated(node) ? [`${says} while it considered itself isolated`] : []),
   ];
 }
@@ -132,7 +134,9 @@ function checkMarkedUp(
 ): readonly string[] {
   const verdict = views.verdictAt(node, of);
   if (was !== 'down' || verdict === undefined || incarnation > verdict) return [];
-  return [`${node} sees ${of} up again with incarnation ${incarnation}, which its verdict of ${verdict} still covers`];
+  return [
+    `${node} sees ${of} up again with incarnation ${incarnation}, although it marked incarnation ${verdict} down`,
+  ];
 }
 
 function checkRefutation(

@@ -59,10 +59,10 @@ describe('checkHintAccounting', () => {
 
   it('catches a hint that is deleted or sent twice, or lost in a restart', () => {
     expect(violationMessages(opened().by('n3', kept).by('n3', gone).by('n3', gone), checkHintAccounting)).toEqual([
-      'n3 deleted a hint of k for n1 that it did not keep',
+      'n3 deleted a hint of k for n1 that it did not hold',
     ]);
     const sent = opened().by('n3', { kind: 'HintSent', key: 'k', owner, attempt: 1 });
-    expect(violationMessages(sent, checkHintAccounting)).toEqual(['n3 sent a hint of k for n1 that it did not keep']);
+    expect(violationMessages(sent, checkHintAccounting)).toEqual(['n3 sent a hint of k for n1 that it did not hold']);
     const lost = opened().by('n3', kept).by('n3', { kind: 'HintsRecovered', hints: [] });
     expect(violationMessages(lost, checkHintAccounting)).toEqual(['n3 restarted without its hint of k for n1']);
   });

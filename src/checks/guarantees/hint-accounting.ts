@@ -125,7 +125,7 @@ const missingHintViolation = (
   event: LabEvent & { readonly owner: NodeId; readonly key: string },
   node: NodeId,
   did: string,
-): Violation => violation(event, node, `${node} ${did} a hint of ${event.key} for ${event.owner} that it did not keep`);
+): Violation => violation(event, node, `${node} ${did} a hint of ${event.key} for ${event.owner} that it did not hold`);
 
 const violation = (event: LabEvent & { readonly key: string }, node: NodeId, sentence: string): Violation => ({
   at: event.at,

@@ -66,7 +66,7 @@ describe('a register’s history is not linearizable', () => {
   ])('%s', (_what, history, blocked) => {
     const [verdict] = linearizabilityOfHistory(history);
     expect(verdict?.outcome).toBe('not-linearizable');
-    expect(verdict?.violation?.sentence).toContain(`${blocked}: no order of the operations of k`);
+    expect(verdict?.violation?.sentence).toContain(`${blocked}: no order of the operations on k`);
   });
 
   it('reports the first response that cannot be linearized', () => {
@@ -121,7 +121,7 @@ describe('linearizability of a trace', () => {
         node: node('n1'),
         key: 'bad',
         sentence:
-          'get r4 of bad through n1, which returned “a”: no order of the operations of bad, each taking effect between its invocation and its response, explains this',
+          'get r4 of bad through n1, which returned “a”: no order of the operations on bad that respects real time gives this result',
       },
     ]);
   });

@@ -71,12 +71,12 @@ function checkKeyHistory(key: string, operations: readonly Operation[], stepLimi
     case 'linearizable':
       return { ...verdict, outcome: 'linearizable' };
     case 'not-linearizable': {
-      const sentence = `${search.blocked.label}: no order of the operations of ${key}, each taking effect between its invocation and its response, explains this`;
+      const sentence = `${search.blocked.label}: no order of the operations on ${key} that respects real time gives this result`;
       return { ...verdict, outcome: 'not-linearizable', violation: violationAt(search.blocked, sentence) };
     }
     case 'undecided': {
       const open = operations.filter(({ returnedAt }) => returnedAt === undefined).length;
-      const sentence = `undecided: the ${operations.length} operations of ${key} (${open} of unknown outcome) have more possible orders than ${stepLimit} steps can try; check a shorter run`;
+      const sentence = `undecided: the ${operations.length} operations of ${key} (${open} of unknown outcome) have too many possible orders for the search limit of ${stepLimit} steps; check a shorter run`;
       return { ...verdict, outcome: 'undecided', violation: { at: labTime(0), key, sentence, undecided: true } };
     }
   }

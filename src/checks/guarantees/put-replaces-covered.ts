@@ -81,8 +81,10 @@ function checkSiblings(
       ? []
       : [`was based on [${clockText(created)}], but its client sent [${clockText(context)}]`]),
     ...difference(expected, have).map((id) => `lost ${id}, which its context does not cover`),
-    ...difference(have, expected).map((id) => `left ${id} beside it, which its context covers`),
-    ...difference(new Set(gone), shouldGo).map((id) => `says it replaced ${id}, which was not there to be replaced`),
+    ...difference(have, expected).map((id) => `kept ${id} as a sibling, although its context covers that version`),
+    ...difference(new Set(gone), shouldGo).map(
+      (id) => `claims to replace ${id}, which was not stored or not covered by its context`,
+    ),
   ];
 }
 
@@ -95,7 +97,7 @@ function checkRegister(
   const others = after.map((one) => versionId(one.dot)).filter((id) => id !== versionId(dot));
   const newer = context.length === 0 ? [] : before.siblings.filter((one) => !hasReplaced(context, one.dot));
   return [
-    ...others.map((id) => `left ${id} beside it in a register`),
+    ...others.map((id) => `kept ${id} as a sibling, but a register holds one version`),
     ...newer.map((one) => `was not rejected, though its context does not cover ${versionId(one.dot)}`),
   ];
 }

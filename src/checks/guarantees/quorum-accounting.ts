@@ -170,7 +170,7 @@ function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): re
 
 function checkRead({ answeredFor }: RequestTally, { outcome, needed }: ResponseEvent): string | undefined {
   if (outcome !== 'ok' || answeredFor.size >= needed) return undefined;
-  return `but ${answeredFor.size} of R=${needed} had answered${nodeListText(answeredFor)}`;
+  return `but only ${answeredFor.size} of R=${needed} replicas had answered${nodeListText(answeredFor)}`;
 }
 
 function checkWrite({ durable }: RequestTally, { outcome, needed }: ResponseEvent): string | undefined {
@@ -184,7 +184,7 @@ function checkWrite({ durable }: RequestTally, { outcome, needed }: ResponseEven
   );
   return best.size >= needed
     ? undefined
-    : `but copies for ${best.size} of W=${needed} home replicas were durable${nodeListText(best)}`;
+    : `but it was durable for only ${best.size} of W=${needed} home replicas${nodeListText(best)}`;
 }
 
 function checkOwnQuorum(run: Run, tally: RequestTally, { op, outcome, needed }: ResponseEvent): string | undefined {

@@ -61,7 +61,7 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
         at: 6000,
         node: 'n1',
         key: 'k',
-        sentence: 'put r1 of k returned ok, but copies for 1 of W=2 home replicas were durable (n1)',
+        sentence: 'put r1 of k returned ok, but it was durable for only 1 of W=2 home replicas (n1)',
       },
     ]);
     const twice = written().by('n5', hintFor('n1')).by('n1', answered(1, 'k'));
@@ -134,7 +134,7 @@ describe('rules 16, 17, 20: quorumAccounting', () => {
     expect(violationMessages(read('n1 n5'), checkQuorumAccounting)).toEqual([]);
     expect(violationMessages(read('n4 n5'), checkQuorumAccounting)).toEqual([]);
     expect(violationMessages(read('n4 n2'), checkQuorumAccounting)).toEqual([
-      'get r2 of k returned ok, but 1 of R=2 had answered (n2)',
+      'get r2 of k returned ok, but only 1 of R=2 replicas had answered (n2)',
     ]);
   });
 });
@@ -196,7 +196,7 @@ describe('rules 26, 34: durableBeforeAnswer', () => {
       .by('n5', gone);
     expect(violationMessages(delivered, checkDurableBeforeResponse)).toEqual([]);
     expect(violationMessages(written().by('n5', hintFor('n3')).by('n5', gone), checkDurableBeforeResponse)).toEqual([
-      'n5 deleted its hint of k for n3, which never had n1:1',
+      'n5 deleted its hint of k for n3, although n3 never stored n1:1',
     ]);
   });
 });
@@ -221,7 +221,7 @@ describe('rule 17: sessions of one client', () => {
         at: 5000,
         node: 'n1',
         key: 'k',
-        sentence: 'get r3 of k through n1 misses n1:1, which get r2 had read or written there before',
+        sentence: 'get r3 of k through n1 misses n1:1, which get r2 had already read or written through that node',
       },
     ]);
   });
@@ -246,7 +246,7 @@ describe('rule 17: sessions of one client', () => {
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', '', []), checkReadYourWrites)).toEqual([
-      'get r2 of k through n1 misses n1:1, which put r1 had read or written there before',
+      'get r2 of k through n1 misses n1:1, which put r1 had already read or written through that node',
     ]);
   });
 });

@@ -93,6 +93,6 @@ function olderThan(
       at,
       node: node as NodeId,
       key,
-      sentence: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which ${by} had read or written there before`,
+      sentence: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which ${by} had already read or written through that node`,
     }));
 }

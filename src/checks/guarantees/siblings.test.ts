@@ -158,14 +158,14 @@ describe('rules 9, 10: putReplacesCovered', () => {
     ).toEqual(
       [
         'n1:2 of k, created for r3, lost n1:1, which its context does not cover',
-        'n1:2 of k, created for r3, says it replaced n1:1, which was not there to be replaced',
+        'n1:2 of k, created for r3, claims to replace n1:1, which was not stored or not covered by its context',
       ].map((sentence) => ({ at: 3000, node: 'n1', key: 'k', sentence })),
     );
   });
 
   it('catches a put that keeps a covered sibling or uses a different context', () => {
     expect(violationMessages(withThirdPut({ given: 'n1:1', left: [...both, C] }), checkPutReplacesCovered)).toEqual([
-      'n1:2 of k, created for r3, left n1:1 beside it, which its context covers',
+      'n1:2 of k, created for r3, kept n1:1 as a sibling, although its context covers that version',
     ]);
     expect(
       violationMessages(
@@ -187,7 +187,7 @@ describe('rules 9, 10: putReplacesCovered', () => {
         .by('n3', { ...kept, siblings: both });
     expect(violationMessages(mintedUpon([sibling('n3+1:1', 'b')]), checkPutReplacesCovered)).toEqual([]);
     expect(violationMessages(mintedUpon([]), checkPutReplacesCovered)).toEqual([
-      'n3+1:2 of k, created for r3, left n3+1:1 beside it, which its context covers',
+      'n3+1:2 of k, created for r3, kept n3+1:1 as a sibling, although its context covers that version',
     ]);
   });
 

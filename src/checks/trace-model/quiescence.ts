@@ -26,7 +26,7 @@ export function unsettledReason(
   const neededMs = settings.suspectAfterMs + CYCLES * longestCycleLength(events) * paceMs(events, settings, since);
   return quietMs >= neededMs
     ? undefined
-    : `healed for ${Math.floor(quietMs)} ms, and anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
+    : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
 }
 
 /**

@@ -64,7 +64,7 @@ function datacentersIn({ nodes }: Settings, events: readonly LabEvent[]): Readon
 function describeUntracedLoad(events: readonly LabEvent[]): string | undefined {
   const loads = events.flatMap((event) => (event.kind === 'LoadStarted' && event.trace !== 'all' ? event.load : []));
   if (loads.length === 0) return undefined;
-  return `the trace omits requests of ${loads.join(', ')}, which recorded metrics only`;
+  return `the trace omits requests of ${loads.join(', ')}, for which only metrics were recorded`;
 }
 
 const nodesWithDataLoss = (events: readonly LabEvent[]): ReadonlySet<string> =>

@@ -246,10 +246,10 @@ export class Conductor {
 }
 
 const pausedError = (request: RequestId, node: NodeId | undefined): LabError =>
-  new LabError('paused', `${request} waits for ${node}, which is paused: resume it.`);
+  new LabError('paused', `${request} is waiting for ${node}, which is paused: resume it.`);
 
 const stuckError = (requests: readonly RequestId[]): LabError =>
-  new LabError('stuck', `${requests.join(', ')}: not finished within an hour of lab time.`);
+  new LabError('stuck', `${requests.join(', ')} did not finish within an hour of lab time.`);
 
 function checkSpeed(speed: Speed): void {
   if (typeof speed === 'number' && !(speed > 0 && speed <= 10_000)) {

@@ -135,7 +135,10 @@ function* indexFromRecords({ settings, engine }: InspectedNode): Steps<MerkleInd
     }
     if (keys > MAX_INSPECTED_KEYS || bytes > MAX_SCANNED_MIB * 2 ** 20) {
       const limit = `${MAX_INSPECTED_KEYS.toLocaleString('en')} keys or ${MAX_SCANNED_MIB} MiB`;
-      throw new LabError('range-too-large', `It has no Merkle trees in memory and stores more than ${limit}.`);
+      throw new LabError(
+        'range-too-large',
+        `It has no Merkle trees in memory and stores too much to build them now (more than ${limit}).`,
+      );
     }
     if (entries.length < SCAN_BATCH) return index;
   }

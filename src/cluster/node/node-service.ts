@@ -97,7 +97,8 @@ export class NodeService {
   }
 
   async #run(grant: Grant): Promise<NodeWorkerResponse> {
-    if (this.#running === undefined) throw new LabError('lab-failed', 'A node received a grant before it was started.');
+    if (this.#running === undefined)
+      throw new LabError('lab-failed', 'A node was told to advance lab time before it was started.');
     const { host, spec } = this.#running;
     if (host.missingMessageCount(grant) > 0) await this.#waitForMessages(host, spec, grant);
     return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeign()) };
@@ -114,7 +115,7 @@ export class NodeService {
       return;
     }
     if (batch.session !== spec.session) {
-      this.#channels?.countForeign(`a batch of session ${batch.session}, and this is session ${spec.session}`);
+      this.#channels?.countForeign(`a batch from session ${batch.session}, but this is session ${spec.session}`);
       return;
     }
     if (host.receive(batch)) this.#onArrival();

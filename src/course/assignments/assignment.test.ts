@@ -95,7 +95,9 @@ it('accepts solvable exercises and rejects one that needs no work', { tags: 'lon
   await verifyAssignment(
     assignmentOf(formula, customItem({ builtIn: 'two-truths' }), exerciseItem('two-truths', { settings: { w: 3 } })),
   );
-  await expect(verifyAssignment(assignmentOf(customItem({ formula: '1 = 1' })))).rejects.toThrow('without any command');
+  await expect(verifyAssignment(assignmentOf(customItem({ formula: '1 = 1' })))).rejects.toThrow(
+    'already met before the student does anything',
+  );
 });
 
 it('keeps recorded solutions in the file and out of the link', () => {

@@ -90,6 +90,6 @@ export async function prepareTrial(exercise: CodingExercise, source: string): Pr
 
 const errorConsequence = ({ node, at }: LabEvent): Consequence => ({
   kind: 'Function error',
-  text: `${node} got no usable result and continued without your function.`,
+  text: `${node} got no usable result from your function and continued without it.`,
   at,
 });

@@ -36,7 +36,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   )
     throw new LabError(
       'bad-task',
-      `Variants need at most ${NODE_NAMES.length} nodes, without datacenters, racks or capacities.`,
+      `Exercise variants support at most ${NODE_NAMES.length} nodes and no datacenters, racks or capacities. Simplify the cluster or turn variants off.`,
     );
   const random = randomStream(0, `${seed} ${original.name}`);
   const ids = random.sample(NODE_NAMES, settings.nodes.length).map(nodeId);
@@ -61,7 +61,11 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     if (own.holds) return own;
     const any = baseGoal(attempt); // unrestricted, so that feedback describes the whole run
     return any.holds
-      ? { ...any, holds: false, says: `${any.says} However, your goal is more specific. ${requirement}` }
+      ? {
+          ...any,
+          holds: false,
+          says: `${any.says} However, your variant of the exercise requires more. ${requirement}`,
+        }
       : any;
   };
   const offset = random.integer(0, 999);

@@ -176,7 +176,7 @@ function getMember(value: unknown, name: unknown): unknown {
     return value.has(name) ? value.get(name) : getListMember([...value.values()], name, [...value.keys()]);
   if (Array.isArray(value)) return getListMember(value, name);
   if (typeof value !== 'object' || value === null)
-    throw new LabError('bad-claim', `${formatForError(value)} has no '${String(name)}'`);
+    throw new LabError('bad-claim', `${formatForError(value)} has no field '${String(name)}'`);
   if (Object.hasOwn(value, String(name))) return value[name as keyof typeof value];
   throw unknownMemberError(String(name), Object.keys(value));
 }

@@ -44,6 +44,6 @@ export function solvabilityProblem(solution: StudentWork, seeds: number): string
     if (now.held === seeds && now.tried === seeds) break;
   }
   return checkGoalWithSeed({ ...solution, choice: 0, commands: [] }, 1).holds
-    ? 'Its goal is met without any command.'
+    ? 'Its goal is already met before the student does anything.'
     : undefined;
 }

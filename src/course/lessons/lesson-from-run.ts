@@ -18,7 +18,7 @@ export function lessonFromRun(run: Run, title = run.name ?? 'My lesson', stage: 
   if (run.sessions !== undefined)
     throw new LabError(
       'no-lesson',
-      'The page of this cluster was reloaded, but a lesson must start from a new cluster. Create one and repeat the steps there.',
+      'The page was reloaded during this run, but a lesson must start from a new cluster. Create one and repeat the steps there.',
     );
   const groups = groupCommands(run.commands);
   if (groups.length === 0)

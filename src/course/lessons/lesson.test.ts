@@ -54,7 +54,7 @@ describe('a lesson', () => {
     ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a placeholder has no closing \}/],
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
     ['another version', lesson([{ say: 'It.' }], { version: 4 }), /line 3.*version must be the number 1/],
-    ['a stage in version 1', lesson([{ say: 'It.', show: { stage: 'merkle' } }]), /line 12.*need version 3/],
+    ['a stage in version 1', lesson([{ say: 'It.', show: { stage: 'merkle' } }]), /line 12.*need lesson version 3/],
     [
       'a waterfall without a request',
       lesson([{ say: 'It.', show: { stage: 'waterfall' } }], { version: 3 }),

@@ -37,7 +37,10 @@ export function validateLesson(given: unknown, where: PathLocator = pathText): L
       ? ['ask', 'show']
       : (show?.stage ?? show?.panels ?? show?.highlight ?? show?.hide) && ['show'];
     if (path !== undefined && written.version < 3)
-      reject(['steps', i, ...path], "stage, panels, highlight, hide and a question's show need version 3");
+      reject(
+        ['steps', i, ...path],
+        'the fields stage, panels, highlight and hide, and show inside a question, need lesson version 3',
+      );
   });
   const steps = written.steps.map((step, i) => ({
     ...step,

@@ -65,7 +65,10 @@ describe('the guarantees', () => {
       await lab.wipe(node);
     }
     const [kept] = evaluateGuarantees(lab.events());
-    expect(kept).toMatchObject({ state: 'broken', because: '3 disks were lost or damaged, and W is 2' });
+    expect(kept).toMatchObject({
+      state: 'broken',
+      because: '3 disks were lost or damaged, enough to lose a write with W = 2',
+    });
     expect(kept?.moments[0]).toMatchObject({ key: 'k', sentence: expect.stringContaining('no disk has it any more') });
     await lab.close();
   });

@@ -30,7 +30,7 @@ describe('the lost update', () => {
     expect(lost).toMatchObject({ ok: false, kind: 'report' });
     expect(lost?.because).toContain('last-write-wins orders writes only by node timestamps');
     expect(lost?.violations[0]?.sentence).toContain(
-      'put r1 of cart:alice (n1:1) was acknowledged, but n1 neither holds it',
+      'put r1 of cart:alice (n1:1) was acknowledged, but n1 holds neither that write',
     );
     expect(failedVerdicts(verdicts)).toEqual([]);
   });

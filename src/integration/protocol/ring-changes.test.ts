@@ -80,7 +80,7 @@ describe('rule 32: when nodes are dead', { tags: 'long' }, () => {
     const name = await lab.addNode();
     await lab.kill('n1');
     await lab.runFor(10_000);
-    expect(lab.view('ring').waits).toMatch(/^n6 has no response from its contact, n1/);
+    expect(lab.view('ring').waits).toMatch(/^n6 has no response from its seed node, n1/);
     await lab.kill(name);
     await lab.start(name);
     await lab.whenIdle();

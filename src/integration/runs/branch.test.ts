@@ -97,7 +97,7 @@ describe('a branch with other settings', () => {
     const branch = await replay(await branchOf(lab, lab.now(), { n: 5 }));
     expect(branch.commandLog()).toEqual(lab.commandLog());
     expect(describeUnappliedChanges(branch, lab)).toEqual([
-      'the removal of n5 waits at n1: without n5 there are 4 nodes for N=5 replicas: add a node first',
+      'the removal of n5 is waiting at n1: without n5 there are 4 nodes for N=5 replicas: add a node first',
     ]);
     expect(describeUnappliedChanges(lab, lab)).toEqual([]);
     await Promise.all([lab.close(), branch.close()]);

@@ -114,7 +114,7 @@ function findAnnotationRows(body: readonly NumberedRow[], names: readonly string
   const found = new Map<NumberedRow, string>();
   const [first, last] = [body[0], body.at(-1)];
   if (first === undefined || last === undefined) return found;
-  if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it is a row of units');
+  if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it lists units of measurement, not data');
   // If the column is named "key", a last row labelled "total" is ordinary data.
   const label = last.cells.findIndex(isFilled);
   if (names[label]?.trim().toLowerCase() !== 'key' && isTotalRow(last, label, body.slice(found.size, -1)))

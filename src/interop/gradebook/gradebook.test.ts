@@ -180,7 +180,7 @@ it('keeps the better submission if a later one has a different student id, and r
     'leeann_1_11_a.json': later,
   });
   expect(students).toMatchObject([
-    { id: 'a1', points: 3, flags: [expect.stringContaining('0 points under the id 1a')] },
+    { id: 'a1', points: 3, flags: [expect.stringContaining('under the id 1a, scored 0 points')] },
   ]);
   expect(files.map(({ status }) => status)).toEqual(['graded', 'superseded']);
 });

@@ -87,7 +87,8 @@ export async function gradeClass(
     const others = grades.filter((other) => other !== best);
     for (const { file } of others) replaced.set(file, best.file);
     const flags = others.map(
-      ({ id, items }) => `Also handed in ${sumPoints(items)} points under the id ${id}. The best submission counts.`,
+      ({ id, items }) =>
+        `Another submission, under the id ${id}, scored ${sumPoints(items)} points. The best submission counts.`,
     );
     return { ...best, flags };
   });

@@ -128,7 +128,7 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const certain = withName.filter((row) => withName.length === 1 || isSameName(row.name, typed.name));
   const named = withId.filter((row) => row.name === '' || certain.includes(row));
   if (named.length === 0)
-    return { rows: [], problem: `the id belongs to ${rowLabels(withId)}, but the name does not confirm it` };
+    return { rows: [], problem: `the id belongs to ${rowLabels(withId)}, but the name does not match` };
   const rows = named.length > 1 ? named.filter(({ ids }) => ids.includes(id)) : named;
   return rows.length === 1 ? { rows } : { rows: named, problem: 'several rows have this id' };
 }

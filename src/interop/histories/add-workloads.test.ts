@@ -23,7 +23,7 @@ it.each([
   [['add 1', 'read [1 9]'], false, 'never added (9)'],
   [['add 1', 'read nil'], false, 'lost (1)'],
   [['add 1', 'read nil fail'], undefined, 'no read succeeded'],
-  [['add [:a 1]', 'add [:b 1]', 'read [:a [1]]', 'read [:b []]'], false, 'This is key "b". 1 of 2 keys'],
+  [['add [:a 1]', 'add [:b 1]', 'read [:a [1]]', 'read [:b []]'], false, 'This result is for key "b". 1 of 2 keys'],
   [['add 2', 'add 3 info', 'add 4 fail', 'read 2', 'read 5'], true, 'Valid counter: 2 reads'],
   [['add 2', 'add 4 fail', 'read 6'], false, 'read 6, but the value was between 2 and 2'],
   [['add 2', 'read 0', 'read 2'], false, 'may only be stale'],

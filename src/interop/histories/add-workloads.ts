@@ -40,7 +40,7 @@ export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
   const result = invalid[0] ?? results.find(({ valid }) => valid === undefined) ?? results[0];
   if (result === undefined || results.length === 1) return result;
   const extent = `${invalid.length === 0 ? 'None' : invalid.length} of ${results.length} keys ${invalid.length === 1 ? 'has' : 'have'} violations`;
-  return { ...result, message: `${result.message} This is key ${result.key}. ${extent}.` };
+  return { ...result, message: `${result.message} This result is for key ${result.key}. ${extent}.` };
 }
 
 const elementListText = (elements: readonly string[]): string =>
@@ -48,7 +48,7 @@ const elementListText = (elements: readonly string[]): string =>
 
 /** An element is lost if the last read lacks it, although that read began after it was acknowledged or seen. */
 function checkSet(calls: readonly Call[]): WorkloadResult {
-  const model = 'grow-only set, as Jepsen’s set-full checker: stale reads are allowed';
+  const model = 'grow-only set, as in Jepsen’s set-full checker: stale reads are allowed';
   const adds = new Map(calls.filter(({ f }) => f === 'add').map((add) => [ednText(add.argument), add]));
   const reads = calls
     .filter(isRead)
@@ -104,7 +104,8 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       adds,
       reads.filter(({ isFinal }) => isFinal),
     );
-  const model = 'counter from 0, as Jepsen’s counter checker: every read includes the adds acknowledged before it';
+  const model =
+    'counter starting at 0, as in Jepsen’s counter checker: every read includes the adds acknowledged before it';
   // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
   const sumsBefore = (timeOf: (add: Call) => number) => {
     const timed = adds
@@ -153,7 +154,7 @@ const MAX_RANGES = 2000;
 
 /** Each final read must be the sum of the acknowledged adds and some of the indeterminate ones. */
 function checkFinalReads(adds: readonly Call[], reads: readonly Call[]): WorkloadResult {
-  const model = 'counter from 0, as Maelstrom’s checker: only final reads must be up to date';
+  const model = 'counter starting at 0, as in Maelstrom’s checker: only final reads must be up to date';
   const certain = adds.reduce((sum, { outcome, argument }) => sum + (outcome === 'ok' ? Number(argument) : 0), 0);
   let ranges: [number, number][] = [[certain, certain]];
   for (const { argument } of adds.filter(({ outcome }) => outcome !== 'ok')) {

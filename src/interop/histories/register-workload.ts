@@ -68,7 +68,7 @@ function unsupportedValues(calls: readonly Call[], initial: string): string | un
       outcome === 'ok' && isPair(argument) && isPair(result) && ednText(argument) !== ednText(result),
   );
   if (changed !== undefined)
-    return `the write at event ${changed.from + 1} completes with a different value, which a plain register does not do`;
+    return `the write at event ${changed.from + 1} completes with a different value than it was invoked with, so this is not a plain register`;
   const areSiblings =
     results.every((result) => result instanceof Set) && new Set(results.map(({ size }) => size > 1)).size === 1;
   if (areSiblings || !results.every(isCollection) || writes.map(writtenValue).some(isCollection)) return undefined;

@@ -13,7 +13,7 @@ describe('invalid input is rejected with a message before anything is sent', () 
     ['a link to itself', (lab) => lab.cut('n1', 'n1'), 'no link to itself'],
     ['killing nobody', (lab) => lab.kill('nobody'), 'There is no node'],
     ['a latency of nothing', (lab) => lab.setLink('n1', 'n2', { latency: 0 }), 'above 0'],
-    ['a loss of 2', (lab) => lab.setLink('n1', 'n2', { loss: 2 }), 'between 0 and 1'],
+    ['a loss of 2', (lab) => lab.setLink('n1', 'n2', { loss: 2 }), 'numbers from 0 to 1'],
     ['a node in two groups', (lab) => lab.partition([['n1'], ['n1', 'n2']]), 'twice'],
     ['a clock set to nothing', (lab) => lab.setClock('n1', {}), 'Set a clock with {offsetMs}'],
     ['a clock that runs backwards', (lab) => lab.setClock('n1', { driftPpm: -2e6 }), 'at most 100000'],

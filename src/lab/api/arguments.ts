@@ -90,7 +90,7 @@ export function applyLinkPatch(current: LinkSettings, patch: unknown): LinkSetti
   if (merged.success) return merged.data as LinkSettings;
   throw new LabError(
     'bad-link',
-    `Invalid link settings: ${reasonsText(merged.error.issues)}. Give latency {minMs, maxMs} above 0, loss and duplicate between 0 and 1.`,
+    `Invalid link settings: ${reasonsText(merged.error.issues)}. Set latency to {minMs, maxMs}, both above 0, and loss and duplicate to numbers from 0 to 1.`,
   );
 }
 
@@ -101,7 +101,7 @@ export function parseDiskPatch(patch: unknown): DiskLatency {
   if (checked.success) return checked.data as DiskLatency;
   throw new LabError(
     'bad-disk',
-    `Invalid disk settings: ${reasonsText(checked.error.issues)}. Give latency as [minMs, maxMs] above 0.`,
+    `Invalid disk settings: ${reasonsText(checked.error.issues)}. Set latency to [minMs, maxMs], both above 0.`,
   );
 }
 
@@ -122,7 +122,7 @@ export function parseClockPatch(patch: unknown): ClockChange {
   if (input.success && within && (offsetMs ?? driftPpm) !== undefined) return { offsetMs, driftPpm };
   throw new LabError(
     'bad-clock',
-    `Set a clock with {offsetMs}, its offset in lab milliseconds (at most ${MAX_OFFSET_MS}; negative is behind), with {driftPpm}, its drift (at most ${MAX_DRIFT_PPM}), or with both.`,
+    `Set a clock with {offsetMs}, {driftPpm} or both. The offset is in lab milliseconds (at most ${MAX_OFFSET_MS}; negative is behind), and the drift is in parts per million (at most ${MAX_DRIFT_PPM}).`,
   );
 }
 

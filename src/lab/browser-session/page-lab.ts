@@ -189,7 +189,7 @@ async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean
 async function handleLockLost(name: string): Promise<void> {
   if (lock?.name === name) lock = undefined;
   if (owned?.name !== name) return;
-  await closeOwnedLab('Another tab has taken this cluster over. Reload this page to watch it, or to take it back.');
+  await closeOwnedLab('Another tab has taken over this cluster. Reload this page to watch it, or to take it back.');
   await whenVisible();
   if (owned !== undefined || !(await takeLock(name, false))) return;
   const { lab } = await reopen(name);

@@ -59,7 +59,8 @@ export function restoreHistory(lab: RingLab): () => void {
 async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker>): Promise<string | undefined> {
   const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;
-  if (sessions.length < 2) return `The journal restarted from the data on disk. ${DATA_IS_SAFE}`;
+  if (sessions.length < 2)
+    return `Its journal is no longer available; a new one was started from the data on disk. ${DATA_IS_SAFE}`;
   let restored: { readonly session: number; readonly log: TraceLog } | undefined;
   const addSessionEvents = async (session: number, events: readonly LabEvent[]): Promise<void> => {
     const before = restored;

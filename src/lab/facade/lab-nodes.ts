@@ -123,7 +123,7 @@ const namesOf = (changes: readonly RingChange[]): string[] =>
 const badNodeError = (why: string): LabError =>
   new LabError(
     'bad-node',
-    `Cannot add the node: ${why}. It may have an id (letters and digits), a capacity (1 to 64), a rack, dc and a seed (a live node).`,
+    `Cannot add the node: ${why}. The options are id (letters and digits), capacity (1 to 64), rack, dc and seed (a live node to join through).`,
   );
 
 function requireObject(given: unknown): Record<string, unknown> {

@@ -96,7 +96,7 @@ const plainSiblings = ({ siblings, merged }: ClientReply): PlainValue[] | undefi
   );
 
 const LATER_THAN_DELETE =
-  "A value is still there: its timestamp is later than this delete's, according to their coordinators' clocks.";
+  "A value was not deleted: its timestamp is later than this delete's, according to their coordinators' clocks.";
 
 const survivingValuesText = (count: number): string =>
   `${count === 1 ? 'A value is' : `${count} values are`} still there: a delete removes only the versions that its context covers. Get the key, then delete it with the returned context.`;

@@ -44,7 +44,8 @@ export class PastInspector {
       const replayed = await this.#worker.call('inspect', run, query, addTime(at, 1));
       if (replayed === undefined || call !== this.#calls) return undefined;
       if (!this.#isInTrace(replayed.lastEvent, at)) {
-        const message = 'A replay does not reproduce this moment, for example after a real disk failure.';
+        const message =
+          'Replaying the run does not reproduce this moment, which can happen after a browser storage error.';
         throw new LabError('unreadable', `${message} Return to the present to inspect the nodes.`);
       }
       return replayed.result as ResultOf<Q>;

@@ -21,9 +21,9 @@ export function commandText(command: Command): string {
     case 'FlipBit':
       return `a bit flips on the disk of ${command.node}`;
     case 'ImportDisk':
-      return `${command.node} gets a disk from a file`;
+      return `${command.node} gets an imported disk`;
     case 'SetDisk':
-      return `the disk of ${command.node} takes ${command.latency.minMs}–${command.latency.maxMs} ms`;
+      return `each disk access of ${command.node} takes ${command.latency.minMs}–${command.latency.maxMs} ms`;
     case 'SetClock':
       return `the clock of ${command.node} is set`;
     case 'PauseNode':

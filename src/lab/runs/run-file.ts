@@ -159,7 +159,7 @@ export function mismatchText({ protocol = 0 }: Run): string {
     return 'This run was saved before a protocol fix. This version of Ringside replays it differently, so results may differ.';
   return protocol > PROTOCOL_REVISION
     ? 'This run was saved after a protocol fix that this version of Ringside lacks, so results may differ. Update Ringside.'
-    : 'This version of Ringside replays the run differently, so results may differ. The run was edited, or a real disk failure affected it.';
+    : 'This version of Ringside replays the run differently, so results may differ. The run was edited, or a browser storage error affected it.';
 }
 
 /**

@@ -38,7 +38,7 @@ export function encodeRunLink(run: Run): string {
   if (beginsWithData(run))
     throw new LabError(
       'long-link',
-      "There is no link to this run, because it begins with data on the nodes' disks: share it as a file.",
+      "This run cannot be shared as a link, because it begins with data on the nodes' disks: share it as a file.",
     );
   const { format: _, version: __, commands, ...rest } = runToJson(run);
   const trace = run.trace?.slice(0, TRACE_DIGITS);

@@ -17,10 +17,10 @@ const STORAGE_BLOCKED =
 function locksUnavailableReason(): string {
   const need = 'Web Locks, which stop two tabs from opening the same disks';
   if (!isSecureContext)
-    return `This page came over plain http, and browsers give such a page no ${need}. Open it over https, or from localhost on the machine that serves it.`;
+    return `This page was loaded over plain http, so it cannot use ${need}. Open it over https, or from localhost on the machine that serves it.`;
   if (self.origin === 'null')
-    return `This page is in a sandboxed frame, which gives it no ${need}. Open it in a tab of its own, or add allow-same-origin to the frame’s sandbox attribute.`;
-  return `This browser gives the page no ${need}. Open it in a current Chromium, Firefox or Safari.`;
+    return `This page is in a sandboxed frame, so it cannot use ${need}. Open it in a tab of its own, or add allow-same-origin to the frame’s sandbox attribute.`;
+  return `This browser does not provide ${need}. Open the page in a current Chromium, Firefox or Safari.`;
 }
 
 /**

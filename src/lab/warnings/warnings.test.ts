@@ -64,7 +64,7 @@ it('warns about non-object options and unknown event names', async () => {
   });
   expect(warnings).toEqual([
     expect.stringMatching(
-      /^put takes its options as an object, \{ context: … \}, and ignores what it was given: ctx1:/,
+      /^put takes its options as an object, such as \{ context: … \}\. This argument is ignored: ctx1:/,
     ),
     "on('event', …) will never fire (did you mean 'events'?): the events are events, status, warning.",
   ]);
@@ -89,12 +89,12 @@ describe('a node that was added', () => {
       await lab.whenIdle();
     });
     const reason =
-      'has votes from 1 of 5 nodes and needs a majority to become claimant; if too many nodes have failed permanently, remove or replace each and then remove it again';
+      'has votes from 1 of 5 nodes and needs a majority to become claimant; if too many nodes have failed permanently, remove or replace each of them, then remove it again to stop waiting for it';
     expect(warnings).toEqual([
-      expect.stringContaining('the addition of n6 waits at n6: n6 has no response from its contact, n1'),
+      expect.stringContaining('the addition of n6 is waiting at n6: n6 has no response from its seed node, n1'),
       ...['n1', 'n2', 'n3'].map(
         (node) =>
-          `the addition of n6 waits at ${node}: ${node} ${reason}. A node that is down, or has lost its disk, has no vote on the ring.`,
+          `the addition of n6 is waiting at ${node}: ${node} ${reason}. A node that is down, or has lost its disk, has no vote on the ring.`,
       ),
       expect.stringContaining(`a ring change is pending: n3 ${reason}`),
     ]);

@@ -87,7 +87,7 @@ export function warnOnUnknownOptions(warnings: Warnings, call: keyof typeof OPTI
   if (typeof given !== 'object')
     warnings.warnOnce(
       `${call} ${typeof given}`,
-      `${call} takes its options as an object, { ${known[0]}: … }, and ignores what it was given: ${String(given).slice(0, 40)}.`,
+      `${call} takes its options as an object, such as { ${known[0]}: … }. This argument is ignored: ${String(given).slice(0, 40)}.`,
     );
   if (typeof given !== 'object' || given === null) return;
   if ('outcome' in given) return; // the caller passed a whole OperationResult to supply its context

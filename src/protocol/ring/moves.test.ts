@@ -126,6 +126,6 @@ describe('rule 33: an invalid ring change', () => {
     const hash = settingsFrom({ nodes: 3, placement: 'consistent-hash' });
     expect(textOf(ringChangeError(hash, [], add('x', 2)))).toMatch(/one token, whatever its capacity/);
     const many = Array.from({ length: 1000 }, (_, i) => add(`x${i}`));
-    expect(textOf(ringChangeError(settings, many, add('last')))).toMatch(/has changed 1000 times/);
+    expect(textOf(ringChangeError(settings, many, add('last')))).toMatch(/has had 1000 ring changes/);
   });
 });

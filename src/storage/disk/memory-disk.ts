@@ -108,7 +108,7 @@ class MemorySession implements DiskSession {
   private assertLive(): void {
     if (this.closed) throw new LabError('disk-closed', 'This disk session is closed. Open the disk again.');
     if (!this.isLive())
-      throw new LabError('disk-superseded', 'Another session has taken this disk over. Stop this node.');
+      throw new LabError('disk-superseded', 'Another session has taken over this disk. Stop this node.');
   }
 }
 

@@ -220,7 +220,7 @@ describe('rules 34 and 37: an engine is a map that keeps what was committed', ()
       Object.fromEntries(Array.from({ length: 20 }, (_, n) => [`kept-${n}`, `${n}`])),
     );
     expect(() => engine.append([put('late', '1')])).not.toThrow();
-    expect(() => engine.commit()).toThrow('Another session has taken this disk over');
+    expect(() => engine.commit()).toThrow('Another session has taken over this disk');
     expect(getText(restarted, 'late')).toBeUndefined();
   });
 

@@ -13,7 +13,7 @@ const MESSAGES = {
     'The browser could not open the database. Chromium discards a damaged database, for example after a crash. Start the node again; its disk may be empty.',
   'disk-open-timeout': 'The browser did not open the database in time. Reload the page, then start the node again.',
   'disk-superseded':
-    "Another worker or tab has taken this node's disk over. Stop this node; what it had committed is safe.",
+    "Another worker or tab has taken over this node's disk. Stop this node; its committed writes are safe.",
   'disk-lost': 'The browser closed the database, perhaps because site data was cleared. Start the node again.',
   [DISK_FULL]: 'The storage of this site is full. Delete old labs or free disk space.',
   'disk-failed': 'An IndexedDB transaction failed. Start the node again; if it happens again, wipe its disk.',

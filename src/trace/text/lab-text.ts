@@ -23,7 +23,7 @@ export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): st
     case 'MessageCopied':
       return `${event.from} → ${event.to}: ${MESSAGE_NAMES[event.type]} duplicated manually`;
     case 'ForeignMessageIgnored':
-      return `${countText(event.ignored, 'message')} on the channel of ${event.channel} ignored, because no node of this cluster sent it: ${event.detail}`;
+      return `${countText(event.ignored, 'message')} from outside this cluster ignored on the channel of ${event.channel}: ${event.detail}`;
     default:
       return assertUnreachable(event);
   }
@@ -48,7 +48,7 @@ export function describeConductorEvent(event: Extract<LabEvent, ConductorEvent>)
     case 'DiskKept':
       return `${event.subject} stays down: ${explainDiskKept(event)}`;
     case 'DiskPutAside':
-      return `${event.subject} gets an empty disk, to be rebuilt from other replicas, because ${event.damage}; the damaged disk is kept for export: ${countText(event.files, 'file')} (${sizeText(event.bytes)})`;
+      return `${event.subject} switched to an empty disk because ${event.damage}; other replicas will rebuild it, and the damaged disk is kept for export: ${countText(event.files, 'file')} (${sizeText(event.bytes)})`;
     case 'DiskRebuilt':
       return `${event.subject} is rebuilt: it has compared all of its ranges with the other replicas since it lost data`;
     case 'DiskImported':

@@ -12,7 +12,7 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
   const who = sourceText(event);
   switch (event.kind) {
     case 'AntiEntropyStarted':
-      return `${who} compares its ${countText(event.keys, 'key')} of range ${event.range} with ${event.peer} (${event.round})`;
+      return `${who} compares its ${countText(event.keys, 'key')} in range ${event.range} with ${event.peer} (${event.round})`;
     case 'MerkleLevelCompared': {
       const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
       const what = event.level === 0 ? 'the roots' : `${countText(event.nodes.length, 'node')} of level ${event.level}`;
@@ -25,7 +25,7 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
       return `${who} and ${event.peer} compared ${what} of range ${event.range}: ${found} (${event.round})`;
     }
     case 'BucketsExchanged':
-      return `${who} and ${event.peer} listed ${countText(event.keys, 'key')} of ${bucketsText(event.buckets)} of range ${event.range}: ${differingText(event)} (${event.round})`;
+      return `${who} and ${event.peer} listed ${countText(event.keys, 'key')} in ${bucketsText(event.buckets)} of range ${event.range}: ${differingText(event)} (${event.round})`;
     case 'AntiEntropyEnded':
       return `${who} and ${event.peer}, range ${event.range}: ${endText(event)} (${event.round})`;
     case 'TombstoneReaped':
@@ -50,7 +50,7 @@ function differingText({ differing }: EventOf<'BucketsExchanged'>): string {
 }
 
 function endText(event: EventOf<'AntiEntropyEnded'>): string {
-  const cost = `${sizeText(event.sentBytes)} sent, a full copy is ${sizeText(event.fullCopyBytes)}`;
+  const cost = `${sizeText(event.sentBytes)} sent, a full copy would be ${sizeText(event.fullCopyBytes)}`;
   const repaired = `${event.repairedHere} repaired here and ${event.repairedThere} there`;
   switch (event.outcome) {
     case 'agreed':

@@ -19,7 +19,7 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
         event.held.length === 0
           ? ''
           : `; ${event.held.join(', ')} ${event.held.length === 1 ? 'has' : 'have'} it already`;
-      return `${who} found the newest version for ${event.request}: ${event.needed} replicas must now store it or the write that replaces it${held}`;
+      return `${who} found the newest version for ${event.request}: ${event.needed} replicas must now store that version or the write that replaces it${held}`;
     }
     case 'NodeSkipped': {
       const standIn = event.standIn === undefined ? '; no fallback is healthy' : `; ${event.standIn} is the fallback`;
@@ -28,7 +28,7 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
     case 'RequestRefused': {
       const { needed, preference, reached, skipped } = event;
       const passed = skipped.map(({ node, because, since }) => `${node} is ${because} since ${momentText(since)}`);
-      return `${who} rejected ${event.request}: it needs ${needed} (preference list ${preference.join(' ')}), reaches ${reached.length === 0 ? 'no node' : reached.join(' ')}${passed.length === 0 ? '' : `; ${passed.join(', ')}`}`;
+      return `${who} rejected ${event.request}: it needs a quorum of ${needed} (preference list ${preference.join(' ')}) but reaches ${reached.length === 0 ? 'no node' : reached.join(' ')}${passed.length === 0 ? '' : `; ${passed.join(', ')}`}`;
     }
     case 'ReplicaAnswered': {
       const found = event.found === undefined ? '' : event.found ? ' with a version' : ' with no version';
@@ -55,7 +55,7 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
       return describeResponse(event);
     case 'RequestClosed': {
       const states = event.replicas.map(({ node, state }) => `${node} ${state}`).join(', ');
-      return `${event.request} is closed at ${who}${states === '' ? '' : `: ${states}`}`;
+      return `${who} finished handling ${event.request}${states === '' ? '' : `: ${states}`}`;
     }
     default:
       return assertUnreachable(event);

@@ -31,10 +31,10 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       const gains = event.gains
         .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${ranges}`)
         .join(', ');
-      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes its first replica, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
+      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
     }
     case 'RingChangeWaits':
-      return `${event.change === undefined ? 'A ring change' : changeText(event.change)} waits at ${who}: ${event.reason}`;
+      return `${event.change === undefined ? 'A ring change' : changeText(event.change)} is waiting at ${who}: ${event.reason}`;
     case 'ClaimantSought':
       return `${who} requests votes to become claimant in term ${event.term}, replacing ${event.instead}`;
     case 'RingAdopted': {
@@ -60,7 +60,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       return `${who} handed off ${what}${event.key} to ${event.to.join(', ')} and deleted its own copy`;
     }
     case 'CopiesLeftBehind':
-      return `${who} leaves without handing off all its data: the new owners have it only if another replica did; ${event.reason}`;
+      return `${who} leaves without handing off all its data: the new owners have that data only if another replica sent it; ${event.reason}`;
     default:
       return assertUnreachable(event);
   }

@@ -11,7 +11,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'LogAppended':
       return `${who} appended ${countText(event.records, 'record')} (${sizeText(event.bytes)}) to its log; the memtable holds ${sizeText(event.memtableBytes)} of ${sizeText(event.memtableLimitBytes)}`;
     case 'MemtableRotated':
-      return `${who} has a full memtable (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is immutable now, log ${event.newLog} follows log ${event.oldLog}`;
+      return `${who} has a full memtable (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is now immutable, and log ${event.newLog} succeeds log ${event.oldLog}`;
     case 'TableWritten':
       return `${who} wrote table ${event.table} at level ${event.level}: ${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}, ${event.smallest} to ${event.largest}`;
     case 'CompactionStarted':
@@ -19,7 +19,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'CompactionEnded':
       return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${mergeDropsText(event)}`;
     case 'CompactionAbandoned':
-      return `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')}, left unchanged: ${event.because} is corrupt`;
+      return `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')} because ${event.because} is corrupt; the input tables are unchanged`;
     case 'TableMoved':
       return `${who} moved table ${event.table} from level ${event.level} to level ${event.toLevel} without rewriting it: no table there overlaps it`;
     case 'WritesHeld':
@@ -61,6 +61,6 @@ const memoryText = (where: string, answer: 'hit' | 'tombstone'): string =>
 
 const droppedText = (bytes: number): string => (bytes === 0 ? '' : `; a torn tail of ${sizeText(bytes)} was dropped`);
 const lostText = (bytes: number): string =>
-  bytes === 0 ? '' : `; ${sizeText(bytes)} that were durable are missing at the end of its log`;
+  bytes === 0 ? '' : `; ${sizeText(bytes)} of durable data are missing at the end of its log`;
 const orphansText = (orphans: number): string =>
-  orphans === 0 ? '' : `; ${countText(orphans, 'file')} orphaned by a crash removed`;
+  orphans === 0 ? '' : `; removed ${countText(orphans, 'file')} orphaned by a crash`;

@@ -35,7 +35,7 @@ export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): st
       return `${who} dropped ${losers} of ${event.key}: ${timedDotText(event.winner)} has the later timestamp (last write wins)`;
     }
     case 'ClockTruncated':
-      return `${who} dropped the oldest of ${event.kept.length + event.dropped.length} entries from its vector clock of ${event.key}: ${clockText(event.dropped)}, kept ${clockText(event.kept)}`;
+      return `${who} truncated its ${event.kept.length + event.dropped.length}-entry vector clock of ${event.key}: dropped ${clockText(event.dropped)}, kept ${clockText(event.kept)}`;
     case 'SiblingsMerged':
       return describeMerge(event);
     case 'ReadRepairSent':
@@ -107,23 +107,23 @@ export function describeHandoffEvent(event: Extract<LabEvent, HandoffEvent>): st
   const who = sourceText(event);
   switch (event.kind) {
     case 'HintStored':
-      return `${who} stored a hint for ${event.owner}: ${siblingsText(event.siblings)} of ${event.key} (${event.held} held)`;
+      return `${who} stored a hint for ${event.owner}: ${siblingsText(event.siblings)} of ${event.key} (hints held: ${event.held})`;
     case 'HintSent': {
       const attempt = event.attempt > 1 ? `, attempt ${event.attempt}` : '';
       return `${who} → ${event.owner}: hint for ${event.key} sent${attempt}`;
     }
     case 'HintDeleted':
-      return `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (${event.held} held)`;
+      return `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (hints held: ${event.held})`;
     case 'HintExpired':
-      return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${spanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (${event.held} held)`;
+      return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${spanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (hints held: ${event.held})`;
     case 'HintKept': {
       const primaries = event.primaries.length === 0 ? 'none' : `only ${event.primaries.join(', ')}`;
-      return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${spanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must (${event.held} held)`;
+      return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${spanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must confirm (hints held: ${event.held})`;
     }
     case 'HintLost':
-      return `${who} has lost its hint of ${event.key} for ${event.owner}: the record is unreadable (${event.held} held)`;
+      return `${who} has lost its hint of ${event.key} for ${event.owner}: the record is unreadable (hints held: ${event.held})`;
     case 'HintRefused':
-      return `${who} rejected a hint of ${event.key} for ${event.owner}: it holds ${event.held} of at most ${event.limit}`;
+      return `${who} rejected a hint of ${event.key} for ${event.owner}: it holds ${event.held} of at most ${event.limit} hints`;
     case 'HintsRecovered': {
       const owners = [...new Set(event.hints.map((hint) => hint.owner))].join(', ');
       return `${who} found ${countText(event.hints.length, 'hint')} on its disk${owners === '' ? '' : ` for ${owners}`}`;

@@ -100,8 +100,14 @@ async function openContent(hash: string): Promise<unknown> {
   );
   const task = parseTaskLink(hash);
   if (task === undefined)
-    throw new LabError('bad-link', 'The address names no lesson, exercise or run. Copy the code from Share → Embed.');
+    throw new LabError(
+      'bad-link',
+      'The URL does not specify a lesson, exercise or run. Copy the code from Share → Embed.',
+    );
   if (task.assignment !== undefined)
-    throw new LabError('bad-link', 'This exercise is part of an assignment, and an embed does not save work.');
+    throw new LabError(
+      'bad-link',
+      'This exercise is part of an assignment, so it cannot be embedded: an embed does not save work.',
+    );
   return openExercise(task);
 }

@@ -38,7 +38,7 @@ describe('rule 26: hint descriptions', () => {
     );
     const kept = hint('n4', 'n3', 'k', { kept: { primaries: [nodeId('n1')], needed: 2 } });
     expect(hintAge(kept, 12_000_000, settings).expiresIn).toBe(
-      'expired, but kept: 2 home replicas must have the write, 1 can confirm it',
+      'expired, but kept: 1 of 2 required home replicas confirmed the write',
     );
     expect(hintAge(hint('n4', 'n3'), 2_000_000, { ...settings, tombstoneGraceMs: 3000 }).expiresIn).toBe(
       'expires in 2.0 s',

@@ -50,7 +50,7 @@ export function hintAge({ storedAt, kept }: HintView, at: number, settings: Sett
 const expiredText = (kept: HintView['kept']): string =>
   kept === undefined
     ? 'expired: dropped once enough home replicas have the write'
-    : `expired, but kept: ${kept.needed} home replicas must have the write, ${kept.primaries.length} can confirm it`;
+    : `expired, but kept: ${kept.primaries.length} of ${kept.needed} required home replicas confirmed the write`;
 
 /** Rounds to tenths of a second to avoid flicker. */
 const roundedDuration = (ms: number): string => (ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : durationText(ms));

@@ -55,7 +55,7 @@ describe('key event descriptions', () => {
       });
     expect(messages(trace)).toEqual([
       'n4 merged D2 and D3 for r9 with their ancestor D1: "bc"',
-      'n4 left D2 and D3 for r9 as siblings with their ancestor D1: items.pen: 1 or removed',
+      'n4 could not merge D2 and D3 for r9 with their ancestor D1, so they stay siblings: items.pen: 1 or removed',
     ]);
     const key = keyOf(trace);
     const siblings = ['n2:1', 'n3:1'].flatMap((id) => key.versions.get(id) ?? []);
@@ -73,7 +73,9 @@ describe('key event descriptions', () => {
     expect(messages(trace)).toEqual([
       'Last-write-wins permanently discarded D2 (written 00:12.480) in favour of the concurrent write D3 (00:12.730)',
     ]);
-    expect(lostWritesIn(keyOf(trace))).toEqual(new Map([['n2:1', 'discarded: written 00:12.480, D3 00:12.730']]));
+    expect(lostWritesIn(keyOf(trace))).toEqual(
+      new Map([['n2:1', 'discarded: written 00:12.480; D3 was written 00:12.730']]),
+    );
   });
 
   it('use microseconds for writes within the same millisecond', () => {
@@ -83,7 +85,7 @@ describe('key event descriptions', () => {
       winner: { dot: dot('n3:1'), writtenMs: 12_480.251 },
       losers: [{ dot: dot('n2:1'), writtenMs: 12_480.25 }],
     });
-    expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 00:12.480250, D3 00:12.480251');
+    expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 00:12.480250; D3 was written 00:12.480251');
   });
 
   it('rule 14: name the false siblings caused by clock truncation', () => {

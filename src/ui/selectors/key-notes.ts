@@ -43,7 +43,7 @@ function describeMerge(key: KeyView, note: Extract<KeyNote, { readonly kind: 'me
     case 'merged':
       return `${note.node} merged ${what} ${against}: ${summaryText(note.value)}`;
     case 'conflict':
-      return `${note.node} left ${what} as siblings ${against}: ${note.conflicts.map(conflictText).join('; ')}`;
+      return `${note.node} could not merge ${what} ${against}, so they stay siblings: ${note.conflicts.map(conflictText).join('; ')}`;
     case 'no-ancestor':
       return `${note.node} left ${what} as siblings: it does not have their common ancestor`;
     case 'failed':
@@ -74,7 +74,7 @@ export function lostWritesIn(key: KeyView): ReadonlyMap<string, string> {
     for (const loser of note.losers)
       overruled.set(
         loser.id,
-        `discarded: written ${timestampText(loser, note)}, ${versionName(key, note.winner.id)} ${timestampText(note.winner, note)}`,
+        `discarded: written ${timestampText(loser, note)}; ${versionName(key, note.winner.id)} was written ${timestampText(note.winner, note)}`,
       );
   }
   return overruled;

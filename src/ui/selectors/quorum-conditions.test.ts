@@ -19,7 +19,7 @@ it('explains a stale read using the read’s and the write’s own quorums, not 
   await lab.put('k', 1, { via: 'n1', w: 'local_quorum' });
   const { anomaly } = explain(lab, await lab.get('k', { via: 'n5', r: 'local_quorum' }));
   expect(anomaly?.explanation).toMatch(
-    /^With their own quorums, the read waited for 2 and the write for 2 of \d replicas/,
+    /^With per-request quorums, the read waited for 2 and the write for 2 of \d replicas/,
   );
   await lab.close();
 });

@@ -55,7 +55,7 @@ function explainStaleRead(request: RequestView, view: ClusterView): string {
   if (needed + write.needed <= settings.n && !shareDatacenter(request, write, view))
     return request.quorum === undefined && write.quorum === undefined
       ? `R + W ≤ N: ${notHeard}`
-      : `With their own quorums, the read waited for ${needed} and the write for ${write.needed} of ${settings.n} replicas, so the two need not overlap: ${notHeard}`;
+      : `With per-request quorums, the read waited for ${needed} and the write for ${write.needed} of ${settings.n} replicas, so the two need not overlap: ${notHeard}`;
   const fallbackReplica = answered.find(({ role }) => role === 'fallback');
   if (fallbackReplica !== undefined)
     return `${notHeard}: ${fallbackReplica.node} responded as a fallback for ${fallbackReplica.standsInFor ?? 'a home replica'}, so the read quorum of ${needed} need not overlap the write quorum`;

@@ -149,7 +149,7 @@ export function* callProblem(signature: string, check: MergeCheck, code: LoadedC
   const needsBase = own.base === undefined && check.model.missingBase === undefined && trivial === undefined;
   const last = results.at(-1);
   return needsBase && last !== undefined && 'error' in last && last.kind === 'crashed'
-    ? `Without a base, ${real}. Add the siblings' common ancestor as base, or set model.missingBase if there can be none.`
+    ? `Without a base, ${real}. Add the siblings' common ancestor as base, or set model.missingBase if siblings may have no ancestor.`
     : undefined;
 }
 

@@ -52,9 +52,9 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
     /^Passed/,
     { mergeFunction: 'let calls = 0;\nfunction merge(base, [a, b]) { return calls++ > 400 ? 0 : a + b - base; }' },
   ],
-  [/^Inconclusive.\nNothing was exercised/, { siblings: [10, 10], model: { fields: { $: 'constant' } } }],
+  [/^Inconclusive.\nNo concurrent change was tested/, { siblings: [10, 10], model: { fields: { $: 'constant' } } }],
   [/^Inconclusive.\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
-  [/^Inconclusive.\nNot exercised: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
+  [/^Inconclusive.\nNever tested: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
   [/^Counterexample.*overdrawn/, { model: { ...COUNTER.model, invariant: (n) => n >= 0 || 'overdrawn' } }],
 ])('reports %s', async (expected, input) => {
   expect((await check({ ...COUNTER, ...input })).text).toMatch(expected);

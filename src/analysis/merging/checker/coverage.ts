@@ -83,9 +83,11 @@ export class Coverage {
     if (missed.length === 0 && this.#contested.size > 0) return [];
     const advice =
       this.#rejection === undefined
-        ? 'Give the fields that change a type in model.fields, supply model.edits that change the value, or check more conflicts.'
+        ? 'Specify the types of the changing fields in model.fields, supply model.edits that change the value, or check more conflicts.'
         : `The invariant rejected edits before any merge (${this.#rejection}). Supply model.edits that preserve it.`;
-    return [`${missed.length === 0 ? 'Nothing was exercised' : `Not exercised: ${missed.join(', ')}`}. ${advice}`];
+    return [
+      `${missed.length === 0 ? 'No concurrent change was tested' : `Never tested: ${missed.join(', ')}`}. ${advice}`,
+    ];
   }
 }
 

@@ -159,7 +159,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'constant':
       return expectAllowed([ours, theirs], 'it is a constant');
     case 'writer':
-      return expectAllowed([ours, theirs], 'it must name one of the writers');
+      return expectAllowed([ours, theirs], 'it must name the writer of one of the siblings');
     case 'register':
       return checkRegister(field, at, merge);
     case 'text': {

@@ -79,7 +79,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
       ? yield* findLostEdit({ ...base, skipped: ALGEBRAIC_LAWS }, trial.root)
       : found;
   if (violation === undefined) {
-    const question = `Specify the type of "${found.path}": the function fails if the field is ${field && candidateTypesText(field)}. For another kind of value, supply model.edits and model.invariant.`;
+    const question = `Specify the type of "${found.path}": the function fails if the field is ${field && candidateTypesText(field)}. If it is none of these, supply model.edits and model.invariant.`;
     return { trial, violations: [found], questions: [question] };
   }
   const violations = [violation];
@@ -137,11 +137,11 @@ function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, i
   if (type === 'lww' || (type === 'record' && by?.includes('*') === false))
     return ' Last write wins: the earlier of two concurrent edits is lost, even in another field.';
   if (atomic || (type === 'register' && instead.type !== 'register'))
-    return ' Of two concurrent changes to it, one is lost.';
-  if (type === 'ignore') return ' Anything in it may then be lost.';
+    return ' If two clients change the field concurrently, one change is lost.';
+  if (type === 'ignore') return ' The field is then not checked, so any edit to it may be lost.';
   if (type === 'constant') return ' This assumes that clients never change it.';
   if (growOnly) return ' This assumes that clients never remove or subtract anything.';
-  return values === undefined ? '' : ' This assumes that it has no other values.';
+  return values === undefined ? '' : ' This assumes that the field has only the listed values.';
 }
 
 /** Returns the inferred types on which a pass depends. */
@@ -184,7 +184,9 @@ function coverageGaps({ model, root, coverage }: Trial): readonly string[] {
   const lacksRule = model.invariant === undefined && allFields(root).some(({ spec }) => spec.type === 'custom');
   return [
     ...coverage.describeGaps(Object.keys(model.edits ?? {})),
-    ...(lacksRule ? ['Supply model.invariant: the laws alone cannot detect a lost update in a custom field.'] : []),
+    ...(lacksRule
+      ? ['Supply model.invariant: the algebraic laws alone cannot detect a lost update in a custom field.']
+      : []),
   ];
 }
 

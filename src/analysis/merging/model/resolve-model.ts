@@ -271,7 +271,7 @@ function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
     if (type === 'keyed-list' && spec.key === undefined) return 'it needs a "key" option';
     if (spec.key !== undefined && samples.flat().length === 0) return 'the data has no example item';
     if (samples.flat().some((item) => keyFields(spec).some((name) => propertyAt(item, name) === undefined)))
-      return 'an item has no such key';
+      return 'an item lacks the field named by "key"';
     return errorUnless(
       samples.every((list) => entriesOf(spec, list).size === list.length),
       'it has duplicate items',
@@ -280,7 +280,7 @@ function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   if (values !== undefined)
     return errorUnless(
       samples.every((one) => values.map(textOf).includes(textOf(one))),
-      'it has a value that is not listed',
+      'it has a value that is not in the "values" option',
     );
   if (type === 'counter') return errorUnless(samples.every(Number.isFinite), 'it is not a number');
   if (isTime(spec)) return errorUnless(samples.every(isClock), 'it is not a number, a date or a hybrid logical clock');

@@ -49,7 +49,7 @@ export function textProblem(base: string, ours: string, theirs: string, merged: 
       [...a.added, ...b.added].some((unit) => result.includes(unit)) ||
       // Also accept a character-level merge, which interleaves the two edits.
       (merged !== base && merged !== '' && [...merged].every((character) => (ours + theirs).includes(character)));
-    return hasEdit ? undefined : 'has the edit of neither sibling';
+    return hasEdit ? undefined : 'contains neither of the two edits';
   }
   const removed = [...a.removed, ...b.removed];
   const lost = [

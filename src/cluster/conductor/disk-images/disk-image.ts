@@ -124,6 +124,6 @@ const BAD_IMPORT = 'bad-import';
 function rejectImport(why: string): never {
   throw new LabError(
     BAD_IMPORT,
-    `This file cannot be imported: ${why}. Nothing was changed; choose a zip that a node's disk was exported to.`,
+    `This file cannot be imported: ${why}. Nothing was changed; choose a zip created with “Export disk”.`,
   );
 }

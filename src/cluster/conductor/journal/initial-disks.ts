@@ -43,7 +43,7 @@ export function* withCopies(
 const notReplayableError = (why: string): LabError =>
   new LabError(
     'run-goes-on',
-    `This run cannot be replayed: it begins with data on the nodes' disks, and ${why}. Start a new cluster, and share or branch what you do there.`,
+    `This run cannot be replayed: it begins with data on the nodes' disks, and ${why}. To share or branch a run, start from a new cluster.`,
   );
 
 export const disksTooLargeError = (): LabError =>

@@ -185,6 +185,6 @@ describe('a new cluster in a journal', () => {
     const disk = memoryDisk();
     const value = new TextEncoder().encode('{"format":99}');
     expectSync(open(disk).commit([{ kind: 'PutChunk', store: 'manifest', file: 1, chunk: 0, value }]));
-    expect(() => pagesOf(disk)).toThrow('its format is 99, and this version reads 2');
+    expect(() => pagesOf(disk)).toThrow('its format is 99, but this version reads only 2');
   });
 });

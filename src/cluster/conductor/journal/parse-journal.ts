@@ -27,7 +27,7 @@ export function parseJournal(stored: StoredPages): JournalPages {
 
 function parsePages({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
   const { format, executor, seed, settings, created } = JSON.parse(textOf(firstPage));
-  if (format !== FORMAT) throw new Error(`its format is ${format}, and this version reads ${FORMAT}`);
+  if (format !== FORMAT) throw new Error(`its format is ${format}, but this version reads only ${FORMAT}`);
   const first = { settings: settingsFrom(settings, executor), seed, executor, created };
   const now: JournalHead = storedHead === undefined ? INITIAL_HEAD : JSON.parse(textOf(storedHead));
   if (standing === undefined) return { first, now, standing: undefined };

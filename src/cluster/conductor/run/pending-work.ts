@@ -36,12 +36,14 @@ export function describePendingWork(state: ClusterState): readonly string[] {
     ...hints
       .counts()
       .filter((hint) => isDeliverable(state, hint))
-      .map(({ holder, owner, count }) => `${holder} keeps ${count === 1 ? 'a hint' : `${count} hints`} for ${owner}`),
+      .map(
+        ({ holder, owner, count }) => `${holder} still holds ${count === 1 ? 'a hint' : `${count} hints`} for ${owner}`,
+      ),
     ...(ring.blockedReason === undefined ? [] : [`a ring change is pending: ${ring.blockedReason}`]),
     ...roster.records
       .filter(({ busy }) => busy)
       .map(({ node, paused }) => `${node} has pending work${paused ? ' and is paused' : ''}`),
-    ...restarts.map(({ record }) => `${record.node} is about to be started again`),
+    ...restarts.map(({ record }) => `${record.node} is about to restart`),
     ...(flights.work > 0 ? [`${flights.work} messages are in flight`] : []),
   ];
 }

@@ -52,7 +52,7 @@ export const FIND_THE_LIAR: Exercise = {
   par: 2,
   hints: [
     'Inspect the history: drag the playhead back or open the client’s operations.',
-    'The phone wrote in pairs: “pen”, then “pen and ink”. Later pairs may overwrite the same cart, so check each put.',
+    'The phone wrote each cart twice: “pen”, then “pen and ink”. Later pairs may overwrite the same cart, so check each put.',
     'Find the “pen and ink” puts that lost to an earlier write. Their coordinators had the slow clocks.',
   ],
   explains:

@@ -65,7 +65,7 @@ export const REFUSED: Exercise = {
     'Isolate n1. Put cart:alice via n1, then get it via n3.',
   ],
   explains:
-    'At most one side of a partition has a majority of a key’s replicas. Strict majority quorums give up availability on the other side so that both cannot accept writes. This is the trade-off in the CAP theorem.',
+    'At most one side of a partition has a majority of a key’s replicas. Strict majority quorums give up availability on the other side so that only one side accepts writes. This is the trade-off in the CAP theorem.',
   goalOf: isRejectedByMinority,
   variation: { key: 'cart:alice', target: getViaTarget('n3') },
 };

@@ -45,7 +45,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const reaped = events({ kind: 'TombstoneReaped' }).at(-1);
   if (alive !== undefined)
     return goalMissed(
-      `${alive[0]} is down and still has ${deletion.key} on its disk. ${reaped === undefined ? 'The others keep the tombstone until the grace period ends.' : 'A tombstone was already purged.'}`,
+      `${alive[0]} is down and still has ${deletion.key} on its disk. ${reaped === undefined ? 'The others keep the tombstone until the grace period ends.' : 'Another replica has already purged its tombstone.'}`,
       where,
     );
   const value = holders.find(([, { hasValue }]) => hasValue);

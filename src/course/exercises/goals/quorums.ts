@@ -123,7 +123,7 @@ function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
   const at = replica && responseTime(put, replica);
   const who = replica?.node ?? joinWithAnd(readers);
   return at !== undefined && at < answeredAt
-    ? `${who} acknowledged ${quotedValue(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}: it was not stale.`
+    ? `${who} acknowledged ${quotedValue(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}, so the read was not stale.`
     : `The get at ${timeText(answeredAt)} read from ${joinWithAnd(readers)} and did not miss an acknowledged write.`;
 }
 
@@ -172,7 +172,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
   const homeReplicas = preferenceListOf(settings, put.key, view.ring.changes);
   const reachable = put.replicas.filter(({ state }) => state === 'acknowledged').map(({ node }) => node);
   return goalMissed(
-    `${put.via} reached ${joinWithAnd(reachable)} of ${joinWithAnd(homeReplicas)}, a write quorum, so the put by ${clientLabel(put)} succeeded at ${timeText(where.at)}.`,
+    `${put.via} reached ${joinWithAnd(reachable)} of ${joinWithAnd(homeReplicas)}. That is a write quorum, so the put by ${clientLabel(put)} succeeded at ${timeText(where.at)}.`,
     where,
   );
 };

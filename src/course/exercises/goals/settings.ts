@@ -39,7 +39,7 @@ export const toleratesOneFailure: Goal = ({ settings, view }) => {
     const { op, key, startedAt, reason = 'no response', request } = failed;
     const reads = requests.every((one) => one.op !== 'get' || one.outcome === 'ok');
     return goalMissed(
-      `${reads ? 'Every key could be read, but not written. ' : ''}At ${timeText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`,
+      `${reads ? 'All reads succeeded, but a write did not. ' : ''}At ${timeText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`,
       { at: failed.answeredAt ?? startedAt, request },
     );
   }

@@ -166,7 +166,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
   const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : versionId(minted)));
   const [left, right] = written;
   if (left === undefined || right === undefined)
-    return goalMissed('The history of that key is too long to follow.', where);
+    return goalMissed('The history of that key is too long to check.', where);
   if (covers(right.context, left.dot))
     return goalMissed(
       `${clientLabel(b)} had seen ${quotedValue(left.value)} when it put ${quotedValue(right.value)} on the other side, so the writes are not concurrent.`,

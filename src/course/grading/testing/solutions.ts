@@ -149,7 +149,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
   'any-one-may-die': {
     nearMissChoice: 2,
     nearMiss: [],
-    reason: /^Every key could be read, but not written/,
+    reason: /^All reads succeeded, but a write did not/,
     empty: /did not succeed/,
   },
   'read-your-own': {

@@ -45,7 +45,7 @@ export const LAB_EXAMPLES: readonly Example[] = [
   [
     'n3',
     { kind: 'ForeignMessageIgnored', channel: node('n3'), ignored: 2, detail: 'not a batch' },
-    '2 messages on the channel of n3 ignored, because no node of this cluster sent it: not a batch',
+    '2 messages from outside this cluster ignored on the channel of n3: not a batch',
   ],
   [
     'lab',
@@ -87,7 +87,7 @@ export const LAB_EXAMPLES: readonly Example[] = [
   [
     'lab',
     { kind: 'DiskPutAside', subject: node('n5'), damage: 'log 3 has a hole', files: 4, bytes: 2048 },
-    'n5 gets an empty disk, to be rebuilt from other replicas, because log 3 has a hole; the damaged disk is kept for export: 4 files (2 KiB)',
+    'n5 switched to an empty disk because log 3 has a hole; other replicas will rebuild it, and the damaged disk is kept for export: 4 files (2 KiB)',
   ],
   [
     'lab',

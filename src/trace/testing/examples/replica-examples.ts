@@ -68,13 +68,13 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
   [
     'n3',
     { kind: 'HintStored', key, owner: node('n1'), siblings: hinted, held: 1 },
-    'n3 stored a hint for n1: n3:2 of cart:alice (1 held)',
+    'n3 stored a hint for n1: n3:2 of cart:alice (hints held: 1)',
   ],
   ['n3', { kind: 'HintSent', key, owner: node('n1'), attempt: 2 }, 'n3 → n1: hint for cart:alice sent, attempt 2'],
   [
     'n3',
     { kind: 'HintDeleted', key, owner: node('n1'), held: 0 },
-    'n3 → n1: hint for cart:alice delivered and deleted (0 held)',
+    'n3 → n1: hint for cart:alice delivered and deleted (hints held: 0)',
   ],
   [
     'n3',
@@ -86,27 +86,27 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
       heldBy: [node('n2'), node('n4')],
       held: 0,
     },
-    'n3 dropped its hint of cart:alice for n1: it is 3 h old, and n2, n4 have its versions (0 held)',
+    'n3 dropped its hint of cart:alice for n1: it is 3 h old, and n2, n4 have its versions (hints held: 0)',
   ],
   [
     'n3',
     { kind: 'HintKept', key, owner: node('n1'), ageMs: 3 * 3_600_000, primaries: [node('n2')], needed: 2, held: 1 },
-    "n3 keeps its hint of cart:alice for n1, though it is 3 h old: only n2 of the key's home replicas confirmed having its versions, and 2 must (1 held)",
+    "n3 keeps its hint of cart:alice for n1, though it is 3 h old: only n2 of the key's home replicas confirmed having its versions, and 2 must confirm (hints held: 1)",
   ],
   [
     'n2',
     { kind: 'HintLost', key, owner: node('n1'), held: 2 },
-    'n2 has lost its hint of cart:alice for n1: the record is unreadable (2 held)',
+    'n2 has lost its hint of cart:alice for n1: the record is unreadable (hints held: 2)',
   ],
   [
     'n3',
     { kind: 'HintRefused', key, owner: node('n1'), because: 'full', held: 10_000, limit: 10_000 },
-    'n3 rejected a hint of cart:alice for n1: it holds 10000 of at most 10000',
+    'n3 rejected a hint of cart:alice for n1: it holds 10000 of at most 10000 hints',
   ],
   [
     'n1',
     { kind: 'AntiEntropyStarted', round: 'n1.1.4', peer: node('n2'), range: 'n1,n2,n4', keys: 1, buckets: 64 },
-    'n1 compares its 1 key of range n1,n2,n4 with n2 (n1.1.4)',
+    'n1 compares its 1 key in range n1,n2,n4 with n2 (n1.1.4)',
   ],
   [
     'n1',
@@ -134,7 +134,7 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
       keys: 5,
       differing: [{ key, heldBy: 'both' }],
     },
-    'n1 and n2 listed 5 keys of bucket 3 of range n1,n2,n4: one differs, cart:alice (n1.1.4)',
+    'n1 and n2 listed 5 keys in bucket 3 of range n1,n2,n4: one differs, cart:alice (n1.1.4)',
   ],
   [
     'n1',
@@ -151,7 +151,7 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
       sentBytes: 700,
       fullCopyBytes: 102_400,
     },
-    'n1 and n2, range n1,n2,n4: 1 repaired here and 0 there, 13 hashes compared, 700 B sent, a full copy is 100 KiB (n1.1.4)',
+    'n1 and n2, range n1,n2,n4: 1 repaired here and 0 there, 13 hashes compared, 700 B sent, a full copy would be 100 KiB (n1.1.4)',
   ],
   [
     'n1',

@@ -53,7 +53,7 @@ export const REQUEST_EXAMPLES: readonly Example[] = [
   [
     'n2',
     { kind: 'StorePhaseStarted', request, needed: 2, held: nodes('n1') },
-    'n2 found the newest version for r4: 2 replicas must now store it or the write that replaces it; n1 has it already',
+    'n2 found the newest version for r4: 2 replicas must now store that version or the write that replaces it; n1 has it already',
   ],
   [
     'n2',
@@ -65,7 +65,7 @@ export const REQUEST_EXAMPLES: readonly Example[] = [
       reached: nodes('n2'),
       skipped: [{ node: node('n1'), because: 'down', since: ms(3100) }],
     },
-    'n2 rejected r4: it needs 2 (preference list n1 n2 n4), reaches n2; n1 is down since 3.1 s',
+    'n2 rejected r4: it needs a quorum of 2 (preference list n1 n2 n4) but reaches n2; n1 is down since 3.1 s',
   ],
   [
     'n1',
@@ -132,7 +132,7 @@ export const REQUEST_EXAMPLES: readonly Example[] = [
         { node: node('n5'), role: 'primary', standsInFor: undefined, state: 'timed-out' },
       ],
     },
-    'r4 is closed at n1: n1 acknowledged, n5 timed-out',
+    'n1 finished handling r4: n1 acknowledged, n5 timed-out',
   ],
   [
     'n1',
@@ -159,7 +159,7 @@ export const REQUEST_EXAMPLES: readonly Example[] = [
   [
     'n1',
     { kind: 'ClockTruncated', key, dropped: clock('n3:1'), kept: clock('n1:2 n4:1') },
-    'n1 dropped the oldest of 3 entries from its vector clock of cart:alice: [n3:1], kept [n1:2 n4:1]',
+    'n1 truncated its 3-entry vector clock of cart:alice: dropped [n3:1], kept [n1:2 n4:1]',
   ],
   [
     'n1',

@@ -27,12 +27,12 @@ export const RING_EXAMPLES: readonly Example[] = [
       share: 0.75,
       gains: [{ node: node('n4'), share: 0.75, ranges: 12 }],
     },
-    'n1 begins the addition of n4: 25.1 % of the ring changes its first replica, 75 % gets a new replica (n4 75 % in 12 ranges)',
+    'n1 begins the addition of n4: 25.1 % of the ring changes owner, 75 % gets a new replica (n4 75 % in 12 ranges)',
   ],
   [
     'n1',
     { kind: 'RingChangeWaits', change: addition, reason: 'n4 has not received its ranges' },
-    'the addition of n4 waits at n1: n4 has not received its ranges',
+    'the addition of n4 is waiting at n1: n4 has not received its ranges',
   ],
   [
     'n2',
@@ -71,7 +71,7 @@ export const RING_EXAMPLES: readonly Example[] = [
   [
     'n4',
     { kind: 'CopiesLeftBehind', reason: 'block 3 fails its checksum' },
-    'n4 leaves without handing off all its data: the new owners have it only if another replica did; block 3 fails its checksum',
+    'n4 leaves without handing off all its data: the new owners have that data only if another replica sent it; block 3 fails its checksum',
   ],
   [
     'n4',

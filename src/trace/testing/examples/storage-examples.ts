@@ -18,7 +18,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
   [
     'n1',
     { kind: 'MemtableRotated', entries: 40, bytes: 4100, oldLog: 3, newLog: 4 },
-    'n1 has a full memtable (40 entries, 4 KiB): it is immutable now, log 4 follows log 3',
+    'n1 has a full memtable (40 entries, 4 KiB): it is now immutable, and log 4 succeeds log 3',
   ],
   [
     'n1',
@@ -74,7 +74,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
   [
     'n1',
     { kind: 'CompactionAbandoned', inputs: [{ table: 9, level: 0 }], because: 'block 2 of table 9' },
-    'n1 abandoned the compaction of 1 table, left unchanged: block 2 of table 9 is corrupt',
+    'n1 abandoned the compaction of 1 table because block 2 of table 9 is corrupt; the input tables are unchanged',
   ],
   [
     'n1',
@@ -150,7 +150,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
       ],
       orphans: 1,
     },
-    'n1 opened its engine: 2 tables, 12 records from 1 log; a torn tail of 17 B was dropped; 40 B that were durable are missing at the end of its log; 1 file orphaned by a crash removed',
+    'n1 opened its engine: 2 tables, 12 records from 1 log; a torn tail of 17 B was dropped; 40 B of durable data are missing at the end of its log; removed 1 file orphaned by a crash',
   ],
   [
     'n1',

@@ -94,7 +94,7 @@ function ShownRun({ run }: { readonly run: OpenRun }) {
         <p className="basis-full">
           {fork === undefined
             ? run.mismatch
-            : 'This branch diverged from the original run, which was affected by a real disk failure.'}
+            : 'This branch diverged from the original run, which was affected by a browser storage error.'}
         </p>
       )}
       {leftOut.map((description) => (

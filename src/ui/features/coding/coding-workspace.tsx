@@ -248,7 +248,7 @@ function CodingRun({ exercise: { functionName }, failure, onOpenInLab }: CodingR
         </div>
         <p className="flex basis-full flex-wrap gap-x-3">
           {failure === undefined ? (
-            <span>Every node in this run uses your {functionName}. Events lists its calls.</span>
+            <span>Every node in this run uses your {functionName}. The Events tab lists its calls.</span>
           ) : (
             <>
               <Button look="link" onClick={() => goTo({ at: failure.at, index: failure.run.shown?.index ?? 0 })}>

@@ -34,7 +34,7 @@ function ChooseFile({ onClose }: { readonly onClose: () => void }) {
   return (
     <DialogFrame
       title="Import data"
-      description="Your client writes each key and value in the file with a put."
+      description="The selected client sends one put for each key and value in the file."
       onClose={onClose}
       footer={
         <>

@@ -127,7 +127,7 @@ function DraftQuestion({ ask, onChange, onRemove }: DraftQuestionProps) {
           />
           <span className="shrink-0 text-ink-2">is correct if</span>
           <Input
-            aria-label={`When answer ${i + 1} is right`}
+            aria-label={`Condition under which answer ${i + 1} is correct`}
             value={answer.if}
             spellCheck={false}
             onChange={(typed) => changeAnswer(i, { if: typed })}

@@ -32,7 +32,7 @@ export function ClassBar() {
     return (
       <Bar>
         <p role="status" className="flex-1">
-          {problem ?? 'Connecting to the classroom server… It runs while “npm run class” does.'}
+          {problem ?? 'Connecting to the classroom server… Check that “npm run class” is still running.'}
         </p>
         <Button onClick={leaveClass}>Cancel</Button>
       </Bar>

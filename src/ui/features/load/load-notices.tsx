@@ -42,8 +42,8 @@ function SlowLoadNoticeBody() {
       className="mx-3.5 mt-2 flex shrink-0 items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-2"
     >
       <p className="min-w-0 flex-1">
-        The load is falling behind, because the workers wait for IndexedDB. A Simulation produces the same trace in
-        memory.
+        The load is falling behind, because the workers are waiting for IndexedDB. A Simulation produces the same trace
+        in memory.
       </p>
       <Button onClick={ignoreDoubleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
     </aside>

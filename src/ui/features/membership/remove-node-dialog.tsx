@@ -19,7 +19,7 @@ export function RemoveNodeDialog({ node, onClose }: { readonly node: NodeId; rea
   let preview = `The ring has only ${members.length} members for N=${config.n} replicas: add a node first.`;
   if (isStuck)
     preview = isLeaving
-      ? `${node} is already leaving. Removing it again stops waiting for its data and its vote, which can lose acknowledged writes.`
+      ? `${node} is already leaving. Removing it again makes the cluster stop waiting for its data and its vote, which can lose acknowledged writes.`
       : `${node} has not finished joining.`;
   else if (enough) preview = describeKeyMovement(config, changes, { kind: 'remove', node });
   return (

@@ -9,7 +9,7 @@ export function RingChangeCard() {
   const { change, queue, waits, joining, changes } = view.ring;
   const next = change ?? queue[0];
   if (next === undefined && joining.length === 0) return null;
-  const title = next === undefined ? `${joining.join(', ')} requests to join the ring` : describeRingChange(next);
+  const title = next === undefined ? `${joining.join(', ')} asked to join the ring` : describeRingChange(next);
   const streams = change === undefined ? [] : describeTransfers(view); // else they are the last change's streams
   const queued = change === undefined ? queue.slice(1) : queue;
   return (

@@ -132,7 +132,7 @@ export function ConflictGraph({
         </div>
         {places.length > MAX_PLACES && (
           <p className="mt-1 text-ink-2">
-            Showing {MAX_PLACES} of {places.length} changed places, dropped edits first.
+            Showing {MAX_PLACES} of {places.length} changes, with dropped edits first.
           </p>
         )}
       </div>

@@ -65,7 +65,7 @@ function describeSkippedNodes({ passedOver, owners }: Ownership): readonly strin
         ]),
     ...byRack.map(({ node, hasCopy, rack }) =>
       owners.includes(node)
-        ? `${node} comes last because ${hasCopy} is in the same rack, ${rack}.`
+        ? `${node} is placed last in the preference list because ${hasCopy} is in the same rack, ${rack}.`
         : `${node} is skipped because ${hasCopy} already holds a replica in the same rack, ${rack}.`,
     ),
   ];

@@ -49,7 +49,7 @@ const GOAL_TEXT: Readonly<Record<Anomaly, GoalText>> = {
   },
   'broken-promise': {
     clause: 'a guarantee of these settings is violated',
-    description: 'This should never happen: a match is a bug in the store itself.',
+    description: 'This should never happen: a matching run would reveal a bug in the store itself.',
     name: 'A violated guarantee',
     notFound: 'This is the expected result.',
   },

@@ -157,7 +157,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
       durationSetting(
         'hintWindowMs',
         'Hint window (ms)',
-        'Older hints are dropped once enough home replicas have the write. The tombstone grace period also limits this window.',
+        'Hints older than this are dropped once enough home replicas have the write. A shorter tombstone grace period takes precedence.',
       ),
       numberSetting(
         'hintLimit',

@@ -205,7 +205,7 @@ function suspicionText(state: GossipState, { subject, observer }: Focus, unreach
   const open = suspicion ?? beliefs.find(({ status }) => status === 'suspected');
   if (open !== undefined) {
     const next = view.nodes.get(open.observer)?.selfDoubt
-      ? 'hears from no peer that could confirm'
+      ? 'hears from no peer, so nobody can confirm'
       : 'asks its peers to confirm';
     return {
       headline: `${open.observer} suspects ${subject}: no new heartbeat for ${ageText(at - open.roseAt)}`,
@@ -233,7 +233,7 @@ function recoveryText(state: GossipState, focus: Focus): Sentences | undefined {
     }[how],
     detail: {
       refuted: `${subject} learned that it was suspected and announced ${incarnation}, which overrides older gossip about it.`,
-      restarted: `Its counter starts again, but ${incarnation} overrides older gossip about it.`,
+      restarted: `Its heartbeat restarts, but ${incarnation} overrides older gossip about it.`,
       heard: `A newer heartbeat reached ${observer} before enough peers had confirmed the suspicion.`,
     }[how],
   };

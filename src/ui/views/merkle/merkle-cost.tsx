@@ -33,7 +33,7 @@ export function RoundCost({
       own={[sentBytes, `${sent}: ${bytesText(sentBytes)}`]}
       full={[fullCopyBytes, bytesText(fullCopyBytes)]}
     >
-      {sentBytes > fullCopyBytes && 'The tree pays off only when much data matches.'}
+      {sentBytes > fullCopyBytes && 'Merkle trees pay off only if most keys match.'}
     </Bars>
   );
 }

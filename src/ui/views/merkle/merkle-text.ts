@@ -59,7 +59,7 @@ export function roundHeadline(round: MerkleRoundView): string {
     case 'silent':
       return `${past} ${peer} did not respond to ${node}`;
     case 'other-ring':
-      return `${past} ${node} and ${peer} had different rings`;
+      return `${past} ${node} and ${peer} had different ring versions`;
   }
 }
 
@@ -72,7 +72,7 @@ export function roundDetail({ node, peer, range, outcome, repairedHere, repaired
     [peer, repairedThere],
   ] as const;
   const repaired = repairs.flatMap(([name, count]) => (count === 0 ? [] : `${countText(count, 'key')} on ${name}`));
-  return `These hashes were exchanged then, for ${where}.${repaired.length === 0 ? '' : ` The round repaired ${repaired.join(' and ')}.`}`;
+  return `That round exchanged these hashes for ${where}.${repaired.length === 0 ? '' : ` The round repaired ${repaired.join(' and ')}.`}`;
 }
 
 const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>, string>> = {
@@ -137,6 +137,6 @@ export function relationText(
   if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
   const covers = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
     other.clock.every(({ actor, counter }) => one.clock.some((own) => own.actor === actor && own.counter >= counter));
-  if (covers(a, b) === covers(b, a)) return covers(a, b) ? 'same clock, other versions' : 'concurrent';
+  if (covers(a, b) === covers(b, a)) return covers(a, b) ? 'equal clocks, data differs' : 'concurrent';
   return `${pair[covers(a, b) ? 1 : 0]} is stale`;
 }

@@ -57,7 +57,7 @@ export function MerkleView() {
       lab.config.n === 1
         ? 'With N = 1 there are no replicas to compare'
         : survey?.problems.length
-          ? 'No compared replica holds a key'
+          ? 'The replicas that could be read hold no keys'
           : 'No replica holds a key yet';
     const headline = isEmpty ? emptyText : pending ? 'Reading the replicas…' : 'The replicas cannot be compared';
     const about = 'Replicas compare trees of hashes to find the keys that differ without sending all their data.';
@@ -134,7 +134,7 @@ function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): 
   const others = survey.differingCount - Number(differsAt(scene, 1));
   return [
     `The range stored on ${rangeText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
-    !differsAt(scene, 1) && 'One comparison verifies it all; nothing below the root is sent.',
+    !differsAt(scene, 1) && 'The root hashes match, so no other hash needs to be sent.',
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
     others > 0 && !isLesson && `${countText(others, 'other pair')} of replicas ${others === 1 ? 'differs' : 'differ'}.`,

@@ -103,7 +103,7 @@ function movedTablesText({ lastMerge, tables }: StorageView): string {
   const moved = tables.filter(
     ({ table, level }) => lastMerge?.outputs.includes(table) && level !== lastMerge.outputLevel,
   ).length;
-  return moved === 0 ? '' : ` (${moved} since moved)`;
+  return moved === 0 ? '' : ` (${moved} later moved down)`;
 }
 
 function spaceAmplificationText(tables: StorageView['tables']): string | undefined {

@@ -20,7 +20,7 @@ export interface EntryListProps {
 }
 
 const UNLISTED: Readonly<Record<Unlisted['unlisted'], string>> = {
-  'over-limit': 'Not listed: beyond the inspection limit',
+  'over-limit': 'Not listed: too much data to inspect',
   corrupt: 'Corrupt',
   unreadable: 'Unreadable',
 };

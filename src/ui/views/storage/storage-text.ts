@@ -85,7 +85,7 @@ function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: Followe
       return { headline: `A read of ${name} on ${node} would fail: ${place} is corrupt`, detail };
     case 'over-limit':
     case 'unreadable':
-      return { headline: `A read of ${name} on ${node} cannot be followed beyond ${place}`, detail };
+      return { headline: `A read of ${name} on ${node} cannot be traced beyond ${place}`, detail };
     default: {
       const verdict = `${node} ${tookPlace ? 'did not find' : 'would not find'} ${name}`;
       if (falsePositives === 0) return { headline: `${verdict}, ${cost}`, detail };
@@ -114,7 +114,7 @@ export function stepText({ place, outcome, block, cache, bloom }: ReadStep): rea
     case 'corrupt':
       return ['Failed', 'the block is corrupt'];
     case 'over-limit':
-      return ['Unknown', 'beyond the inspection limit'];
+      return ['Unknown', 'too much data to inspect'];
     case 'unreadable':
       return ['Unknown', 'the disk cannot be read'];
   }

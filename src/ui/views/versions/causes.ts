@@ -127,7 +127,7 @@ function firstMeetingCause(a: VersionNode, b: VersionNode, model: KeyModel): Cau
   for (const { lanes } of framesFrom(b.mintedAt, model))
     for (const { node, holds, at, owner } of lanes.values())
       if (owner === undefined && holds.includes(a.id) && holds.includes(b.id))
-        return { at, text: `${node} had both and kept them as siblings.` };
+        return { at, text: `${node} received both versions and kept them as siblings.` };
   return undefined;
 }
 
@@ -169,7 +169,8 @@ function delayCause(version: VersionNode, node: NodeId, read: Read, model: KeyMo
   const held = framesFrom(mintedAt, model).flatMap(({ lanes }) => lanes.get(laneId(node)) ?? []);
   const arrival = held.find(({ holds }) => holds.includes(id));
   if (arrival === undefined) return { at: read.request.startedAt, text: `${label} had not reached ${node}.` };
-  if (arrival.at >= read.request.startedAt) return { at: arrival.at, text: `${label} reached ${node} only now.` };
+  if (arrival.at >= read.request.startedAt)
+    return { at: arrival.at, text: `${label} reached ${node} only after the read began.` };
   const gone = held.find(({ at, holds }) => at > arrival.at && at <= read.at && holds.length === 0);
   return gone && { at: gone.at, text: `${node} lost its replica.` };
 }

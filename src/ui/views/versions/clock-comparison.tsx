@@ -114,7 +114,7 @@ function VersionLink({ version: { label, request, mintedAt, value } }: { readonl
   return (
     <button
       type="button"
-      title={`${summaryText(value)}\nGo to when ${label} was written`}
+      title={`${summaryText(value)}\nGo to the moment that ${label} was written`}
       className="group p-0.5"
       onClick={open}
     >

@@ -38,7 +38,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
     }
     const { actor } = early.dot;
     const lost = late === b ? { right: 0 } : { left: 0 };
-    const explanation = `${late.label} descends from ${early.label}, but truncation dropped ${actor}’s entry from its clock. The order no longer shows, so a replica that gets both keeps both.`;
+    const explanation = `${late.label} descends from ${early.label}, but truncation dropped ${actor}’s entry from its clock. They now look concurrent, so replicas keep both as siblings.`;
     const stored = rows.map((row) => (row.actor === actor ? { ...row, ...lost } : row));
     return { kind: 'truncated', rows: stored, title, explanation };
   }
@@ -48,7 +48,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
   }
   if (settings.consistency === 'cp') {
     const [loser, winner] = compareRegisterDots(a.dot, b.dot) > 0 ? [b, a] : [a, b];
-    const explanation = `The writes were concurrent. cp keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
+    const explanation = `The writes were concurrent. CP mode keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
     return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
   }
   return { rows, title: `${a.label} and ${b.label} are concurrent`, ...explainConcurrency(a, b, rows) };
@@ -77,7 +77,7 @@ function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows
   if (left.length > 0 && right.length > 0) {
     const actorsText = (actors: readonly string[]) =>
       actors.length > 3 ? `${actors.length} nodes` : joinWithAnd(actors);
-    const explanation = `${a.label} is ahead at ${actorsText(left)}, and ${b.label} at ${actorsText(right)}, so neither descends from the other.`;
+    const explanation = `${a.label} has a higher counter for ${actorsText(left)}, and ${b.label} for ${actorsText(right)}, so neither descends from the other.`;
     return { kind: 'concurrent', explanation } as const;
   }
   const [small, large] = left.length > 0 ? [b, a] : [a, b];

@@ -38,6 +38,6 @@ describe('what a version changed', () => {
 
   it('reports when the change lies beyond the truncated preview', () => {
     const cut = (digest: string) => ({ text: '["a","b…', digest, isWhole: false });
-    expect(changesOf(cut('new'), [cut('old')], [], 16)).toEqual([{ kind: 'note', text: 'changed past the preview' }]);
+    expect(changesOf(cut('new'), [cut('old')], [], 16)).toEqual([{ kind: 'note', text: 'change not in preview' }]);
   });
 });

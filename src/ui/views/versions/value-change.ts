@@ -31,7 +31,7 @@ export function changesOf(
   if (structural !== undefined) return structural;
   const others = (parents.length === 0 ? rivals : parents).filter(({ digest }) => digest !== value.digest);
   if (parents.length > 0 && others.some(({ text }) => text === value.text))
-    return [{ kind: 'note', text: 'changed past the preview' }];
+    return [{ kind: 'note', text: 'change not in preview' }];
   return [{ kind: 'value', text: excerpt(value.text, others, characters) }];
 }
 

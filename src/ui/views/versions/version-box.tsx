@@ -123,7 +123,7 @@ export function VersionBox({
 }
 
 function lostWriteText(version: VersionNode, { key, summary }: KeyModel): string | undefined {
-  if (summary.losing.includes(version)) return `Loses to ${summary.siblings[0]?.label} when the replicas meet.`;
+  if (summary.losing.includes(version)) return `Loses to ${summary.siblings[0]?.label} once the replicas sync.`;
   return lostWritesIn(key).get(version.id);
 }
 

@@ -186,7 +186,7 @@ export function VersionGraph(props: VersionGraphProps) {
       </div>
       <p className="flex min-h-4 flex-wrap justify-center gap-x-3 text-xs text-ink-2">
         {explainsDots && (
-          <span>Underlined: the write’s own ID, or dot. Unlike a context, it does not include the lower counters.</span>
+          <span>Underlined: the write’s own ID (its dot). Unlike a context entry, it covers only that one write.</span>
         )}
         {shown.versions.length > 1 && !explainsDots && (
           <span data-optional="" data-controls="">
