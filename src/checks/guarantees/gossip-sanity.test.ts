@@ -99,12 +99,12 @@ describe('checkGossipSanity (rules 22–24)', () => {
     [
       'an outdated heartbeat that is accepted as newer',
       fourStartedNodes().by('n1', heard(1, 1)),
-      'n1 accepted incarnation 1, heartbeat 1 of n3 as newer, but already knew incarnation 1',
+      'n1 accepted gossip about n3 (incarnation 1, heartbeat 1) as newer, but already knew incarnation 1',
     ],
     [
       'a heartbeat that was never issued',
       fourStartedNodes().by('n1', heard(1, 9)),
-      'n1 heard incarnation 1, heartbeat 9 of n3, but the latest that it had issued was',
+      'n1 received gossip about n3 (incarnation 1, heartbeat 9), but n3 had only reached',
     ],
     [
       'a node that is declared down without being suspected first',
@@ -119,7 +119,7 @@ describe('checkGossipSanity (rules 22–24)', () => {
     [
       'a node that is named as a confirmer but sent no confirmation',
       fourStartedNodes().by('n1', suspected).by('n1', confirmed('n2', 2)).by('n1', declared('n2', 'n4')),
-      'n1 declared n3 down and names n4, which had not confirmed it',
+      'n1 declared n3 down and lists n4 as a confirmer, but n4 never confirmed',
     ],
     [
       'an isolated node that declares another node down',
@@ -139,7 +139,7 @@ describe('checkGossipSanity (rules 22–24)', () => {
     [
       'a node that is marked up again without a higher incarnation',
       markedDown().by('n1', { kind: 'NodeSeenUp', of, incarnation: 1, was: 'down' }),
-      'n1 sees n3 up again with incarnation 1, which its verdict of 1 still covers',
+      'n1 sees n3 up again with incarnation 1, although it marked incarnation 1 down',
     ],
     [
       'a refutation without a higher incarnation',

@@ -95,7 +95,9 @@ it('verifyAssignment accepts solvable exercises and rejects one that needs no co
   await verifyAssignment(
     assignmentOf(formula, customItem({ builtIn: 'two-truths' }), exerciseItem('two-truths', { settings: { w: 3 } })),
   );
-  await expect(verifyAssignment(assignmentOf(customItem({ formula: '1 = 1' })))).rejects.toThrow('without any command');
+  await expect(verifyAssignment(assignmentOf(customItem({ formula: '1 = 1' })))).rejects.toThrow(
+    'already met before the student does anything',
+  );
 });
 
 it('recorded solutions are kept in the assignment file but left out of its link', () => {

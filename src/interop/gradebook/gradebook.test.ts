@@ -180,7 +180,7 @@ it('the better submission is kept and flagged if a later upload has a different 
     'leeann_1_11_a.json': later,
   });
   expect(students).toMatchObject([
-    { id: 'a1', points: 3, flags: [expect.stringContaining('0 points under the id 1a')] },
+    { id: 'a1', points: 3, flags: [expect.stringContaining('under the id 1a, scored 0 points')] },
   ]);
   expect(files.map(({ status }) => status)).toEqual(['graded', 'superseded']);
 });

@@ -220,7 +220,7 @@ describe('an engine (rules 34, 37)', () => {
       Object.fromEntries(Array.from({ length: 20 }, (_, n) => [`kept-${n}`, `${n}`])),
     );
     expect(() => engine.append([put('late', '1')])).not.toThrow();
-    expect(() => engine.commit()).toThrow('Another session has taken this disk over');
+    expect(() => engine.commit()).toThrow('Another session has taken over this disk');
     expect(getText(restarted, 'late')).toBeUndefined();
   });
 
