@@ -56,7 +56,7 @@ async function expectReadOnlyUntilThereIsRoom(
 ): Promise<void> {
   const state = () =>
     page.evaluate(async () => [
-      await window.engine?.writeErrorCode(),
+      await window.engine?.tryWrite(),
       await window.engine?.commit(),
       await window.engine?.findLostKeys(),
     ]);

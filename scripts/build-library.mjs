@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { build, minify } from 'vite';
-import { isFresh } from './build.mjs';
+import { isNewerThanSources } from './build.mjs';
 import { root } from './install.mjs';
 
 /** The entry points for `ringside-lab`, `ringside-lab/testing` and `ringside-lab/keyv`. */
@@ -32,7 +32,7 @@ const minifyLargeLibraries = {
 
 /** Builds the library if a source has changed since the last build. */
 export async function ensureLibrary() {
-  if (isFresh(types)) return;
+  if (isNewerThanSources(types)) return;
   console.log('Building the command and the library …');
   await build({
     root,

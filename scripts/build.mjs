@@ -27,14 +27,14 @@ export const dist = join(root, 'dist');
 
 /** Builds the page if a source has changed since the last build. Returns false if the build fails. */
 export function ensureBuild() {
-  return ['index.html', 'join.html'].every((page) => isFresh(join(dist, page))) || build();
+  return ['index.html', 'join.html'].every((page) => isNewerThanSources(join(dist, page))) || build();
 }
 
 /**
  * Whether a built file is newer than every source.
  * @param {string} built
  */
-export function isFresh(built) {
+export function isNewerThanSources(built) {
   return existsSync(built) && SOURCES.every((source) => newestModifiedMs(join(root, source)) < statSync(built).mtimeMs);
 }
 
@@ -51,7 +51,7 @@ function build() {
   }
   const licensesPath = join(dist, 'licenses.md'); // add what Vite omits: packages used by style sheets and workers
   const licensed = readFileSync(licensesPath, 'utf8');
-  for (const name of [...builtInPackages(), ...FONTS]) {
+  for (const name of [...bundledPackageNames(), ...FONTS]) {
     if (licensed.includes(`\n## ${name} - `)) continue;
     const folder = join(root, 'node_modules', name);
     const { version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
@@ -64,7 +64,7 @@ function build() {
 }
 
 /** Returns the packages bundled into the page, according to its source maps. */
-export function builtInPackages() {
+export function bundledPackageNames() {
   const maps = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js.map'));
   /** @type {string[]} */
   const sources = maps.flatMap((name) => JSON.parse(readFileSync(join(dist, name), 'utf8')).sources);

@@ -31,7 +31,7 @@ export function requireNode() {
 
 /** Runs `npm ci` unless every package in the lock file is installed. Returns false if the installation fails. */
 export function ensurePackages() {
-  if (isInstalled()) return true;
+  if (areLockedPackagesInstalled()) return true;
   console.log('Installing packages (npm ci) …');
   const args = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
   const npm = process.env.npm_execpath;
@@ -45,7 +45,7 @@ export function ensurePackages() {
 
 // Compares the lock file with npm's record in node_modules by content, because a git checkout makes modification times
 // unreliable.
-function isInstalled() {
+function areLockedPackagesInstalled() {
   const wanted = packagesIn('package-lock.json');
   const present = packagesIn('node_modules/.package-lock.json');
   if (wanted === undefined || present === undefined) return false;

@@ -24,7 +24,7 @@ import { assignmentOf, exerciseItem, solvedSubmission } from '../src/course/assi
 import { CODING_EXERCISES } from '../src/course/content/coding/index';
 import { create } from '../src/lab/node-lab';
 import { clickButton, editSharedCart, joinClass, runPoll, startTeaching } from './browsers/live-class';
-import { builtInPackages } from './build.mjs';
+import { bundledPackageNames } from './build.mjs';
 import { pageLaunchOptions } from './find-browser.mjs';
 import { root } from './install.mjs';
 import { killProcessGroup, OWN_PROCESS_GROUP } from './kill-processes.mjs';
@@ -60,7 +60,7 @@ test('the installed package stays within its size budget', () => {
 });
 
 test('the package includes the license of every library bundled into the page', () => {
-  const builtIn = builtInPackages();
+  const builtIn = bundledPackageNames();
   expect(builtIn).toContain('react');
   const licenses = readFileSync(join(home, 'node_modules', 'ringside-lab', 'dist', 'licenses.md'), 'utf8');
   const licensed = [...licenses.matchAll(/^## (\S+) - \d/gm)].map(([, name]) => name);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensurePackages, requireNode } from './install.mjs';
-import { closingLine } from './test/counts.mjs';
+import { totalsLine } from './test/counts.mjs';
 import { runStages } from './test/run-stages.mjs';
 import { STAGES, selectStages } from './test/stages.mjs';
 import { stageLine, summarize } from './test/summary.mjs';
@@ -16,7 +16,7 @@ const STAGES_AT_ONCE = 3; // with two stages, a core idles while a browser start
 requireNode();
 const { stages, resultsFolder } = parseOptions();
 if (!ensurePackages()) {
-  console.log(closingLine({ passed: 0, failed: 1, skipped: 0 }));
+  console.log(totalsLine({ passed: 0, failed: 1, skipped: 0 }));
   process.exit(1);
 }
 const { ensureBrowser } = await import('./find-browser.mjs');

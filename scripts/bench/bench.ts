@@ -2,10 +2,10 @@
 // speeds, because machines and their load vary.
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { showHistories } from './histories';
-import { showLoad } from './load';
-import { showMemory } from './memory';
-import { showTrace } from './trace';
+import { benchmarkHistoryChecks } from './histories';
+import { benchmarkLoad } from './load';
+import { benchmarkMemoryGrowth } from './memory';
+import { benchmarkTraceLog } from './trace';
 import { type Measured, measureVariants, VARIANTS } from './variants';
 
 const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'table'] as const;
@@ -27,20 +27,21 @@ if (values.help || !wanted.every(isSection)) {
 }
 
 console.log(`Node ${process.version}; five nodes, n=3 r=2 w=2, gossip, puts with and without context, gets; CPU time`);
-if (wanted.includes('speed')) showSpeed(Number(values.rounds));
+if (wanted.includes('speed')) showThroughput(Number(values.rounds));
 if (wanted.includes('load')) {
   console.log(`\nRequests per CPU second, 512 concurrent, 100 B`);
-  await showLoad(Math.min(5, Number(values.rounds)));
+  await benchmarkLoad(Math.min(5, Number(values.rounds)));
 }
 if (wanted.includes('shares')) showCpuProfile();
-if (wanted.includes('trace')) printSection('Trace ingestion and seeking', showTrace);
-if (wanted.includes('memory')) printSection('Memory of a long run', () => showMemory(Number(values.operations)));
-if (wanted.includes('histories')) printSection('Checking an imported history of 25,000 events', showHistories);
+if (wanted.includes('trace')) printSection('Trace ingestion and seeking', benchmarkTraceLog);
+if (wanted.includes('memory'))
+  printSection('Memory of a long run', () => benchmarkMemoryGrowth(Number(values.operations)));
+if (wanted.includes('histories')) printSection('Checking an imported history of 25,000 events', benchmarkHistoryChecks);
 if (wanted.includes('table'))
   printSection("User-facing performance, compared with targets and this machine's limits", showTable);
 
 // Measure the first variant before the others run, because their retained memory and JIT effects would slow it.
-function showSpeed(rounds: number): void {
+function showThroughput(rounds: number): void {
   printSection('Run alone, per CPU second: handled events, trace events, operations', () =>
     printRates(measureVariants(VARIANTS.slice(0, 1), rounds)),
   );

@@ -5,7 +5,15 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
 import { root } from '../install.mjs';
-import { classScene, type Figures, idleScene, loadScene, scaleScene, startScene, VIEWS } from './page-scenes';
+import {
+  type Figures,
+  measureClassSession,
+  measureIdlePage,
+  measurePageStartup,
+  measurePageUnderLoad,
+  measureScaledCluster,
+  VIEWS,
+} from './page-scenes';
 import { median } from './variants';
 
 /**
@@ -29,7 +37,7 @@ const views = VIEWS.filter((view) => values.views.split(',').includes(view));
 
 type Variants = Record<string, () => Promise<Figures>>;
 
-const onBothCheckouts = (scene: (checkout: string) => Promise<Figures>): Variants => ({
+const variantPerCheckout = (scene: (checkout: string) => Promise<Figures>): Variants => ({
   base: () => scene(checkouts.base),
   current: () => scene(checkouts.current),
 });
@@ -66,28 +74,29 @@ if (wanted.includes('idle'))
   for (const view of views)
     await compareVariants(
       `Five idle nodes at 1×: ${view}`,
-      onBothCheckouts((checkout) => idleScene(checkout, view)),
+      variantPerCheckout((checkout) => measureIdlePage(checkout, view)),
     );
 if (wanted.includes('class'))
   await compareVariants('300 students read and write one cart across a partition, eight at a time', {
-    'no UI': () => classScene(checkouts.current, false),
-    ...onBothCheckouts((checkout) => classScene(checkout, true)),
+    'no UI': () => measureClassSession(checkouts.current, false),
+    ...variantPerCheckout((checkout) => measureClassSession(checkout, true)),
   });
 if (wanted.includes('load'))
   for (const executor of ['workers', 'in-process'] as const)
     await compareVariants(
       `The default load: ${executor}`,
-      onBothCheckouts((checkout) => loadScene(checkout, executor)),
+      variantPerCheckout((checkout) => measurePageUnderLoad(checkout, executor)),
     );
-if (wanted.includes('start')) await compareVariants('Start-up in a new profile', onBothCheckouts(startScene));
+if (wanted.includes('start'))
+  await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
 if (wanted.includes('scale'))
   await compareVariants('Main thread while playing at 1× with two writes a second', {
-    'usual size': () => scaleScene(checkouts.current, 1, views),
-    'ten times': () => scaleScene(checkouts.current, 10, views),
+    'usual size': () => measureScaledCluster(checkouts.current, 1, views),
+    'ten times': () => measureScaledCluster(checkouts.current, 10, views),
   });
 if (wanted.includes('calls'))
   for (const [name, rounds] of Object.entries(PROGRAMS))
     await compareVariants(
       `A program that makes ${name}, 512 at a time`,
-      onBothCheckouts((checkout) => measureLibraryCalls(checkout, rounds)),
+      variantPerCheckout((checkout) => measureLibraryCalls(checkout, rounds)),
     );

@@ -15,7 +15,7 @@ import {
   resultWithJitter,
   solvedSubmission,
 } from '../../src/course/assignments/testing/simulated-students';
-import { referenceWork } from '../../src/course/grading/solvability';
+import { referenceAttempt } from '../../src/course/grading/solvability';
 import { requireTask } from '../../src/course/grading/task';
 import { ensureLibrary } from '../build-library.mjs';
 import { root } from '../install.mjs';
@@ -78,7 +78,10 @@ try {
     mkdirSync(join(folder, 'results'));
     for (const id of baseIds)
       for (const name of EXERCISES)
-        writeInput(`results/${id}-${name}.json`, resultWithJitter(referenceWork(requireTask(`exercise=${name}`)), id));
+        writeInput(
+          `results/${id}-${name}.json`,
+          resultWithJitter(referenceAttempt(requireTask(`exercise=${name}`)), id),
+        );
     const base = measureGrading('base', resolve(values.base), ['results'], baseIds.length);
     console.log(
       `speed-up: ${(base.wallMs / current.wallMs).toFixed(1)}× wall time, ${(base.cpuMs / current.cpuMs).toFixed(1)}× CPU time`,

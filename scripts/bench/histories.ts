@@ -45,7 +45,7 @@ function measureCheck(text: string) {
   };
 }
 
-export function showHistories(): void {
+export function benchmarkHistoryChecks(): void {
   const medians = [undefined, OPERATIONS / 2, OPERATIONS - 20].map((staleAt) => {
     const text = generateHistory(staleAt);
     const rounds = Array.from({ length: ROUNDS }, () => measureCheck(text)).sort((a, b) => a.verdictMs - b.verdictMs);

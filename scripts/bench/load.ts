@@ -14,14 +14,14 @@ type Lab = Awaited<ReturnType<typeof create>>;
 /** Returns the number of completed requests. */
 type Work = (lab: Lab) => Promise<number>;
 
-const loadWork =
+const createLoadWork =
   (trace: 'all' | 'counts', durationMs: number): Work =>
   async (lab) =>
     (await lab.load({ clients: CONCURRENCY, keys: KEYS, valueBytes: VALUE.length, durationMs, trace })).requests;
 
 const VARIANTS: readonly (readonly [name: string, work: Work])[] = [
-  ['built-in load, metrics only', loadWork('counts', 600)],
-  ['built-in load, fully traced', loadWork('all', 100)],
+  ['built-in load, metrics only', createLoadWork('counts', 600)],
+  ['built-in load, fully traced', createLoadWork('all', 100)],
   ['API calls at the same concurrency', sendApiRequests],
 ];
 
@@ -34,7 +34,7 @@ export async function sendApiRequests(lab: Lab): Promise<number> {
   return keys.length;
 }
 
-export async function showLoad(rounds: number): Promise<void> {
+export async function benchmarkLoad(rounds: number): Promise<void> {
   for (const [name, work] of VARIANTS) {
     const speeds = await measureSpeeds(await create({}, { seed: 1 }), work, rounds);
     console.log(name.padEnd(44) + Math.round(median(speeds)).toString().padStart(8));

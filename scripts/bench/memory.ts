@@ -7,7 +7,7 @@ import { runWorkload } from './workload';
 const SAMPLES = 10;
 
 /** Prints the heap size at intervals, each after a full garbage collection. */
-export function showMemory(operations: number): void {
+export function benchmarkMemoryGrowth(operations: number): void {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const heapUsedAfterGc = (): number => {

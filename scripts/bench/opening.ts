@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import { withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
-import { createAndPut, createCpuMeter, openPage } from './page-startup';
+import { createCpuMeter, openPage, timeCreateAndPut } from './page-startup';
 import { median } from './variants';
 
 const SIZES = [32, 64];
@@ -44,9 +44,10 @@ async function measureStartup(browser: Browser, address: string): Promise<Marks>
   const marks: Record<string, number> = {
     ...Object.fromEntries(Object.entries(opened).map(([name, ms]) => [`ms: ${name}`, ms])),
     'ms of CPU until then': (await cpuMs()) - before,
-    'kB of scripts, gzipped': await scriptKb(page, opened['five live nodes drawn']),
+    'kB of scripts, gzipped': await startupScriptKb(page, opened['five live nodes drawn']),
   };
-  for (const nodes of SIZES) marks[`ms: ${nodes} workers created, a put answered`] = await createAndPut(page, nodes);
+  for (const nodes of SIZES)
+    marks[`ms: ${nodes} workers created, a put answered`] = await timeCreateAndPut(page, nodes);
   return marks;
 }
 
@@ -61,7 +62,7 @@ async function waitForIdle(cpuMs: () => Promise<number>): Promise<void> {
 }
 
 /** Returns the gzipped kB of scripts fetched before live nodes were first drawn, excluding prefetches. */
-async function scriptKb(page: Page, drawnMs: number): Promise<number> {
+async function startupScriptKb(page: Page, drawnMs: number): Promise<number> {
   const fetched = await page.evaluate((before) => {
     return performance
       .getEntriesByType('resource')

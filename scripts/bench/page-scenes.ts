@@ -56,7 +56,7 @@ async function showView(page: Page, view: View): Promise<void> {
 /** Selects the client form's key, `cart:alice`, by reading it. */
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
-export const idleScene = (checkout: string, view: View): Promise<Figures> =>
+export const measureIdlePage = (checkout: string, view: View): Promise<Figures> =>
   withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
@@ -67,7 +67,7 @@ export const idleScene = (checkout: string, view: View): Promise<Figures> =>
   });
 
 /** Runs in the page. */
-async function runClass(): Promise<void> {
+async function simulateClass(): Promise<void> {
   const lab = window.ringside;
   if (lab === undefined) throw new Error('The page has no lab.');
   await lab.partition([['n1', 'n2']]);
@@ -98,7 +98,7 @@ async function measureSlowestClick(page: Page, work: Promise<void>): Promise<num
   return durations.evaluate((all) => Math.max(...all));
 }
 
-export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =>
+export const measureClassSession = (checkout: string, hasUi: boolean): Promise<Figures> =>
   withBench(checkout, async ({ page, address, measure }) => {
     const noUi = { contentType: 'text/javascript', body: 'await new Promise(() => {});' };
     if (!hasUi) await page.route(/\/mount-[\w-]{8}\.js$/, (route) => route.fulfill(noUi));
@@ -108,14 +108,14 @@ export const classScene = (checkout: string, hasUi: boolean): Promise<Figures> =
     await page.waitForTimeout(SETTLE_MS);
     let clicks = {};
     const { wall, browser, main } = await measure(async () => {
-      const work = page.evaluate(runClass);
+      const work = page.evaluate(simulateClass);
       if (hasUi) clicks = { 'slowest click, ms': await measureSlowestClick(page, work) };
       await work;
     });
     return { seconds: wall, 'CPU seconds, browser': browser, 'CPU seconds, main thread': main, ...clicks };
   });
 
-export const loadScene = (checkout: string, executor: 'workers' | 'in-process'): Promise<Figures> =>
+export const measurePageUnderLoad = (checkout: string, executor: 'workers' | 'in-process'): Promise<Figures> =>
   withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(async (how) => void (await window.ringside?.create({}, { executor: how, seed: 1 })), executor);
@@ -124,7 +124,7 @@ export const loadScene = (checkout: string, executor: 'workers' | 'in-process'):
     return { seconds: wall, 'CPU seconds, browser': browser, 'CPU seconds, main thread': main };
   });
 
-export const startScene = (checkout: string): Promise<Figures> =>
+export const measurePageStartup = (checkout: string): Promise<Figures> =>
   withBench(checkout, async ({ page, address }) => ({
     'ms to five live nodes': (await openPage(page, address))['five live nodes drawn'],
   }));
@@ -143,7 +143,7 @@ async function buildScaledCluster(factor: number): Promise<void> {
   setInterval(() => void lab.client('writer').put('key:0:0', lab.now()), 500);
 }
 
-export const scaleScene = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
+export const measureScaledCluster = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
   withBench(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(buildScaledCluster, factor);

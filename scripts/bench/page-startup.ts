@@ -46,7 +46,7 @@ function recordStartupMarks(): void {
 }
 
 /** Returns the ms taken to replace the cluster with `nodes` workers and complete a put. */
-export const createAndPut = (page: Page, nodes: number): Promise<number> =>
+export const timeCreateAndPut = (page: Page, nodes: number): Promise<number> =>
   page.evaluate(async (count) => {
     const begun = performance.now();
     const lab = await window.ringside?.create({ nodes: count }, { executor: 'workers' });

@@ -7,7 +7,7 @@ import { runWorkload } from './workload';
 const SEEKS = 200;
 const BATCH_SIZE = 500;
 
-export function showTrace(): void {
+export function benchmarkTraceLog(): void {
   const events: LabEvent[] = [];
   const operations = Math.ceil(MAX_EVENTS / 20);
   const collectEvents = (fresh: readonly LabEvent[]): unknown => events.push(...fresh);

@@ -4,7 +4,7 @@ import { addTime, requestId } from '../../src/base/ids';
 import { expectSync } from '../../src/base/maybe-promise';
 import { type RandomStream, randomStream } from '../../src/base/random';
 import { ClusterRun } from '../../src/cluster/conductor/run/cluster-run';
-import { newCluster } from '../../src/cluster/conductor/run/cluster-state';
+import { newClusterOptions } from '../../src/cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../src/cluster/executors/in-process-executor';
 import type { LabEvent } from '../../src/cluster/wire/lab-event';
 import { prepareBoot } from '../../src/protocol/boot';
@@ -47,7 +47,7 @@ export function runWorkload(mix: Workload): WorkloadResult {
   };
   const { seed, hashing, operations } = mix;
   const run = new ClusterRun(
-    newCluster(settingsFrom({}), seed, hashing),
+    newClusterOptions(settingsFrom({}), seed, hashing),
     new InProcessExecutor({ boot: countingBoot }),
   );
   const clients = new Clients(mix);
@@ -63,7 +63,7 @@ export function runWorkload(mix: Workload): WorkloadResult {
     while (expectSync(run.advance(next)));
     forwardEvents(number - 1);
     const command = { kind: 'Request' as const, request: clients.nextRequest(number), via: undefined };
-    expectSync(run.check([command]));
+    expectSync(run.checkCanApply([command]));
     expectSync(run.apply([command]));
   }
   while (run.working) expectSync(run.advance(addTime(run.now, mix.gapUs)));

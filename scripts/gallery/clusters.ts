@@ -103,7 +103,7 @@ export const CLUSTERS = {
 } as const satisfies Readonly<Record<string, Cluster>>;
 
 /** Creates the cluster in the page, runs its scenario and selects the main key. */
-export async function setUp(page: Page, { settings, happens, isPast }: Cluster): Promise<void> {
+export async function setUpClusterInPage(page: Page, { settings, happens, isPast }: Cluster): Promise<void> {
   await page.evaluate(async (given) => {
     await window.ringside?.create(given, { executor: 'in-process' });
   }, settings);

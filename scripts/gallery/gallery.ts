@@ -9,7 +9,7 @@ import { clippedTexts, interceptedTaps, smallTargets, smallTexts, watchCanvases 
 import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
-import { CLUSTERS, setUp } from './clusters';
+import { CLUSTERS, setUpClusterInPage } from './clusters';
 import { SIZES, type Theme, VIEWS, type View, viewName } from './views';
 
 interface Screenshot {
@@ -83,14 +83,14 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
   await page.waitForFunction(() => window.ringside !== undefined);
   for (const [id, cluster] of Object.entries(CLUSTERS)) {
     const views = VIEWS[id as keyof typeof CLUSTERS].filter((view) =>
-      isWanted(`${id} ${cluster.name} ${viewName(view)}`),
+      matchesOnlyFilter(`${id} ${cluster.name} ${viewName(view)}`),
     );
     if (views.length === 0) continue;
     await showView(page, touch, { size: 'desk', look: 'light' });
-    await setUp(page, cluster);
+    await setUpClusterInPage(page, cluster);
     for (const view of views) {
       await showView(page, touch, view);
-      if (view.part !== undefined && !(await openPart(page, view.part))) continue;
+      if (view.part !== undefined && !(await openTabOrDrawer(page, view.part))) continue;
       await waitForLayout(page);
       const file = `${id}-${viewName(view)
         .toLowerCase()
@@ -99,7 +99,7 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
       const findings = await findLayoutProblems(page, SIZES[view.size].touch);
       screenshots.push({ file, cluster: cluster.name, view: viewName(view), findings });
       console.log(`${cluster.name}, ${viewName(view)}${findings.length === 0 ? '' : `: ${findings.length} findings`}`);
-      if (view.size === 'tablet' && view.part !== undefined) await openPart(page, view.part); // the same button closes the drawer
+      if (view.size === 'tablet' && view.part !== undefined) await openTabOrDrawer(page, view.part); // the same button closes the drawer
     }
     writeFileSync(join(folder, 'index.html'), indexPage(screenshots)); // written early so that partial results can be viewed
   }
@@ -127,7 +127,7 @@ async function setProjectorMode(page: Page, look: Theme): Promise<void> {
 }
 
 /** Opens a tab or drawer. Returns false if the current layout does not have it. */
-async function openPart(page: Page, part: string): Promise<boolean> {
+async function openTabOrDrawer(page: Page, part: string): Promise<boolean> {
   const opener = page
     .getByRole('tab', { name: part, exact: true })
     .or(page.getByRole('button', { name: part, exact: true }));
@@ -161,7 +161,7 @@ async function findLayoutProblems(page: Page, isTouched: boolean): Promise<reado
   ];
 }
 
-function isWanted(name: string): boolean {
+function matchesOnlyFilter(name: string): boolean {
   return only.length === 0 || only.some((word) => name.toLowerCase().includes(word));
 }
 

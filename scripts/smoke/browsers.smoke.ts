@@ -203,7 +203,7 @@ async function studentPage(): Promise<void> {
   await page.evaluate(() => document.querySelector('#name')?.setAttribute('value', 'Ann'));
   await tap('#join:not([hidden]) button');
   await tap('#answers button:nth-child(2)');
-  await expect.poll(() => teacher.tally(poll)).toEqual([0, 1, 0]);
+  await expect.poll(() => teacher.countVotes(poll)).toEqual([0, 1, 0]);
   await page.load('', '/join.html');
   await waitFor('#answers button:nth-child(2)[aria-pressed=true]');
   await teacher.publish({ activity: OPEN_CART });

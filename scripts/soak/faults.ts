@@ -52,7 +52,7 @@ export class FaultSchedule {
   }
 
   /** Returns the steps that end all active faults. */
-  end(): readonly Step[] {
+  endAllFaults(): readonly Step[] {
     const steps = this.#underWay.flatMap(({ end }) => end);
     this.#underWay = [];
     return steps;

@@ -22,7 +22,13 @@ export interface SoakStatus {
   readonly problem: string | undefined;
 }
 
-export async function open({ config, options }: { config: SettingsInput; options: CreateOptions }): Promise<void> {
+export async function startSoakCluster({
+  config,
+  options,
+}: {
+  config: SettingsInput;
+  options: CreateOptions;
+}): Promise<void> {
   await window.ringside?.create(config, options);
   const lab = window.ringside;
   if (lab === undefined) throw new Error('the page has no cluster');
@@ -38,7 +44,7 @@ export async function open({ config, options }: { config: SettingsInput; options
   await lab.play();
 }
 
-export async function load(loads: readonly LoadOptions[]): Promise<void> {
+export async function startLoads(loads: readonly LoadOptions[]): Promise<void> {
   for (const one of loads) await window.ringside?.startLoad(one);
 }
 
@@ -68,7 +74,7 @@ export async function applySteps(steps: readonly Step[]): Promise<void> {
 }
 
 /** Stops the load and waits for pending work. All faults must have ended. */
-export async function settle(): Promise<void> {
+export async function stopLoadAndSettle(): Promise<void> {
   await window.ringside?.stopLoad();
   await window.ringside?.whenIdle();
   await window.ringside?.pause();

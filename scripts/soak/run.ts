@@ -6,7 +6,16 @@ import type { LabEvent } from '../../src/trace/events/event';
 import { MAX_EVENTS } from '../../src/trace/log/trace-log';
 import { FaultSchedule, type Step } from './faults';
 import { createHeapSampler } from './heaps';
-import { applySteps, drainEvents, load, open, readStatus, runFor, type SoakStatus, settle } from './in-page';
+import {
+  applySteps,
+  drainEvents,
+  readStatus,
+  runFor,
+  type SoakStatus,
+  startLoads,
+  startSoakCluster,
+  stopLoadAndSettle,
+} from './in-page';
 import { MemoryMonitor } from './memory';
 
 /** The prefix of the keys that are checked. */
@@ -73,8 +82,8 @@ export class Soak {
     const heaps = await createHeapSampler(this.#page);
     await this.#page.goto(address);
     await this.#page.waitForFunction(() => window.ringside !== undefined);
-    await this.#runInPage(open, { config: { nodes, ...FAST_SETTINGS }, options: { seed } });
-    await this.#runInPage(load, [
+    await this.#runInPage(startSoakCluster, { config: { nodes, ...FAST_SETTINGS }, options: { seed } });
+    await this.#runInPage(startLoads, [
       { clients: nodes * CLIENTS_PER_NODE, keys: KEYS, durationMs: HALF_AN_HOUR_MS, trace: 'counts' },
       { clients: nodes, keys: WATCHED_KEYS, durationMs: HALF_AN_HOUR_MS, prefix: WATCHED_PREFIX }, // fully traced
     ]);
@@ -85,7 +94,7 @@ export class Soak {
       if (at.events < MAX_EVENTS) this.#linesToFill = line;
       this.#printProgress(at, this.#memory.addSample(await withTimeout(heaps())));
     }
-    await this.#applyStepsInPage(this.#faults.end());
+    await this.#applyStepsInPage(this.#faults.endAllFaults());
     return [...this.#memoryFindings(), ...(await this.#guaranteeFindings())];
   }
 
@@ -119,7 +128,7 @@ export class Soak {
 
   /** Waits for repair to finish, then returns the guarantees that do not hold. */
   async #guaranteeFindings(): Promise<readonly string[]> {
-    await this.#runInPage(settle, undefined);
+    await this.#runInPage(stopLoadAndSettle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
       await this.#runInPage(runFor, REPAIR_STEP_MS);
       this.#monitor.observe(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
@@ -174,7 +183,7 @@ class GuaranteeMonitor {
 
   /** Records events. They must arrive in trace order, from the start of the run. */
   observe(events: readonly LabEvent[]): void {
-    for (const event of events) if (affectsGuarantees(event) && isWatched(event)) this.#events.push(event);
+    for (const event of events) if (affectsGuarantees(event) && isCheckedEvent(event)) this.#events.push(event);
   }
 
   check(): readonly GuaranteeState[] {
@@ -183,7 +192,7 @@ class GuaranteeMonitor {
 }
 
 /** Excludes metrics-only load. It uses other keys, but its presence alone would make the checks inconclusive. */
-function isWatched(event: LabEvent): boolean {
+function isCheckedEvent(event: LabEvent): boolean {
   if (event.kind === 'LoadStarted') return event.trace === 'all';
   return !('key' in event) || event.key === undefined || event.key.startsWith(WATCHED_PREFIX);
 }

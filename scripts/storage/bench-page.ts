@@ -67,7 +67,7 @@ async function openBenchEngine(
 /** Runs every measurement once, in fresh databases. */
 async function measure(count: number, round: number): Promise<Measured[]> {
   const keys = makeKeys(count);
-  const raw = await openRaw(`raw ${round}`);
+  const raw = await openRawIndexedDb(`raw ${round}`);
   const level = new BrowserLevel<Uint8Array, Uint8Array>(`level ${round}`, {
     keyEncoding: 'view',
     valueEncoding: 'view',
@@ -80,7 +80,7 @@ async function measure(count: number, round: number): Promise<Measured[]> {
   return [...writes, ...reads, ...(await measureReopen(keys, `reopen ${round}`))];
 }
 
-function openRaw(name: string): Promise<IDBDatabase> {
+function openRawIndexedDb(name: string): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open(name, 1);
     request.onupgradeneeded = () => {

@@ -36,7 +36,7 @@ export function playwrightCounts(path) {
 }
 
 /** @param {Counts} counts */
-export const closingLine = ({ passed, failed }) => `${passed} passed, ${failed} failed`;
+export const totalsLine = ({ passed, failed }) => `${passed} passed, ${failed} failed`;
 
 /** @param {string} path */
 function readReport(path) {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './run-command.mjs';
-import { scriptOf } from './stages.mjs';
+import { npmScriptOf } from './stages.mjs';
 
 /**
  * @typedef {import('./counts.mjs').Counts} Counts
@@ -25,7 +25,7 @@ export async function runStage(stage, run) {
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
   const startedMs = Date.now();
   let output = '';
-  const counts = await execute(stage, run, (text) => {
+  const counts = await executeStage(stage, run, (text) => {
     output += text;
   });
   const result = { ...counts, name: stage.name, title: stage.title, seconds: (Date.now() - startedMs) / 1000, output };
@@ -39,7 +39,7 @@ export async function runStage(stage, run) {
  * @param {(text: string) => void} print
  * @returns {Promise<Counts>}
  */
-async function execute(stage, run, print) {
+async function executeStage(stage, run, print) {
   const { folder, hasBrowser, signal } = run;
   if (signal.aborted || (stage.needsBrowser && !hasBrowser)) {
     print(`Not run, so counted as failed: ${signal.reason ?? 'Chromium is not installed'}.\n`);
@@ -58,7 +58,7 @@ async function execute(stage, run, print) {
   const { args = [], env = {} } = stage.runner?.options(reportPath) ?? {};
   const succeeded = await runCommand({
     command: 'npm',
-    args: ['--silent', 'run', scriptOf(stage), '--', ...(stage.args ?? []), ...args],
+    args: ['--silent', 'run', npmScriptOf(stage), '--', ...(stage.args ?? []), ...args],
     env: process.stdout.isTTY ? { FORCE_COLOR: '1', ...env } : env, // the child writes to a pipe
     silenceMs: SILENCE_MS,
     signal,

@@ -99,7 +99,7 @@ export const STAGES = [
 ];
 
 /** @param {Stage} stage */
-export const scriptOf = ({ name }) => name.replace(/:.*/, '');
+export const npmScriptOf = ({ name }) => name.replace(/:.*/, '');
 
 /**
  * Returns the stages to run. `only` lists stage or npm script names, and overrides `full`. Throws on an unknown name.
@@ -110,7 +110,7 @@ export function selectStages({ full = false, only }) {
   const selected = only
     .flatMap((list) => list.split(','))
     .flatMap((name) => {
-      const matches = STAGES.filter((stage) => stage.name === name || scriptOf(stage) === name);
+      const matches = STAGES.filter((stage) => stage.name === name || npmScriptOf(stage) === name);
       if (matches.length === 0) throw new Error(`Unknown stage "${name}".`);
       return matches;
     });

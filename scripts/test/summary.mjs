@@ -1,6 +1,6 @@
 // The output of a test run: one line per stage, then the reasons for skips, the output of failed stages and the totals.
 import { stripVTControlCharacters } from 'node:util';
-import { closingLine } from './counts.mjs';
+import { totalsLine } from './counts.mjs';
 
 /** @typedef {import('./run-stage.mjs').StageResult} StageResult */
 
@@ -8,7 +8,7 @@ import { closingLine } from './counts.mjs';
 export function stageLine(result) {
   const { name, title, seconds, passed, failed, skipped } = result;
   const status = failed > 0 ? 'FAIL' : passed > 0 ? 'ok' : 'skip';
-  const counts = closingLine(result) + (skipped > 0 ? `, ${skipped} skipped` : '');
+  const counts = totalsLine(result) + (skipped > 0 ? `, ${skipped} skipped` : '');
   return `${status.padEnd(5)}${name.padEnd(12)}${title.padEnd(36)}${seconds.toFixed(0).padStart(4)} s  ${counts}`;
 }
 
@@ -25,7 +25,7 @@ export function summarize(results) {
     failures.length > 0
       ? `Rerun the failed stages: npm test -- --only ${failures.map(({ name }) => name).join(',')}`
       : '',
-    closingLine(total),
+    totalsLine(total),
   ];
   return {
     text: paragraphs.filter((text) => text !== '').join('\n\n'),

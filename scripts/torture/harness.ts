@@ -55,7 +55,12 @@ export class Harness {
   /**
    * Launches a browser with this task. Messages go to the callback as they arrive, even after the browser is killed.
    */
-  open(kind: BrowserKind, profile: string, task: Task, onMessage: (message: PageMessage) => void): PlainBrowser {
+  launchBrowser(
+    kind: BrowserKind,
+    profile: string,
+    task: Task,
+    onMessage: (message: PageMessage) => void,
+  ): PlainBrowser {
     const token = ++this.#tokens;
     this.#listeners.set(token, onMessage);
     return startPlainBrowser(kind, profile, this.taskUrl(task, token));
@@ -93,15 +98,15 @@ export class BrowserSession {
   #look = (): void => undefined;
 
   constructor(harness: Harness, kind: BrowserKind, profile: string, task: Task) {
-    this.#browser = harness.open(kind, profile, task, (message) => {
+    this.#browser = harness.launchBrowser(kind, profile, task, (message) => {
       if (!this.#isDying || message.kind !== 'Wrong') this.#heard.push(message); // ignore errors caused by the kill itself
       this.#look();
     });
-    const end = (): void => {
+    const onBrowserExit = (): void => {
       this.#hasEnded = true;
       this.#look();
     };
-    this.#browser.ended.then(end, end);
+    this.#browser.ended.then(onBrowserExit, onBrowserExit);
   }
 
   hasReceived(kind: PageMessage['kind']): boolean {

@@ -105,7 +105,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
   const durability = generation % 2 === 0 ? 'strict' : 'relaxed';
   const little = isTorn ? { most: AFTER_TEAR.most } : {};
   const task = { kind: 'Write', spec: { database: 'killed', seed, generation, durability, ...little } } as const;
-  const browser = harness.open(kind, profile, task, onMessage);
+  const browser = harness.launchBrowser(kind, profile, task, onMessage);
   const waitUntil = (condition: () => boolean, limitMs: number): Promise<boolean> =>
     new Promise((resolve) => {
       const timer = setTimeout(() => resolve(false), limitMs);

@@ -13,7 +13,7 @@ import {
 } from './durability-checks';
 import { Harness } from './harness';
 import { CHANGES, type ChangeName } from './page/lab-changes';
-import { watchMemory } from './write-memory';
+import { checkWriteMemoryGrowth } from './write-memory';
 
 const USAGE = `Usage: npm run torture -- [--terminate N] [--sigkill N] [--visit] [--changes N [--of joined,left,…] [--delays 0.5,2,30] [--jobs J]] [--writes N] [--browsers chromium,sqlite,firefox] [--seed S]
   --terminate N   N rounds in which a worker with many commits in flight is terminated
@@ -31,7 +31,7 @@ const plan = planFromArguments();
 let failures = 0;
 if (plan.writes > 0) {
   await runCheck('memory', async () => {
-    await watchMemory(plan.writes, plan.seed, console.log);
+    await checkWriteMemoryGrowth(plan.writes, plan.seed, console.log);
     console.log(`Memory stayed stable over ${plan.writes} in-process writes.`);
   });
 }

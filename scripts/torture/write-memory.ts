@@ -15,7 +15,11 @@ const A_MILLION = 1_000_000;
 const SLACK_BYTES = 8 * 1024 * 1024;
 
 /** Prints memory usage after garbage collection every million writes. Throws if it grows. */
-export async function watchMemory(writes: number, seed: number, print: (line: string) => void): Promise<void> {
+export async function checkWriteMemoryGrowth(
+  writes: number,
+  seed: number,
+  print: (line: string) => void,
+): Promise<void> {
   if (writes <= A_MILLION) throw new Error('The first million writes are warm-up: pass a larger --writes.');
   setFlagsFromString('--expose-gc');
   const gc: () => void = runInNewContext('gc');

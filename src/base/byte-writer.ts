@@ -62,7 +62,7 @@ export class ByteWriter {
   }
 
   raw(value: Uint8Array): this {
-    if (value.length <= SHORT_BYTES) return this.part(value, 0, value.length);
+    if (value.length <= SHORT_BYTES) return this.rawRange(value, 0, value.length);
     this.reserve(value.length);
     this.bytes.set(value, this.used);
     this.used += value.length;
@@ -70,7 +70,7 @@ export class ByteWriter {
   }
 
   /** Copies `value[start, end)` byte by byte. For short ranges this is cheaper than creating a subarray. */
-  part(value: Uint8Array, start: number, end: number): this {
+  rawRange(value: Uint8Array, start: number, end: number): this {
     this.reserve(end - start);
     for (let i = start; i < end; i++) this.bytes[this.used++] = value[i] as number;
     return this;
@@ -83,11 +83,11 @@ export class ByteWriter {
 
   /** Writes the text's UTF-8 length as a varint, then its bytes. */
   text(text: string): this {
-    return this.varint(utf8Length(text)).characters(text);
+    return this.varint(utf8Length(text)).unprefixedText(text);
   }
 
   /** Writes UTF-8 text without a length prefix. */
-  characters(text: string): this {
+  unprefixedText(text: string): this {
     if (!isAscii(text)) return this.raw(utf8(text));
     this.reserve(text.length);
     if (text.length > SHORT_BYTES) this.used += utf8Into(text, this.bytes.subarray(this.used));
@@ -112,7 +112,7 @@ export class ByteWriter {
   }
 
   /** Returns a copy of the bytes in `[start, end)`, by default all of them. */
-  take(start = 0, end = this.used): Uint8Array {
+  copyBytes(start = 0, end = this.used): Uint8Array {
     return this.bytes.slice(start, Math.min(end, this.used));
   }
 

@@ -20,8 +20,8 @@ describe('the byte codecs', () => {
   it('round-trip hex and accept upper-case digits', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
-        expect(new ByteWriter().hex(hexOf(bytes)).take()).toEqual(bytes);
-        expect(new ByteWriter().hex(hexOf(bytes).toUpperCase()).take()).toEqual(bytes);
+        expect(new ByteWriter().hex(hexOf(bytes)).copyBytes()).toEqual(bytes);
+        expect(new ByteWriter().hex(hexOf(bytes).toUpperCase()).copyBytes()).toEqual(bytes);
       }),
     );
   });

@@ -17,21 +17,22 @@ export function findIdentityField(arrays: readonly Items[]): string | undefined 
     .filter((field) => identityFieldRank(field) >= 0)
     .sort((a, b) => identityFieldRank(a) - identityFieldRank(b) || (a < b ? -1 : 1))
     .find(
-      (field) => items.every((item) => hasIdentity(item, field)) && arrays.every((array) => areDistinct(array, field)),
+      (field) =>
+        items.every((item) => hasUsableId(item, field)) && arrays.every((array) => haveDistinctIds(array, field)),
     );
 }
 
 /** Returns the item's ID as a string. REQUIRES: `field` was returned by `findIdentityField`. */
-export const itemIdentity = (item: unknown, field: string): string => String((item as Fields)[field]);
+export const itemIdOf = (item: unknown, field: string): string => String((item as Fields)[field]);
 
 const identityFieldRank = (field: string): number => IDENTITY_FIELDS.indexOf(field.toLowerCase());
 
 const isPlainObject = (item: unknown): item is Fields =>
   typeof item === 'object' && item !== null && !Array.isArray(item);
 
-const hasIdentity = (item: Fields, field: string): boolean =>
+const hasUsableId = (item: Fields, field: string): boolean =>
   Object.hasOwn(item, field) &&
   (typeof item[field] === 'number' || (typeof item[field] === 'string' && item[field] !== ''));
 
-const areDistinct = (items: Items, field: string): boolean =>
-  new Set(items.map((item) => itemIdentity(item, field))).size === items.length;
+const haveDistinctIds = (items: Items, field: string): boolean =>
+  new Set(items.map((item) => itemIdOf(item, field))).size === items.length;

@@ -34,7 +34,7 @@ export function errorMessageOf(check: () => unknown): string | undefined {
 }
 
 /** Returns undefined if `act` throws a LabError. Any other error is a bug, so it propagates. */
-export function unlessLabError<T>(act: () => T): T | undefined {
+export function tryIgnoringLabError<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch (thrown) {

@@ -25,10 +25,10 @@ export function* wait<T>(value: MaybePromise<T>): Steps<T> {
  */
 export function runSteps<T>(steps: Steps<T>): MaybePromise<T> {
   const first = steps.next();
-  return first.done ? first.value : drain(steps, first.value);
+  return first.done ? first.value : finishAsync(steps, first.value);
 }
 
-async function drain<T>(steps: Steps<T>, firstAwaited: unknown): Promise<T> {
+async function finishAsync<T>(steps: Steps<T>, firstAwaited: unknown): Promise<T> {
   let awaited = firstAwaited;
   for (;;) {
     let step: IteratorResult<unknown, T>;

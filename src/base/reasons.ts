@@ -79,12 +79,15 @@ const TEXTS = {
   // Details appended to the reason for a failed request.
   'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
   'replicas-disk-full': (nodes: Names) => `the disk of ${nodes.join(', ')} is full`,
-  'replicas-rebuilding': (nodes: Names) => `${nodes.join(', ')} has lost data and serves no reads until it is rebuilt`,
+  'replicas-rebuilding': (nodes: Names) =>
+    nodes.length === 1
+      ? `${nodes[0]} has lost data and serves no reads until it is rebuilt`
+      : `${nodes.join(', ')} have lost data and serve no reads until they are rebuilt`,
   'replicas-hint-limit': (nodes: Names) => `${nodes.join(', ')} reached the hint limit`,
   'replicas-skipped': (nodes: Names) => `${nodes.join(', ')} skipped as suspected or down`,
   'nothing-stored': () => 'nothing is stored',
   'may-be-stored': (nodes: Names) =>
-    `${nodes.join(', ')} was tried first, did not answer, and may have stored the write`,
+    `${nodes.join(', ')} ${nodes.length === 1 ? 'was' : 'were'} tried first, did not answer, and may have stored the write`,
 
   // Why a ring change is rejected.
   'not-removable': (node: string) => `${node} is not a member of the ring, or is already leaving it`,
@@ -123,7 +126,7 @@ const TEXTS = {
   'awaiting-rebuild': (node: string, sources: Names) =>
     `${node} needs its new ranges from more previous owners, and ${sources.join(', ')} must rebuild lost data first`,
   'awaiting-dead-sources': (node: string, sources: Names) =>
-    `${node} needs its new ranges from ${sources.join(', ')}, which is down: start that node, or remove it again to accept the loss of its data`,
+    `${node} needs its new ranges from ${sources.join(', ')}, which ${sources.length === 1 ? 'is down: start that' : 'are down: start each'} node, or remove it again to accept the loss of its data`,
   'awaiting-contact': (node: string, contact: string) =>
     `${node} has no response from its seed node, ${contact}, and will try the other members`,
   'claimant-disk-full': (node: string) => `the disk of the claimant, ${node}, is full`,

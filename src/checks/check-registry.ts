@@ -20,9 +20,9 @@ import { checkPutReplacesCovered } from './guarantees/put-replaces-covered';
 import { checkQuorumAccounting } from './guarantees/quorum-accounting';
 import { checkNoResurrection } from './guarantees/resurrection';
 import { checkMonotonicReads, checkReadYourWrites } from './guarantees/session-guarantees';
-import { type Run, runOf } from './trace-model/run';
+import { type Run, runFromTrace } from './trace-model/run';
 import { type Check, MAX_VIOLATIONS, type Verdict } from './trace-model/verdict';
-import { withoutExcusedWrites } from './trace-model/write-durability';
+import { keepWritesThatMustSurvive } from './trace-model/write-durability';
 
 interface CheckDefinition {
   readonly name: string;
@@ -194,13 +194,13 @@ const CHECKS: readonly CheckDefinition[] = [
   },
 ];
 
-const checksFor = ({ datacenters }: Run): readonly CheckDefinition[] =>
+const applicableChecks = ({ datacenters }: Run): readonly CheckDefinition[] =>
   CHECKS.filter(({ needsDatacenters }) => !needsDatacenters || datacenters.size > 0);
 
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
 export function checkRun(events: readonly LabEvent[]): readonly Verdict[] {
-  const run = runOf(events);
-  return checksFor(run).map((definition) => verdictOf(definition, run));
+  const run = runFromTrace(events);
+  return applicableChecks(run).map((definition) => verdictOf(definition, run));
 }
 
 /**
@@ -208,8 +208,8 @@ export function checkRun(events: readonly LabEvent[]): readonly Verdict[] {
  * (loss-budget.ts), and the run ends healed and idle.
  */
 export function runGuaranteedChecks(events: readonly LabEvent[]): readonly Verdict[] {
-  const run: Run = { ...runOf(events), diskLosses: 0, unsettled: undefined };
-  return checksFor(run)
+  const run: Run = { ...runFromTrace(events), diskLosses: 0, unsettled: undefined };
+  return applicableChecks(run)
     .filter((definition) => exemptionReason(definition, run) === undefined)
     .map((definition) => verdictOf(definition, run));
 }
@@ -233,7 +233,7 @@ const exemptionReason = ({ onceHealed, unless }: CheckDefinition, run: Run): str
 
 function verdictOf(definition: CheckDefinition, run: Run): Verdict {
   const whole = runCheck(definition, run);
-  const guaranteedPart = definition.perWrite && !whole.ok ? withoutExcusedWrites(run) : undefined;
+  const guaranteedPart = definition.perWrite && !whole.ok ? keepWritesThatMustSurvive(run) : undefined;
   if (guaranteedPart === undefined) return whole;
   const guaranteed = runCheck(definition, guaranteedPart);
   if (!guaranteed.ok) return guaranteed;

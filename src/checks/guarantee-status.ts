@@ -5,7 +5,7 @@ import type { LabEvent, Settings } from '../trace/events/event';
 import { describeEvent } from '../trace/text/describe-event';
 import { isGuaranteed, verdictsOf } from './check-registry';
 import { unsettledReason } from './trace-model/quiescence';
-import { type Run, runOf } from './trace-model/run';
+import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 
 interface GuaranteeDefinition {
@@ -69,11 +69,11 @@ const MAX_SUPPORTING_EVENTS = 5;
 
 /** Returns the status of each guarantee that the settings provide. Throws LabError `incomplete-trace`. */
 export function evaluateGuarantees(events: readonly LabEvent[]): readonly GuaranteeState[] {
-  const run = runOf(events);
-  return GUARANTEES.flatMap((row) => stateOf(row, run) ?? []);
+  const run = runFromTrace(events);
+  return GUARANTEES.flatMap((row) => evaluateGuarantee(row, run) ?? []);
 }
 
-function stateOf(
+function evaluateGuarantee(
   { name, meaning, always, settled, awaits, proof }: GuaranteeDefinition,
   run: Run,
 ): GuaranteeState | undefined {
@@ -93,7 +93,7 @@ function stateOf(
     return {
       ...state,
       state: isOpen ? 'undecided' : 'broken',
-      because: exemptionOf([...now, ...eventual], run),
+      because: exemptionForFailures([...now, ...eventual], run),
       moments: latestViolations(wrong),
     };
   }
@@ -111,9 +111,9 @@ const guaranteedChecks = (checks: readonly string[], settings: Settings): readon
 const pendingReason = (
   { key = '', at }: Violation,
   { events, settings, unsettled: because }: Run,
-): string | undefined => openWrite(events, key) ?? because ?? unsettledReason(events, settings, [key], at);
+): string | undefined => pendingWriteReason(events, key) ?? because ?? unsettledReason(events, settings, [key], at);
 
-function openWrite(events: readonly LabEvent[], key: string): string | undefined {
+function pendingWriteReason(events: readonly LabEvent[], key: string): string | undefined {
   const closed = new Set<string>();
   for (let i = events.length - 1; i >= 0; i--) {
     const event = events[i];
@@ -124,7 +124,7 @@ function openWrite(events: readonly LabEvent[], key: string): string | undefined
   return undefined;
 }
 
-const exemptionOf = (verdicts: readonly Verdict[], run: Run): string | undefined =>
+const exemptionForFailures = (verdicts: readonly Verdict[], run: Run): string | undefined =>
   verdicts.find(({ ok, because }) => !ok && because !== undefined && because !== run.unsettled)?.because;
 
 const latestViolations = (violations: readonly Violation[]): readonly Violation[] =>

@@ -1,7 +1,7 @@
 // Runs grading jobs on worker threads. This module is also each thread's entry point.
 import { parentPort, workerData } from 'node:worker_threads';
 import { type GradingJob, gradeJob, type JobRunner, type Outcome } from '../course/grading/grading-job';
-import { type PoolWorker, workerPool } from '../course/grading/worker-pool';
+import { createPooledJobRunner, type PoolWorker } from '../course/grading/worker-pool';
 import { spawnThread } from './thread';
 
 const ROLE = 'ringside-grader';
@@ -43,4 +43,4 @@ function showProgress(done: number, total: number): void {
 }
 
 export const threadPool = (size: number, timeoutSeconds: number): JobRunner =>
-  workerPool({ start, size, timeoutSeconds, onProgress: showProgress });
+  createPooledJobRunner({ start, size, timeoutSeconds, onProgress: showProgress });

@@ -8,9 +8,9 @@ import { type Assignment, parseAssignment } from '../course/assignments/assignme
 import type { JobRunner } from '../course/grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
 import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
-import { fillSheet, gradeColumn } from '../interop/gradebook/fill-sheet';
+import { fillSheet, findGradeColumn } from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
-import { withSheet } from '../interop/gradebook/match-rows';
+import { reconcileWithSheet } from '../interop/gradebook/match-rows';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
 import { parseSheet, sheetError } from '../interop/gradebook/sheet';
@@ -119,13 +119,13 @@ async function gradeAssignment(
 ): Promise<void> {
   // Read the sheet first, so that a mistake in it is reported before the slow replays.
   const sheet = values.sheet === undefined ? undefined : parseSheet(await readBytes(values.sheet), values.encoding);
-  const column = sheet && gradeColumn(sheet, assignment.title, values.column);
+  const column = sheet && findGradeColumn(sheet, assignment.title, values.column);
   const roster = buildRoster(assignment, await readUploads(positionals, values));
   const graded = await gradeClass(assignment, roster, pool, values['all-seeds']);
-  const gradebook = sheet === undefined ? graded : withSheet(graded, sheet);
+  const gradebook = sheet === undefined ? graded : reconcileWithSheet(graded, sheet);
   await writeTable(gradesCsv(gradebook, values.separator), values.save);
   if (values.files !== undefined) await writeTable(filesCsv(gradebook, values.separator), values.files);
-  reportClass(gradebook);
+  printGradingSummary(gradebook);
   if (sheet === undefined || column === undefined) return;
   const { text, filled, notes } = fillSheet(sheet, column, graded);
   for (const note of notes) printError(note);
@@ -135,7 +135,7 @@ async function gradeAssignment(
   printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
 }
 
-function reportClass(gradebook: Gradebook): void {
+function printGradingSummary(gradebook: Gradebook): void {
   const { files, students } = gradebook;
   const skipped = files.filter(({ status }) => status !== 'graded');
   printError(`Graded ${files.length - skipped.length} of ${files.length} files.`);

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { LabError } from '../base/lab-error';
 import { parseFile } from '../base/text/parse-file';
-import { type Assignment, normalizeId, sumPoints } from '../course/assignments/assignment';
+import { type Assignment, normalizeStudentId, sumPoints } from '../course/assignments/assignment';
 import type { GradingJob, Outcome } from '../course/grading/grading-job';
 import { type Gradebook, gradeClass, type StudentGrade } from '../interop/gradebook/gradebook';
-import { isOtherName } from '../interop/gradebook/participant';
+import { sharesNoNameWord } from '../interop/gradebook/participant';
 import { buildRoster } from '../interop/gradebook/roster';
 import { readText, writeText } from './files';
 import { readUploads } from './grade-input';
@@ -79,7 +79,7 @@ async function gradescopeResults(
 ): Promise<object> {
   if (student === undefined || second !== undefined)
     throw new LabError('bad-result', 'The upload has submissions with different names and ids. Upload only your own.');
-  const flags = [...(await identityFlags(student, folder)), ...student.flags];
+  const flags = [...(await uploaderMismatchFlags(student, folder)), ...student.flags];
   const files = roster.files.map(({ path, status, note }) => `${status}: ${path} ${note}`.trim());
   return {
     score: sumPoints(student.items),
@@ -100,16 +100,16 @@ async function gradescopeResults(
  * Flags a submission whose id does not match the uploading account. An autograder sees one submission at a time, so it
  * cannot compare students with each other.
  */
-async function identityFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
+async function uploaderMismatchFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
   // The metadata file is absent when the autograder runs outside Gradescope.
   const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}');
   const { users } = parseFile(text, metadataSchema, 'no-json', 'submission metadata');
   if (users.length === 0) return [];
   const ids = users
     .flatMap(({ sid, email }) => [sid, email, email?.split('@')[0]])
-    .map((each) => normalizeId(each ?? ''));
-  if (ids.includes(normalizeId(id))) return [];
-  if (users.every((user) => isOtherName(name, user.name ?? '')))
+    .map((each) => normalizeStudentId(each ?? ''));
+  if (ids.includes(normalizeStudentId(id))) return [];
+  if (users.every((user) => sharesNoNameWord(name, user.name ?? '')))
     return ['The name and id in the file do not match the Gradescope account.'];
   return users.some(({ sid }) => sid) ? ['The id in the file does not match the Gradescope account.'] : [];
 }

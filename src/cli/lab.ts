@@ -25,7 +25,7 @@ import {
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, type ScriptStep } from '../lab/scripts/script';
 import { type LoadFigures, type LoadResult, loadResultOf } from '../trace/projections/load-metrics';
-import { spanText } from '../trace/text/units';
+import { timeSpanText } from '../trace/text/units';
 import { type Data, type DataOptions, putData, readData, readDataFile, readInputFile } from './data-import';
 import { writeText } from './files';
 import { printHistoryReport } from './history-report';
@@ -95,7 +95,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     if (file !== undefined) await writeText(file, write(storedKeysOnDisks(await exportAllDisks(lab), lab.config)));
   }
   const now = lab.now();
-  const loads = loadResults(lab);
+  const loads = collectLoadResults(lab);
   if (values.check) await lab.whenIdle();
   const report = values.check ? checkLab(lab) : undefined;
   await lab.close();
@@ -129,7 +129,7 @@ async function loadInput(path: string, options: DataOptions): Promise<DetectedFi
       'no-run',
       `${path} contains no run: copy the whole link, in quotes, including the part after #.`,
     );
-  return readInputFile(currentPath(path), options);
+  return readInputFile(resolveRenamedPath(path), options);
 }
 
 /** Former names of the files that ship with Ringside, by folder. */
@@ -148,7 +148,7 @@ const RENAMED_FILES: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
 ]);
 
 /** Redirects the former path of an example or built-in lesson. A file that exists is never redirected. */
-function currentPath(path: string): string {
+function resolveRenamedPath(path: string): string {
   const folder = dirname(path);
   const name = RENAMED_FILES.get(basename(resolve(folder)))?.get(basename(path, '.json'));
   if (name === undefined || existsSync(path)) return path;
@@ -233,13 +233,13 @@ const bytesAsHex = (_field: string, value: unknown): unknown =>
   value instanceof Uint8Array ? `0x${Buffer.from(value).toString('hex')}` : value;
 
 /** Returns the results in the order the loads started. */
-function loadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
+function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
   const loads = lab.view('loads');
   return [...loads.all.keys()].flatMap((load) => loadResultOf(loads, load, lab.now()) ?? []);
 }
 
 const loadLines = ({ load, ms, nodes, ...all }: LoadResult): readonly string[] => [
-  `${load}: ${all.requests} requests in ${spanText(ms * 1000)}, ${figuresText(all)}`,
+  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${figuresText(all)}`,
   ...Object.entries(nodes).map(([node, figures]) => `  ${node}: ${figures.requests} requests, ${figuresText(figures)}`),
 ];
 

@@ -13,18 +13,18 @@ export function staticFiles(folder) {
   const sendFile = sirv(folder, { dev: true, etag: true, extensions: [], setHeaders });
   return (request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD')
-      return reject(response, 405, 'Only GET and HEAD are allowed.');
+      return sendError(response, 405, 'Only GET and HEAD are allowed.');
     const { url, path } = parseUrl(request.url ?? '/') ?? {};
-    if (url === undefined || path === undefined) return reject(response, 400, 'Malformed URL.');
+    if (url === undefined || path === undefined) return sendError(response, 400, 'Malformed URL.');
     request.url = url.pathname.replace(/\/$/, '/index.html');
     // Prevent two sirv crashes: on a reversed Range header, and on a file that is deleted while it is being opened.
     delete request.headers.range;
     response.once('pipe', (file) => file.once('error', () => response.destroy()));
     sendFile(request, response, () => {
-      if (path === '/' || extname(path) !== '') return reject(response, 404, 'No such file.');
+      if (path === '/' || extname(path) !== '') return sendError(response, 404, 'No such file.');
       const index = join(folder, path, 'index.html');
       response
-        .writeHead(302, { Location: pageLocation(url, index.startsWith(folder + sep) && existsSync(index)) })
+        .writeHead(302, { Location: redirectLocation(url, index.startsWith(folder + sep) && existsSync(index)) })
         .end();
     });
   };
@@ -47,7 +47,7 @@ function setHeaders(response, path) {
  * @param {URL} url
  * @param {boolean} isFolder
  */
-function pageLocation({ pathname, search }, isFolder) {
+function redirectLocation({ pathname, search }, isFolder) {
   const segments = pathname.split('/').slice(1);
   const path = isFolder ? `./${segments.at(-1)}/` : '../'.repeat(segments.length - 1) || './';
   const [, run = ''] = /^%(?:25)*23(run.*)/i.exec(segments.at(-1) ?? '') ?? [];
@@ -69,6 +69,6 @@ function parseUrl(text) {
  * @param {number} status
  * @param {string} message
  */
-function reject(response, status, message) {
+function sendError(response, status, message) {
   response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8' }).end(`${message}\n`);
 }

@@ -44,9 +44,9 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
   };
   const [, first = '', last = first] = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds ?? DEFAULT_SEEDS) ?? [];
   if (first === '' || Number(last) < Number(first)) rejectOption('seeds', 'a seed or a range of them, such as 1..200');
-  const jobs = values.jobs === undefined ? availableParallelism() : wholeNumber(values.jobs);
+  const jobs = values.jobs === undefined ? availableParallelism() : parseWholeNumber(values.jobs);
   if (!(jobs >= 1 && jobs <= MAX_JOBS)) rejectOption('jobs', `a whole number from 1 to ${MAX_JOBS}`);
-  const operations = wholeNumber(values.operations ?? DEFAULT_OPERATIONS);
+  const operations = parseWholeNumber(values.operations ?? DEFAULT_OPERATIONS);
   if (Number.isNaN(operations)) rejectOption('operations', 'a whole number');
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
   if (values.minutes === '' || !(minutes >= 0)) rejectOption('minutes', 'a number of minutes, such as 0.5');
@@ -70,7 +70,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
 }
 
 /** Parses a non-negative integer; returns NaN for anything else. */
-export const wholeNumber = (text: string): number => (/^\d{1,15}$/.test(text) ? Number(text) : Number.NaN);
+export const parseWholeNumber = (text: string): number => (/^\d{1,15}$/.test(text) ? Number(text) : Number.NaN);
 
 async function readConfig(given: string): Promise<SettingsInput> {
   const isText = given.trimStart().startsWith('{');

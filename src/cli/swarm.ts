@@ -11,7 +11,7 @@ import type { Plan } from '../swarm/plan';
 import { checkPlan, runAndReport, runSeed, type SeedReport } from '../swarm/run-seed';
 import { writeText } from './files';
 import type { Invocation, SubcommandMain } from './subcommand';
-import { parseSwarmArguments, readPlanFile, type SwarmArguments, wholeNumber } from './swarm-arguments';
+import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
 const PROGRESS_EVERY_MS = 10_000;
 
@@ -40,7 +40,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
   let next = given.first;
   const nextSeed = (): number | undefined =>
     next > given.last || elapsedSeconds() >= given.minutes * 60 ? undefined : next++;
-  const timer = setInterval(() => console.log(report.progress(elapsedSeconds())), PROGRESS_EVERY_MS);
+  const timer = setInterval(() => console.log(report.progressLine(elapsedSeconds())), PROGRESS_EVERY_MS);
   const recordOutcome = (one: SeedReport): void => {
     report.add(one);
     if (one.findings.length === 0) return;
@@ -51,7 +51,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
   const options: PlanOptions = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
   await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, nextSeed, recordOutcome)));
   clearInterval(timer);
-  for (const line of report.lines(elapsedSeconds())) console.log(line);
+  for (const line of report.summaryLines(elapsedSeconds())) console.log(line);
 }
 
 function runSeeds(
@@ -90,7 +90,7 @@ function printFindings(findings: readonly Finding[], what: string, command: stri
 }
 
 async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<void> {
-  const seed = wholeNumber(what);
+  const seed = parseWholeNumber(what);
   if (Number.isNaN(seed) && !existsSync(what))
     throw new LabError('bad-arguments', `--minimise takes a seed or a plan file; ${what} is neither.`);
   const plan = existsSync(what) ? await readPlanFile(what) : generatePlan(seed, given);
@@ -160,12 +160,12 @@ class SwarmReport {
     }
   }
 
-  progress(seconds: number): string {
+  progressLine(seconds: number): string {
     const rate = (this.#seeds / Math.max(0.001, seconds)).toFixed(1);
     return `${this.#seeds} seeds, ${this.#requests} requests, ${rate} seeds/s, ${this.failed.length} failed`;
   }
 
-  lines(seconds: number): string[] {
+  summaryLines(seconds: number): string[] {
     const { ok, failed, unknown } = this.#answered;
     const rate = Math.round(this.#requests / Math.max(0.001, seconds));
     const unreached = (Object.keys(PROBES) as ProbeName[]).filter((name) => !this.#probes.has(name));

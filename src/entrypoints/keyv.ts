@@ -83,7 +83,7 @@ export class RingsideStore {
 
   // biome-ignore lint/suspicious/noExplicitAny: Keyv's adapter interface returns values of any type
   async get(key: string): Promise<any> {
-    return unexpiredValue(requireOk(await this.#client.get(this.#nameOf(key), this.#how)));
+    return unexpiredValue(requireOk(await this.#client.get(this.#namespacedKey(key), this.#how)));
   }
 
   // biome-ignore lint/suspicious/noExplicitAny: as for get
@@ -149,7 +149,7 @@ export class RingsideStore {
     key: string,
     write: (name: string, read: OperationResult) => Promise<boolean>,
   ): Promise<boolean> {
-    const name = this.#nameOf(key);
+    const name = this.#namespacedKey(key);
     const start = async () => write(name, await this.#client.get(name, this.#how));
     const pending = this.#writes.get(name)?.then(start, start) ?? start();
     this.#writes.set(name, pending);
@@ -160,7 +160,7 @@ export class RingsideStore {
     }
   }
 
-  #nameOf(key: string): string {
+  #namespacedKey(key: string): string {
     return this.#prefix + key;
   }
 

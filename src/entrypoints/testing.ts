@@ -3,7 +3,7 @@
 import type { MergeCheckInput } from '../analysis/merging/checker/check-input';
 import { type MergeCheckOptions, runMergeCheck } from '../analysis/merging/checker/check-merge';
 import type { MergeReport } from '../analysis/merging/checker/report';
-import { LabError, unlessLabError } from '../base/lab-error';
+import { LabError, tryIgnoringLabError } from '../base/lab-error';
 import type { Lab } from '../lab/api/lab-api';
 import { create } from '../lab/node-lab';
 import { commandText } from '../lab/runs/command-text';
@@ -97,5 +97,5 @@ async function reproductionText(lab: Lab, page: string): Promise<string> {
 }
 
 const linkTo = (run: Run, page: string): string =>
-  unlessLabError(() => `${page}#${encodeRunLink(run)}`) ??
+  tryIgnoringLabError(() => `${page}#${encodeRunLink(run)}`) ??
   `the run is too long for a link. Write "await runFile(lab)" into a file, and open that on ${page}`;

@@ -23,19 +23,24 @@ export async function create(config: unknown = {}, options: CreateOptions = {}):
   const [seed, executor] = [parseSeed(options.seed ?? 1), parseExecutor(options.executor ?? 'in-process')];
   if (executor === 'workers')
     throw new LabError('no-workers', "The executor 'workers' needs a browser: use 'in-process' here.");
-  return open({ name, cluster: { settings: settingsFrom(config, executor), seed, executor } });
+  return openInProcessLab({ name, cluster: { settings: settingsFrom(config, executor), seed, executor } });
 }
 
 /** Replays a run to its end and returns a lab that can continue from there. */
 export async function replay({ settings, seed, commands, until, sessions }: Run): Promise<ObservableLab> {
   const cluster = { settings, seed, executor: 'in-process' } as const;
-  const lab = await open({ name: 'lab', cluster, log: commands, ...(sessions === undefined ? {} : { sessions }) });
+  const lab = await openInProcessLab({
+    name: 'lab',
+    cluster,
+    log: commands,
+    ...(sessions === undefined ? {} : { sessions }),
+  });
   const end = until ?? (commands.at(-1)?.at ?? 0) + 1;
   await lab.runFor((end - lab.now()) / 1000);
   return lab;
 }
 
-const open = (options: OpenOptions): Promise<ObservableLab> =>
+const openInProcessLab = (options: OpenOptions): Promise<ObservableLab> =>
   RingLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>
     ConductorService.open(given, feed, {
       executorFor: (_cluster, _name, diskOf) => createInProcessExecutor(diskOf),

@@ -26,13 +26,13 @@ import {
   FLOOR_KEY,
   IDENTITY_KEY,
   INCARNATION_KEY,
+  parseRecordKey,
   REBUILDING_KEY,
   RING_KEY,
-  recordNameOf,
   STREAM_KEY,
 } from './records';
-import { mustRebuild } from './repair/amnesia';
-import { newAntiEntropy } from './repair/anti-entropy-state';
+import { rebuildsAfterDataLoss } from './repair/amnesia';
+import { newAntiEntropyState } from './repair/anti-entropy-state';
 import { MerkleIndex } from './repair/merkle-index';
 import { recoverPurged } from './repair/purged-keys';
 import { DATA_LOSS_CAUSES, type DataLossCause } from './repair/rebuilding-state';
@@ -95,7 +95,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   );
   const freshIdentity = incarnation === 1 ? spec.self : `${spec.self}~${incarnation}`;
   const identity =
-    storedIdentity === undefined ? freshIdentity : chooseIdentity(spec, incarnation, decodeText(storedIdentity));
+    storedIdentity === undefined ? freshIdentity : chooseActorId(spec, incarnation, decodeText(storedIdentity));
   const merkleIndex = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
   const { hints, tombstones, purged, events } = indexRecoveredRecords(spec.recovered, merkleIndex);
   const storedNumber = (name: string): number => {
@@ -152,7 +152,7 @@ interface RecoveredState {
 // published counters or a newer ID, so the node then derives a new ID from its incarnation, which never repeats. So
 // does a node whose disk has no ID. Losing a single key changes the ID at run time (unreadable-records.ts,
 // ownership-handoff.ts).
-function chooseIdentity({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
+function chooseActorId({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
   if (!logWasCut) return stored;
   probe('identity-after-cut-log');
   return `${self}~${incarnation}`;
@@ -164,7 +164,7 @@ function detectDataLoss(
   stored: Uint8Array | undefined,
   freshDisk: boolean,
 ): DataLossCause | undefined {
-  if (!mustRebuild(settings)) return undefined;
+  if (!rebuildsAfterDataLoss(settings)) return undefined;
   if (freshDisk) return hasStored ? 'disk-lost' : undefined;
   if (logWasCut) return 'log-cut';
   return stored && DATA_LOSS_CAUSES.find((one) => one === decodeText(stored));
@@ -176,7 +176,7 @@ function indexRecoveredRecords(recovered: BootSpec['recovered'], merkleIndex: Me
   const purged: { key: string; value: Uint8Array }[] = [];
   const events: Output[] = [];
   for (const { key: storageKey, value } of recovered) {
-    const name = recordNameOf(storageKey);
+    const name = parseRecordKey(storageKey);
     if (name.kind === 'data') {
       const set = decodeSet(value);
       merkleIndex?.put(name.key, set, value.length);
@@ -247,7 +247,7 @@ function newCore(
     coordinated: new Map(),
     forwarded: new Map(),
     seenForwards: new Set(),
-    antiEntropy: newAntiEntropy(),
+    antiEntropy: newAntiEntropyState(),
     tombstones: new TombstoneIndex(),
     purges: { inProgress: new Map(), begun: 0 },
     rebuilding: undefined,

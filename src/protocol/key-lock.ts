@@ -16,7 +16,7 @@ export interface LockedKey {
   read(records: readonly string[], then: (result: StorageResult) => void): void;
   write(batch: readonly WriteEntry[], release: () => void, then?: () => void): void;
   /** Runs `then` after this lock is released. */
-  whenFree(then: () => void): void;
+  afterRelease(then: () => void): void;
 }
 
 /**
@@ -41,7 +41,7 @@ export function withKeyLock(core: Core, key: string, work: (lock: LockedKey) => 
 }
 
 const runWithLock = (core: Core, key: string, lock: KeyLock, work: (lock: LockedKey) => void): void =>
-  new LockHolder(core, key, lock).begin(work);
+  new LockHolder(core, key, lock).runWork(work);
 
 class LockHolder implements LockedKey {
   readonly core: Core;
@@ -57,35 +57,35 @@ class LockHolder implements LockedKey {
     this.#lock = lock;
   }
 
-  begin(work: (lock: LockedKey) => void): void {
+  runWork(work: (lock: LockedKey) => void): void {
     this.#steps = 1;
     work(this);
-    this.#endStep();
+    this.#endCallback();
   }
 
   read(records: readonly string[], then: (result: StorageResult) => void): void {
-    this.#beginStep();
+    this.#beginCallback();
     read(this.core, records, (result) => {
       then(result);
-      this.#endStep();
+      this.#endCallback();
     });
   }
 
   write(batch: readonly WriteEntry[], release: () => void, then?: () => void): void {
-    this.#beginStep();
+    this.#beginCallback();
     write(this.core, batch, release, () => {
       then?.();
-      this.#endStep();
+      this.#endCallback();
     });
   }
 
-  whenFree(then: () => void): void {
+  afterRelease(then: () => void): void {
     this.#assertHeld();
     this.#afterwards ??= [];
     this.#afterwards.push(then);
   }
 
-  #beginStep(): void {
+  #beginCallback(): void {
     this.#assertHeld();
     this.#steps += 1;
   }
@@ -94,7 +94,7 @@ class LockHolder implements LockedKey {
     assert(this.#steps > 0, 'the key must still be locked');
   }
 
-  #endStep(): void {
+  #endCallback(): void {
     this.#steps -= 1;
     if (this.#steps > 0) return;
     releaseLock(this.core, this.key, this.#lock);

@@ -11,7 +11,7 @@ import type { Settings } from './settings';
  * `cp`: a node that has lost data serves no reads until it has rebuilt from the other home replicas (rebuilding.ts), so
  * a write acknowledged by a quorum of Q survives Q − 1 losses. The same limit on ring changes applies.
  */
-export function lossBudget({ consistency, n, r, w }: Settings, ringChanges: boolean): number {
+export function toleratedDiskLosses({ consistency, n, r, w }: Settings, ringChanges: boolean): number {
   const budget = consistency === 'cp' ? Math.min(r, w) - 1 : w - 1;
   return ringChanges ? Math.min(budget, Math.floor((n - 1) / 2)) : budget;
 }

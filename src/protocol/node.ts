@@ -18,14 +18,14 @@ import { enterDiskFullMode, isDiskFull, retryDeferredWrites } from './full-disk'
 import { onAcknowledgeHint, onHintTimeout, tickHints } from './handoff/handoff';
 import type { Input, Timer } from './inputs';
 import { isMember } from './membership/current-ring';
-import { gossip, incrementHeartbeat, onGossip, startGossip } from './membership/gossip';
+import { incrementHeartbeat, onGossip, sendGossip, startGossip } from './membership/gossip';
 import { onRingRequests } from './membership/proposal-delivery';
 import {
   beginTransfers,
   isRingBusy,
   onRingMessage,
   onTransferMessage,
-  proposeHere,
+  proposeUserChange,
   rejectIfExpired,
   startRing,
   tickRing,
@@ -33,7 +33,7 @@ import {
 import { detectFailures, onAnswerSuspicion, onAskSuspicion, recordContact } from './membership/suspicion';
 import type { Message } from './messages';
 import type { Output, WriteEntry } from './outputs';
-import { beginRebuilding, isAmnesiac } from './repair/amnesia';
+import { beginRebuilding, isAwaitingRebuild } from './repair/amnesia';
 import { onAntiEntropyTick, onRoundResponse, onRoundTimeout } from './repair/anti-entropy';
 import { startAntiEntropy } from './repair/anti-entropy-cycle';
 import { onCompareMerkle, onExchangeCopies, onListBucket } from './repair/anti-entropy-peer';
@@ -105,7 +105,7 @@ export function createProtocolNode(
       core.hearingSince = now;
       startRing(core);
       startGossip(core);
-      core.tombstones.holdUntil(now + maxRequestLifetimeUs(core.settings));
+      core.tombstones.blockPurgesUntil(now + maxRequestLifetimeUs(core.settings));
       startAntiEntropy(core, hasLostData);
       if (dataLoss !== undefined) beginRebuilding(core, dataLoss);
       return core.outputs;
@@ -132,7 +132,7 @@ const hasOtherWork = (core: Core): boolean =>
   core.storageWaiters.size > 0 ||
   core.purges.inProgress.size > 0 ||
   core.hints.inFlight > 0 ||
-  (isAmnesiac(core) && !isDiskFull(core)) ||
+  (isAwaitingRebuild(core) && !isDiskFull(core)) ||
   isRingBusy(core);
 
 function onInput(core: Core, input: Input): void {
@@ -149,7 +149,7 @@ function onInput(core: Core, input: Input): void {
       onTimer(core, input.timer);
       return;
     case 'ChangeRing':
-      proposeHere(core, input.change);
+      proposeUserChange(core, input.change);
       return;
     case 'RingRequests':
       onRingRequests(core, input.requests, input.finalMembers);
@@ -275,7 +275,7 @@ function onTimer(core: Core, timer: Timer): void {
         incrementHeartbeat(core);
         detectFailures(core);
       }
-      gossip(core);
+      sendGossip(core);
       retryDeferredWrites(core);
       tickHints(core);
       tickRing(core);

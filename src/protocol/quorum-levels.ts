@@ -100,7 +100,7 @@ export function checkQuorum(settings: Settings, given: QuorumOptions | undefined
   for (const option of OPTIONS.load) {
     const level = given[option];
     if (level === undefined) continue;
-    const reason = levelError(settings, option, level) ?? weakeningError(settings, option, level);
+    const reason = levelError(settings, option, level) ?? weakQuorumError(settings, option, level);
     if (reason === undefined) continue;
     const text = typeof level === 'string' ? `'${level.slice(0, 40)}'` : String(level).slice(0, 40);
     throw new LabError('bad-quorum', `Invalid quorum ${option} = ${text}: ${reason}.`);
@@ -122,7 +122,7 @@ function levelError(settings: Settings, option: QuorumOption, level: QuorumLevel
 
 // Returns an error if a level waits for fewer than min(R, W) replicas in `cp` or `ca` mode. Even a majority can be too
 // few: a node that lost its disk rebuilds on the assumption that min(R, W) replicas have each version (rebuilding.ts).
-function weakeningError(settings: Settings, option: QuorumOption, level: QuorumLevel): string | undefined {
+function weakQuorumError(settings: Settings, option: QuorumOption, level: QuorumLevel): string | undefined {
   if (!isStrict(settings) || countsOnlyHomeReplicas(option)) return undefined;
   const { consistency, n, r, w, replicasPerDc } = settings;
   const entryDcs = replicasPerDc === undefined ? [undefined] : Object.keys(replicasPerDc);

@@ -46,7 +46,7 @@ export type RecordName =
   | { readonly kind: 'meta' };
 
 /** Parses a storage key. Node names contain no slash, so a hint's owner ends at the first one. */
-export function recordNameOf(storageKey: string): RecordName {
+export function parseRecordKey(storageKey: string): RecordName {
   const rest = storageKey.slice(2);
   switch (storageKey.slice(0, 2)) {
     case DATA:
@@ -71,7 +71,7 @@ export interface Hint {
   readonly set: VersionSet;
 }
 
-export const encodeNumber = (value: number): Uint8Array => new ByteWriter(8).varint(value).take();
+export const encodeNumber = (value: number): Uint8Array => new ByteWriter(8).varint(value).copyBytes();
 export const decodeNumber = (bytes: Uint8Array): number => decodeVarint(bytes);
 export const encodeText = utf8;
 export const decodeText = textOf;
@@ -84,7 +84,7 @@ export interface FallbackActor {
 }
 
 export const encodeActor = ({ epoch, counter }: FallbackActor): Uint8Array =>
-  new ByteWriter(16).varint(epoch).varint(counter).take();
+  new ByteWriter(16).varint(epoch).varint(counter).copyBytes();
 
 export function decodeActor(bytes: Uint8Array): FallbackActor {
   const reader = new RecordReader(bytes);
@@ -112,12 +112,12 @@ export function decodePurged(bytes: Uint8Array): PurgedTombstone {
 
 function encodeTimestampedSet(atMs: number, set: VersionSet): Uint8Array {
   writeSet(scratch.restart().varint(atMs), set);
-  return scratch.take();
+  return scratch.copyBytes();
 }
 
 export function encodeSet(set: VersionSet): Uint8Array {
   writeSet(scratch.restart(), set);
-  const bytes: SetRecord = scratch.take();
+  const bytes: SetRecord = scratch.copyBytes();
   bytes[DECODED_SET] = set;
   return bytes;
 }

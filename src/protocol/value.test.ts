@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ByteWriter } from '../base/byte-writer';
-import { checkKey, decodeValue, encodeParts, plainOf, summarise, valueFrom, writeParts } from './value';
+import { checkKey, decodeValue, summarise, toTagAndPayload, unwrapValue, valueFrom, writeTagAndPayload } from './value';
 
 describe('key and value handling (rule 1)', () => {
   it.each(['', 5, null, undefined, 'x'.repeat(1025), 'é'.repeat(513), '\ud800'])('rejects the key %j', (key) => {
@@ -22,7 +22,9 @@ describe('key and value handling (rule 1)', () => {
   ] as const)('round-trips %j as %s', (given, type) => {
     const value = valueFrom(given);
     expect(value.type).toBe(type);
-    expect(plainOf(decodeValue(writeParts(new ByteWriter(), encodeParts(value)).take()))).toEqual(given);
+    expect(unwrapValue(decodeValue(writeTagAndPayload(new ByteWriter(), toTagAndPayload(value)).copyBytes()))).toEqual(
+      given,
+    );
   });
 
   it.each([undefined, Number.NaN, 10n, () => 1, new (class Thing {})(), new Map(), { a: { b: undefined } }, '\udc00'])(
@@ -44,7 +46,7 @@ describe('key and value handling (rule 1)', () => {
     const given = Buffer.from([1, 2]);
     const value = valueFrom(given);
     given[0] = 9;
-    expect(plainOf(value)).toEqual(Uint8Array.of(1, 2));
+    expect(unwrapValue(value)).toEqual(Uint8Array.of(1, 2));
   });
 
   it('rejects a circular value and one above 1 MiB', () => {

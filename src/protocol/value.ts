@@ -33,15 +33,15 @@ export interface EncodedParts {
   readonly payloadBytes: number;
 }
 
-export function encodeParts(value: Value): EncodedParts {
+export function toTagAndPayload(value: Value): EncodedParts {
   const payload = value.type === 'bytes' ? value.bytes : textForm(value);
   const payloadBytes = typeof payload === 'string' ? utf8Length(payload) : payload.length;
   return { tag: TYPE_TAGS[value.type], payload, payloadBytes };
 }
 
 /** Writes directly to `out`, because allocating an intermediate array over 64 bytes would dominate the cost. */
-export const writeParts = (out: ByteWriter, { tag, payload }: EncodedParts): ByteWriter =>
-  typeof payload === 'string' ? out.byte(tag).characters(payload) : out.byte(tag).raw(payload);
+export const writeTagAndPayload = (out: ByteWriter, { tag, payload }: EncodedParts): ByteWriter =>
+  typeof payload === 'string' ? out.byte(tag).unprefixedText(payload) : out.byte(tag).raw(payload);
 
 /** Throws LabError `corrupt-record` on an invalid encoding. */
 export function decodeValue(bytes: Uint8Array): Value {
@@ -80,14 +80,14 @@ export const digestOf = (value: Value): string => knownSummaries.get(value)?.dig
 
 const hashed = new ByteWriter();
 const hashOf = (value: Value): string =>
-  hexOf(sha256Of(writeParts(hashed.restart(), encodeParts(value)).view()).subarray(0, 8));
+  hexOf(sha256Of(writeTagAndPayload(hashed.restart(), toTagAndPayload(value)).view()).subarray(0, 8));
 
 function buildSummary(value: Value, digest: string): ValueSummary {
   const text = value.type === 'bytes' ? hexOf(value.bytes.subarray(0, PREVIEW_CHARACTERS / 2)) : textForm(value);
   return {
     type: value.type,
     preview: text.length > PREVIEW_CHARACTERS ? `${text.slice(0, PREVIEW_CHARACTERS - 1)}…` : text,
-    sizeBytes: encodeParts(value).payloadBytes,
+    sizeBytes: toTagAndPayload(value).payloadBytes,
     digest,
   };
 }
@@ -116,7 +116,7 @@ export function checkKey(key: unknown): asserts key is string {
  */
 export function valueFrom(given: unknown): Value {
   const value = toTypedValue(given);
-  const size = encodeParts(value).payloadBytes;
+  const size = toTagAndPayload(value).payloadBytes;
   if (size > MAX_VALUE_BYTES) {
     throw new LabError(
       'bad-value',
@@ -127,7 +127,7 @@ export function valueFrom(given: unknown): Value {
 }
 
 /** Unwraps a value to its string, JSON value or bytes. */
-export function plainOf(value: Value): Json | Uint8Array {
+export function unwrapValue(value: Value): Json | Uint8Array {
   switch (value.type) {
     case 'string':
       return value.text;

@@ -6,7 +6,7 @@ import { hexOf, textOf } from '../base/bytes';
 import { requestId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import type { RecordReader } from './record-reader';
-import { decodeValue, encodeParts, writeParts } from './value';
+import { decodeValue, toTagAndPayload, writeTagAndPayload } from './value';
 import type { Clock, ClockPair } from './versions/clock';
 import type { Lineage, Sibling, VersionSet } from './versions/version-set';
 
@@ -87,8 +87,8 @@ function writeContent(out: ByteWriter, { value, digest }: Content): void {
     out.varint(0);
     return;
   }
-  const parts = encodeParts(value);
-  writeParts(out.varint(parts.payloadBytes + 2).hex(digest), parts);
+  const parts = toTagAndPayload(value);
+  writeTagAndPayload(out.varint(parts.payloadBytes + 2).hex(digest), parts);
 }
 
 function readContent(reader: RecordReader): Content {

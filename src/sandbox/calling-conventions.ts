@@ -57,7 +57,7 @@ export function prepareCall(
   }
   const call =
     framework === undefined
-      ? { args, read: (value: OptionalJson) => plainResult(value, inputs) }
+      ? { args, read: (value: OptionalJson) => readPlainResult(value, inputs) }
       : FRAMEWORKS[framework](inputs, args);
   if (wrapper === undefined || !('args' in call)) return call;
   return {
@@ -94,7 +94,7 @@ export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
 
-function plainResult(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
+function readPlainResult(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
   if (!meansNoValue(value, [base, local, remote])) return { value };
   return { value: undefined, isDeclined: local !== undefined && remote !== undefined };
 }
@@ -107,7 +107,7 @@ function signalsConflict(name: string, value: Json): boolean {
 }
 
 /** Strips a framework's metadata fields (`names`) from the result, except those that the user's own data also has. */
-function withoutFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
+function stripMetadataFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
   if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };
   if (result._deleted === true && !('_deleted' in own)) return { value: undefined };
@@ -132,7 +132,7 @@ const FRAMEWORKS = {
         // Before RxDB 16, a conflict handler returned { isEqual, documentData }.
         const { isEqual, documentData } = fieldsOf(result);
         const document = isEqual === true ? documentState(remote) : isEqual === false ? documentData : result;
-        return withoutFields(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
+        return stripMetadataFields(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
       },
     };
   },
@@ -153,7 +153,7 @@ const FRAMEWORKS = {
     };
     return {
       args: [table, local, remote, resolved],
-      read: (result) => withoutFields(['id', '_status', '_changed'], result, inputs),
+      read: (result) => stripMetadataFields(['id', '_status', '_changed'], result, inputs),
     };
   },
   pouchdb(inputs: Inputs): PreparedCall | Resolution {
@@ -170,7 +170,7 @@ const FRAMEWORKS = {
     };
     return {
       args: [leafRevision(local), leafRevision(remote)],
-      read: (result) => withoutFields(['_id', '_rev', '_conflicts'], result, inputs),
+      read: (result) => stripMetadataFields(['_id', '_rev', '_conflicts'], result, inputs),
     };
   },
 };

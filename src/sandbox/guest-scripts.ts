@@ -140,7 +140,7 @@ export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
 export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
 
 /** Wraps a script so that it accepts an RxDB conflict handler (an object with a `resolve` method) as the function. */
-export const handlerScript = (script: string): string =>
+export const withRxdbHandlerSupport = (script: string): string =>
   `((call) => (own, given) => call(own?.resolve?.bind?.(own) ?? own, given))(${script})`;
 
 /** Like CALL_SCRIPT, but wraps the function in `adapter` first. */

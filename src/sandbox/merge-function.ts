@@ -3,7 +3,7 @@
 
 import { isPromise, type MaybePromise } from '../base/maybe-promise';
 import { messageFields, reasonFor } from '../base/reasons';
-import { soleExport } from '../base/text/main-function';
+import { soleExportedFunction } from '../base/text/main-function';
 import { declaredSignature, SIGNATURES, withoutSignature, withSignature } from '../base/text/merge-signature';
 import type { CustomMerge, CustomMergeResult, MergeError } from '../protocol/versions/custom-merge';
 import type { OptionalJson } from '../protocol/versions/three-way';
@@ -16,11 +16,11 @@ import {
   DESCRIBE_ADAPTER,
   DETERMINISM_PRELUDE,
   GLOBALS_PRELUDE,
-  handlerScript,
   SIGNATURE_ADAPTERS,
   SPREAD_ADAPTER,
   TYPE_CHECK_SCRIPT,
   UNDEFINED_MARK,
+  withRxdbHandlerSupport,
 } from './guest-scripts';
 import { type Program, type Sandbox, type SandboxResult, sandbox } from './sandbox';
 
@@ -175,7 +175,7 @@ function callInSandbox(run: Sandbox, text: string, after: string, given: string)
   const before = /console|structuredClone/.test(text) ? FULL_PRELUDE : DETERMINISM_PRELUDE;
   const ran = runExpressionOrModule(run, text, {
     before,
-    after: HANDLER.test(text) ? handlerScript(after) : after,
+    after: HANDLER.test(text) ? withRxdbHandlerSupport(after) : after,
     given,
   });
   if (!ran.ok) return callError(ran.thrown, text, 'merge');
@@ -211,7 +211,7 @@ function moduleAsScript(text: string): string | undefined {
     : undefined;
   // Ignore the only export if the fallback below selects it anyway. Selecting it here would change the sandbox's step
   // count, and with it the line reported for an infinite loop.
-  const exported = [soleExport(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
+  const exported = [soleExportedFunction(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
   const main = [EXPORTED, handler, exported, 'merge'].find(
     (one) => one !== undefined && (one === handler || names.includes(one) || script.includes(`const ${one} =`)),
   );

@@ -73,7 +73,7 @@ async function loadSandbox(): Promise<BatchingSandbox> {
   const engine = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
   const isolate = createIsolate(engine);
   const runIsolated: Sandbox = (program) =>
-    withPortableOverflow((stackBytes) => isolate(() => runProgram(engine, program, stackBytes)));
+    withConsistentStackOverflow((stackBytes) => isolate(() => runProgram(engine, program, stackBytes)));
   return Object.assign(runIsolated, { batch: <T>(task: (run: Sandbox) => T) => isolate(() => runBatch(engine, task)) });
 }
 
@@ -123,7 +123,7 @@ const errorResult = (name: string, message: string): SandboxResult => ({
  * QuickJS overflow has a line number and can be caught. After either, the program is rerun with a stack limit that
  * QuickJS reaches first.
  */
-function withPortableOverflow(attempt: (stackBytes: number) => SandboxResult | undefined): SandboxResult {
+function withConsistentStackOverflow(attempt: (stackBytes: number) => SandboxResult | undefined): SandboxResult {
   const first = attempt(STACK_BYTES);
   if (first !== undefined && (first.ok || first.thrown.message !== STACK_OVERFLOW)) return first;
   for (const stackBytes of SMALL_STACKS_BYTES) {

@@ -1,9 +1,9 @@
 // Shows the student's node and the cart as of the student's last response.
 import type { CartOperation } from '../classroom/client/student-client';
-import { SUGGESTED_ITEMS, seatOf } from '../classroom/wire/cart';
+import { assignedSideAndNode, SUGGESTED_ITEMS } from '../classroom/wire/cart';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Side } from '../classroom/wire/schemas';
-import { createButton, element, newElement, setChildren, setText } from './dom';
+import { createButton, newElement, requireElement, setChildren, setText } from './dom';
 
 interface CartViewProps {
   readonly sides: readonly Side[];
@@ -14,14 +14,14 @@ interface CartViewProps {
 
 export function renderCart({ sides, view, isSending, request }: CartViewProps): void {
   const { number, response, state } = view;
-  const { side, node } = seatOf(number, sides);
+  const { side, node } = assignedSideAndNode(number, sides);
   const isWaiting = isSending || view.request !== undefined;
   const cart = response?.cart;
   const partition = `The network is partitioned. You are on ${side.name}. `;
   setText('seat', `${sides.length > 1 ? partition : ''}Your requests go to ${node}.`);
-  element<HTMLFieldSetElement>('cart-controls').disabled = isWaiting || state.isFrozen;
+  requireElement<HTMLFieldSetElement>('cart-controls').disabled = isWaiting || state.isFrozen;
   setText('cart-status', isWaiting ? 'Waiting for the cluster…' : (response?.message ?? 'Add an item, or refresh.'));
-  element('cart-status').dataset.outcome = isWaiting ? '' : (response?.outcome ?? '');
+  requireElement('cart-status').dataset.outcome = isWaiting ? '' : (response?.outcome ?? '');
   const count = (cart?.items.length ?? 0) + (cart?.disputed.length ?? 0);
   setText(
     'cart-heading',

@@ -1,7 +1,7 @@
 // DOM helpers. All text is set through `textContent`, so it is never parsed as markup.
 import { assert } from '../base/assert';
 
-export function element<Type extends HTMLElement = HTMLElement>(id: string): Type {
+export function requireElement<Type extends HTMLElement = HTMLElement>(id: string): Type {
   const found = document.querySelector<Type>(`#${id}`);
   assert(found !== null, `join.html has #${id}`);
   return found;
@@ -9,7 +9,7 @@ export function element<Type extends HTMLElement = HTMLElement>(id: string): Typ
 
 /** Leaves equal text untouched, so that screen readers do not repeat it. */
 export function setText(id: string, text: string): void {
-  if (element(id).textContent !== text) element(id).textContent = text;
+  if (requireElement(id).textContent !== text) requireElement(id).textContent = text;
 }
 
 export const newElement = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, text = ''): HTMLElementTagNameMap[Tag] =>
@@ -23,6 +23,6 @@ const rendered = new Map<string, string>();
 /** Rebuilds the children only if `data` has changed, because replacing a button loses its focus and a tap in progress. */
 export function setChildren(id: string, data: unknown, build: () => readonly Node[]): void {
   const key = JSON.stringify(data);
-  if (rendered.get(id) !== key) element(id).replaceChildren(...build());
+  if (rendered.get(id) !== key) requireElement(id).replaceChildren(...build());
   rendered.set(id, key);
 }

@@ -2,7 +2,7 @@
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Activity, Poll } from '../classroom/wire/schemas';
 import { answerLetter } from '../course/lessons/lesson-text';
-import { createButton, element, newElement, setChildren, setText } from './dom';
+import { createButton, newElement, requireElement, setChildren, setText } from './dom';
 
 interface LessonViewProps {
   readonly activity: Extract<Activity, { kind: 'lesson' }>;
@@ -24,11 +24,11 @@ export function renderLesson({ activity, view, isSending, vote }: LessonViewProp
     [poll],
     () => poll?.answers.map((_, i) => answerButton(poll, i, () => vote(poll.id, i))) ?? [],
   );
-  for (const [i, answer] of element('answers').querySelectorAll('button').entries()) {
+  for (const [i, answer] of requireElement('answers').querySelectorAll('button').entries()) {
     answer.setAttribute('aria-pressed', String(i === choice));
     answer.disabled = poll?.counts !== undefined || view.state.isFrozen;
   }
-  const link = element<HTMLAnchorElement>('lesson-link');
+  const link = requireElement<HTMLAnchorElement>('lesson-link');
   link.href = `./#lesson=${name}/${step}`;
   link.hidden = name === undefined || text === ''; // the linked lesson would give away the answer
 }

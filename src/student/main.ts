@@ -4,7 +4,7 @@ import { type CartOperation, type Credentials, StudentClient } from '../classroo
 import { MAX_ITEM_LENGTH, MAX_NAME_LENGTH } from '../classroom/wire/limits';
 import { REJECTIONS } from '../classroom/wire/rejections';
 import { renderCart } from './cart-view';
-import { element, setText } from './dom';
+import { requireElement, setText } from './dom';
 import { renderLesson } from './lesson-view';
 
 const STORAGE_KEY = 'ringside.student-token';
@@ -27,7 +27,7 @@ function saveToken(token: string | undefined): void {
   }
 }
 
-const inputById = (id: string): HTMLInputElement => element(id);
+const inputById = (id: string): HTMLInputElement => requireElement(id);
 
 /** The invitation in the QR code's URL, if any. A student's token for the same room starts with this string. */
 let invitation = /^#([0-9a-f]{32})$/.exec(window.location.hash)?.[1];
@@ -52,7 +52,7 @@ function connect(credentials: Credentials): void {
   render();
 }
 
-function trackAction(action: Promise<void> | undefined): void {
+function trackPendingCall(action: Promise<void> | undefined): void {
   setText('error', '');
   unacknowledged += 1;
   render();
@@ -64,7 +64,7 @@ function trackAction(action: Promise<void> | undefined): void {
     });
 }
 
-const request = (operation: CartOperation): void => trackAction(client?.request(operation));
+const request = (operation: CartOperation): void => trackPendingCall(client?.request(operation));
 
 let shownVersion = 0;
 
@@ -76,31 +76,31 @@ function render(): void {
   const frozen = view?.state.isFrozen ? REJECTIONS.frozen : '';
   setText('status', client?.status === 'connecting' ? (client.problem ?? connecting) : frozen);
   setText('student-name', view?.name ?? '');
-  element('join').hidden = client !== undefined;
-  element('code-field').hidden = invitation !== undefined;
+  requireElement('join').hidden = client !== undefined;
+  requireElement('code-field').hidden = invitation !== undefined;
   inputById('code').required = invitation === undefined;
-  for (const kind of ['waiting', 'lesson', 'cart']) element(kind).hidden = activity?.kind !== kind;
+  for (const kind of ['waiting', 'lesson', 'cart']) requireElement(kind).hidden = activity?.kind !== kind;
   if (view === undefined || activity === undefined) return;
   if (view.state.version !== shownVersion) setText('error', ''); // an error about the old state no longer applies
   shownVersion = view.state.version;
   if (activity.kind === 'cart') renderCart({ sides: activity.sides, view, isSending, request });
   if (activity.kind === 'lesson')
-    renderLesson({ activity, view, isSending, vote: (poll, choice) => trackAction(client?.vote(poll, choice)) });
+    renderLesson({ activity, view, isSending, vote: (poll, choice) => trackPendingCall(client?.vote(poll, choice)) });
 }
 
 inputById('name').maxLength = MAX_NAME_LENGTH;
 inputById('item').maxLength = MAX_ITEM_LENGTH;
-element('join').onsubmit = (event) => {
+requireElement('join').onsubmit = (event) => {
   event.preventDefault();
   connect({ code: invitation ?? inputById('code').value, name: inputById('name').value });
 };
-element('add').onsubmit = (event) => {
+requireElement('add').onsubmit = (event) => {
   event.preventDefault();
   const item = inputById('item').value.trim();
   if (item !== '') request({ op: 'add', item });
   inputById('item').value = '';
 };
-element('refresh').onclick = () => request({ op: 'read' });
+requireElement('refresh').onclick = () => request({ op: 'read' });
 document.addEventListener('visibilitychange', () => void client?.sync());
 window.addEventListener('hashchange', () => window.location.reload()); // the user scanned another class's QR code
 

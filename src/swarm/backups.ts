@@ -19,7 +19,7 @@ export class Backups {
   }
 
   /** Exports the node's disk. Keeps the previous backup if the disk is unreadable or too damaged to import. */
-  take(node: NodeId): void {
+  takeBackup(node: NodeId): void {
     try {
       const files = this.#executor.exportDisk(node);
       if (isPromise(files)) throw new Error('broken invariant: memory disks must be synchronous');

@@ -47,7 +47,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
       ...outcome.findings,
       ...unexpectedCrashes(events),
       ...crashLoops(plan, events),
-      ...openRequests(plan, outcome),
+      ...unfinishedRequests(plan, outcome),
       ...unreportedResurrections(outcome),
       ...findings,
     ],
@@ -67,14 +67,14 @@ const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
 // otherwise it must stay up in read-only mode.
 function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   const allowed = new Map<string, number>();
-  const allow = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
+  const adjustCrashAllowance = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
   for (const step of steps) {
     const target = 'command' in step ? step.command : step;
-    if ('node' in target) allow(target.node, 1);
+    if ('node' in target) adjustCrashAllowance(target.node, 1);
   }
   return events.flatMap((event) => {
     if (event.kind !== 'NodeCrashed' || event.code !== 'disk-quota') return [];
-    const isLoop = allow(event.subject, -1).get(event.subject) === -1;
+    const isLoop = adjustCrashAllowance(event.subject, -1).get(event.subject) === -1;
     return isLoop ? newFinding('no-crash-loop', event.at, `${event.subject} keeps crashing on its full disk`) : [];
   });
 }
@@ -94,7 +94,7 @@ function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
 }
 
 // Reports requests whose client never received a final response.
-function openRequests({ steps, healAt }: Plan, { replies, rejected }: PlanOutcome): Finding[] {
+function unfinishedRequests({ steps, healAt }: Plan, { replies, rejected }: PlanOutcome): Finding[] {
   const open = steps.flatMap((step): RequestId[] => {
     if (step.at >= healAt || !('command' in step) || step.command.kind !== 'Request') return [];
     const { request } = step.command.request;

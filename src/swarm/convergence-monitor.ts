@@ -25,7 +25,7 @@ export class ConvergenceMonitor {
   /** Returns the keys whose home replicas differ. */
   differingKeys(): string[] {
     return [...this.#homeReplicas].flatMap(([key, homeReplicas]) => {
-      const contents = new Set(homeReplicas.map((node) => contentOf(this.#replicas.get(node)?.get(key))));
+      const contents = new Set(homeReplicas.map((node) => replicaFingerprint(this.#replicas.get(node)?.get(key))));
       return contents.size > 1 ? [key] : [];
     });
   }
@@ -37,7 +37,7 @@ export class ConvergenceMonitor {
   }
 }
 
-const contentOf = (stored: Stored | undefined): string =>
+const replicaFingerprint = (stored: Stored | undefined): string =>
   stored === undefined
     ? ''
     : JSON.stringify([

@@ -56,7 +56,7 @@ const QUIET: readonly Feature[] = [
   'hot-key',
   'any-node',
 ];
-const isQuiet = (feature: Feature): boolean => QUIET.includes(feature);
+const isCompatibleWithForgetPromise = (feature: Feature): boolean => QUIET.includes(feature);
 
 /** Returns a random subset. The inclusion probability is itself random, so seeds range from few faults to many. */
 export function generateFeatures(random: RandomStream): Features {
@@ -68,6 +68,7 @@ export function generateFeatures(random: RandomStream): Features {
     for (const change of ['join', 'leave', 'replace'] as const) features.delete(change);
   }
   // 'forget-promise' is a long sequence of steps that other faults would interrupt, so sometimes run it without them.
-  if (features.has('forget-promise') && random.chance(0.1)) return new Set([...features].filter(isQuiet));
+  if (features.has('forget-promise') && random.chance(0.1))
+    return new Set([...features].filter(isCompatibleWithForgetPromise));
   return features;
 }

@@ -120,13 +120,13 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
     }
     return steps;
   },
-  loss: (episode) => changeLinks(episode, { loss: episode.scene.random.integer(5, 60) / 100 }),
-  duplicate: (episode) => changeLinks(episode, { duplicate: episode.scene.random.integer(10, 80) / 100 }),
+  loss: (episode) => degradeLinks(episode, { loss: episode.scene.random.integer(5, 60) / 100 }),
+  duplicate: (episode) => degradeLinks(episode, { duplicate: episode.scene.random.integer(10, 80) / 100 }),
   reorder: (episode) =>
-    changeLinks(episode, { maxMs: episode.scene.random.integer(1, 3) * episode.scene.settings.replicaTimeoutMs }),
+    degradeLinks(episode, { maxMs: episode.scene.random.integer(1, 3) * episode.scene.settings.replicaTimeoutMs }),
   spike: (episode) =>
-    changeLinks(episode, { minMs: episode.scene.settings.replicaTimeoutMs * episode.scene.random.integer(1, 4) }),
-  clog: (episode) => changeLinks(episode, { minMs: (episode.to - episode.from) / 1000 }),
+    degradeLinks(episode, { minMs: episode.scene.settings.replicaTimeoutMs * episode.scene.random.integer(1, 4) }),
+  clog: (episode) => degradeLinks(episode, { minMs: (episode.to - episode.from) / 1000 }),
   clock: ({ scene, from, to }) => {
     const { random } = scene;
     const node = randomNode(scene);
@@ -159,9 +159,9 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
   },
   'read-only': (episode) => fillDisks(episode),
   'die-twice': ({ scene, from }) => crashTwice(scene, from),
-  rot: (episode) => corruptWhileHinting(episode),
+  rot: (episode) => corruptHintHolder(episode),
   'rot-and-wipe': (episode) => corruptAndWipe(episode),
-  'forget-promise': ({ scene, from }) => forgetPromise(scene, from),
+  'forget-promise': ({ scene, from }) => wipeVoterAfterPromise(scene, from),
   'damage-table': (episode) => damageStore(episode, 'sst'),
   'damage-log': (episode) =>
     episode.scene.random.chance(0.15)
@@ -199,7 +199,7 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
 
 // Tests that an election promise lost with a disk no longer counts. A wiped node repeatedly starts claimant elections
 // but can reach only one voter. That voter promises, is wiped too, and regains its vote from the other nodes.
-function forgetPromise({ random, settings, endUs, mayLose }: GeneratorContext, wanted: number): PlanStep[] {
+function wipeVoterAfterPromise({ random, settings, endUs, mayLose }: GeneratorContext, wanted: number): PlanStep[] {
   const [candidate, voter] = random.sample(mayLose, Math.min(2, mayLose.length));
   if (candidate === undefined || voter === undefined || settings.nodes.length < 5) return [];
   const [first, ...others] = settings.nodes.map(({ id }) => id).filter((id) => id !== candidate && id !== voter);
@@ -245,7 +245,7 @@ function fillDisks({ scene, from, to }: Episode): PlanStep[] {
 }
 
 // Corrupts many SSTable blocks on a node that has a cold cache and holds hints for a dead peer.
-function corruptWhileHinting({ scene, from, to }: Episode): PlanStep[] {
+function corruptHintHolder({ scene, from, to }: Episode): PlanStep[] {
   const { random, settings, mayLose } = scene;
   if (mayLose.length === 0) return [];
   const node = pick(random, mayLose);
@@ -305,7 +305,7 @@ interface LinkDegradation {
 }
 
 // Degrades one link, the links of one node, or all links.
-function changeLinks({ scene, from, to }: Episode, degradation: LinkDegradation): PlanStep[] {
+function degradeLinks({ scene, from, to }: Episode, degradation: LinkDegradation): PlanStep[] {
   const { random, settings } = scene;
   const all = settings.nodes.flatMap((a) =>
     settings.nodes.flatMap((b): Link[] => (a.id === b.id ? [] : [{ from: a.id, to: b.id }])),

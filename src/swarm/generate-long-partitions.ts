@@ -13,7 +13,7 @@ const MAX_PARTITIONS = 3;
 /**
  * Returns overrides that shorten the hint window and grace period, or undefined if this seed has no long partitions.
  */
-export function generateShortWindows(random: RandomStream, settings: Settings): SettingsInput | undefined {
+export function generateShortHintWindow(random: RandomStream, settings: Settings): SettingsInput | undefined {
   if (!isSloppy(settings) || settings.nodes.length <= settings.n || !random.chance(PROBABILITY)) return undefined;
   const { gossipIntervalMs } = settings;
   return {

@@ -2,16 +2,16 @@
 
 import { type NodeId, usFromMs } from '../base/ids';
 import { randomStream } from '../base/random';
-import { lossBudget } from '../protocol/loss-budget';
+import { toleratedDiskLosses } from '../protocol/loss-budget';
 import { type Settings, type SettingsInput, settingsFrom } from '../protocol/settings';
 import { generateFeatures } from './features';
 import { generateBackups } from './generate-backups';
 import { generateConfig } from './generate-config';
 import { generateDatacenterFaults, generateDatacenters } from './generate-datacenters';
 import { generateConnectionFaults, generateFaults } from './generate-faults';
-import { generateLongPartitions, generateShortWindows } from './generate-long-partitions';
+import { generateLongPartitions, generateShortHintWindow } from './generate-long-partitions';
 import { withRandomQuorums } from './generate-quorums';
-import { changesMembers, generateRingChanges } from './generate-ring-changes';
+import { generateRingChanges, hasRingChangeFeature } from './generate-ring-changes';
 import { generateWorkload } from './generate-workload';
 import type { Plan, PlanStep } from './plan';
 import { SCENARIO_NAMES, SCENARIOS, type ScenarioName } from './scenarios';
@@ -72,7 +72,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
   const quorumRandom = randomStream(seed, 'swarm quorums');
   const generated = quorums ? { ...basic, ...generateDatacenters(quorumRandom, settingsFrom(basic), given) } : basic;
   const partitionRandom = randomStream(seed, 'swarm outlasting');
-  const shortWindows = generateShortWindows(partitionRandom, settingsFrom(generated));
+  const shortWindows = generateShortHintWindow(partitionRandom, settingsFrom(generated));
   const config = { ...generated, ...shortWindows, ...given };
   const settings = settingsFrom(config);
   const features = new Set(generateFeatures(randomStream(seed, 'swarm features')));
@@ -87,7 +87,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
   );
   // Some plans get no disk losses, because only such plans can contain writes with W = 1.
   const mayLose =
-    quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, changesMembers(features));
+    quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, hasRingChangeFeature(features));
   const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, workload.steps) : workload.steps;
   const context = { settings, mayLose, endUs: workload.endUs, busyAt: workload.steps.map(({ at }) => at) };
   const faults = [
@@ -108,7 +108,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
 
 function pickDiskLossNodes(seed: number, settings: Settings, ringChanges: boolean): NodeId[] {
   const random = randomStream(seed, 'swarm losses');
-  const budget = lossBudget(settings, ringChanges);
+  const budget = toleratedDiskLosses(settings, ringChanges);
   return random.sample(settings.nodes, random.integer(Math.min(1, budget), budget)).map(({ id }) => id);
 }
 

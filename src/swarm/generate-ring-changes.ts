@@ -35,7 +35,7 @@ interface PlannedMembership extends RingChangeContext {
   readonly gone: NodeId[];
 }
 
-export const changesMembers = (features: Features): boolean =>
+export const hasRingChangeFeature = (features: Features): boolean =>
   features.has('join') || features.has('leave') || features.has('replace');
 
 export function generateRingChanges(context: RingChangeContext, features: Features): MemberChanges {
@@ -74,7 +74,7 @@ function generateChange(
   else steps.push(...generateJoin(planned, leavingNode, staying, time));
   for (const side of [leavingNode, planned.members.at(-1)]) {
     if (side !== undefined && !planned.gone.includes(side) && random.chance(0.4))
-      steps.push(...killLater(planned, side, time));
+      steps.push(...killAndRestartLater(planned, side, time));
   }
   return steps;
 }
@@ -124,7 +124,7 @@ function generateJoin(
   return seeds.map((seed) => stepAt(time, { kind: 'AddNode', member, seed, replaces }));
 }
 
-function killLater({ random, settings }: PlannedMembership, node: NodeId, time: number): PlanStep[] {
+function killAndRestartLater({ random, settings }: PlannedMembership, node: NodeId, time: number): PlanStep[] {
   const from = time + logUniform(random, 1000, 1000 * settings.suspectAfterMs);
   const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
   return [stepAt(from, { kind: 'Kill', node }), stepAt(to, { kind: 'Start', node })];

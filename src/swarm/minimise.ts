@@ -17,7 +17,7 @@ export function minimise(plan: Plan, options: MinimiseOptions): Plan {
   const search = new Search(plan, options);
   for (let smaller = true; smaller && !search.ended; ) {
     const steps = search.removeSteps();
-    const settings = search.restoreSettings();
+    const settings = search.simplifySettings();
     smaller = steps || settings;
   }
   return search.best;
@@ -43,7 +43,7 @@ class Search {
   }
 
   /** Returns true if a setting was reset or a node was removed. */
-  restoreSettings(): boolean {
+  simplifySettings(): boolean {
     const before = JSON.stringify(this.best.config);
     for (const name of Object.keys(this.best.config) as (keyof SettingsInput)[]) {
       if (this.ended || name === 'nodes') continue;

@@ -10,7 +10,7 @@ import { validate } from '../base/text/parse-file';
 import type { Command } from '../cluster/conductor/commands/command';
 import { commandSchema } from '../lab/runs/command-schema';
 import type { Limits } from '../protocol/limits';
-import { lossBudget } from '../protocol/loss-budget';
+import { toleratedDiskLosses } from '../protocol/loss-budget';
 import { type Settings, type SettingsInput, settingsFrom } from '../protocol/settings';
 import type { DiskFault } from '../storage/disk/faulty-disk';
 
@@ -101,7 +101,7 @@ export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
  * liveness.
  */
 export const exceedsLossBudget = ({ staysDown = [] }: Plan, settings: Settings): boolean =>
-  staysDown.length > lossBudget(settings, true);
+  staysDown.length > toleratedDiskLosses(settings, true);
 
 /** Expected errors: a plan cannot predict which nodes are members or running when a command executes. */
 const MEMBERSHIP_ERROR_CODES: ReadonlySet<ErrorCode> = new Set([

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../base/ids';
 import type { Command } from '../cluster/conductor/commands/command';
-import { changeOf } from '../cluster/conductor/state/ring-tracker';
+import { ringChangeForAddedNode } from '../cluster/conductor/state/ring-tracker';
 import { LAB, type LabEvent } from '../cluster/wire/lab-event';
 import {
   isNewerRing,
@@ -34,8 +34,8 @@ export class RingMonitor {
   }
 
   /** Records a command that has taken effect. */
-  accept(command: Command): void {
-    if (command.kind === 'AddNode') this.#accepted.push(changeOf(command));
+  recordCommand(command: Command): void {
+    if (command.kind === 'AddNode') this.#accepted.push(ringChangeForAddedNode(command));
     if (command.kind === 'RemoveNode' && !this.#accepted.some((one) => leavingNodeOf(one) === command.node))
       this.#accepted.push({ kind: 'remove', node: command.node });
   }

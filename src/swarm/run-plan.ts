@@ -7,7 +7,7 @@ import { isPromise, type MaybePromise } from '../base/maybe-promise';
 import { describeReason } from '../base/reasons';
 import type { Command } from '../cluster/conductor/commands/command';
 import { ClusterRun } from '../cluster/conductor/run/cluster-run';
-import { newCluster } from '../cluster/conductor/run/cluster-state';
+import { newClusterOptions } from '../cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../cluster/executors/in-process-executor';
 import type { LabEvent } from '../cluster/wire/lab-event';
 import { prepareBoot } from '../protocol/boot';
@@ -48,7 +48,7 @@ export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): Plan
   try {
     run.injectFaults();
     run.heal();
-    if (run.findings.length === 0) run.verify(); // final reads on a stuck cluster would only time out
+    if (run.findings.length === 0) run.verifyRecovery(); // final reads on a stuck cluster would only time out
   } catch (thrown) {
     run.findings.push(
       newFinding('no-exception', run.now, thrown instanceof Error ? (thrown.stack ?? '') : `${thrown}`),
@@ -94,7 +94,7 @@ class PlanRun implements PlanOutcome {
       diskOf: (node) => this.#diskOf(node),
     });
     this.#backups = new Backups(executor);
-    this.#run = new ClusterRun(newCluster(this.settings, plan.seed, false), executor);
+    this.#run = new ClusterRun(newClusterOptions(this.settings, plan.seed, false), executor);
   }
 
   get now(): LabTime {
@@ -123,7 +123,7 @@ class PlanRun implements PlanOutcome {
       ...ids.flatMap((node): Command[] => [
         { kind: 'SetDisk', node, latency: disk },
         { kind: 'ResumeNode', node },
-        ...(this.#isGone(node) ? [] : [{ kind: 'Start', node } as const]),
+        ...(this.#mustStayDown(node) ? [] : [{ kind: 'Start', node } as const]),
       ]),
     ]);
     this.#awaitOrphanedJoins();
@@ -176,7 +176,7 @@ class PlanRun implements PlanOutcome {
   }
 
   #lacksMajority(includeNext: boolean): boolean {
-    return this.#ring.lacksMajority((node) => this.#isGone(node), includeNext);
+    return this.#ring.lacksMajority((node) => this.#mustStayDown(node), includeNext);
   }
 
   // If ring changes are stuck without a live majority, declares the dead nodes permanently lost by removing them again,
@@ -197,7 +197,7 @@ class PlanRun implements PlanOutcome {
   }
 
   /** Verifies that every key is readable, through varying nodes, and waits for repair to finish. */
-  verify(): void {
+  verifyRecovery(): void {
     const keys = [...new Set(this.#plan.steps.flatMap((step) => ('command' in step ? keysOf(step.command) : [])))];
     for (let round = 0; round < READ_ROUNDS; round++) {
       for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
@@ -214,14 +214,14 @@ class PlanRun implements PlanOutcome {
 
   /** Reads the keys and returns those to retry. On the last try, failures become findings instead. */
   #readAll(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
-    const reads = keys.map((key, i) => this.#probeRead(key, turn + i));
+    const reads = keys.map((key, i) => this.#finalReadCommand(key, turn + i));
     this.#apply(reads);
     this.#waitUntilSettled('every read has ended', false);
     if (isLastTry) for (const read of reads) this.#requireOk(read);
-    return isLastTry ? [] : keys.filter((_, i) => !this.#isOk(reads[i]));
+    return isLastTry ? [] : keys.filter((_, i) => !this.#didReadSucceed(reads[i]));
   }
 
-  #isOk(read: Command | undefined): boolean {
+  #didReadSucceed(read: Command | undefined): boolean {
     return read?.kind === 'Request' && this.replies.get(read.request.request)?.outcome === 'ok';
   }
 
@@ -234,7 +234,7 @@ class PlanRun implements PlanOutcome {
     this.#waitUntilSettled('anti-entropy has ended', true);
   }
 
-  #probeRead(key: string, turn: number): Command {
+  #finalReadCommand(key: string, turn: number): Command {
     const via = this.#ring.members[turn % this.#ring.members.length];
     return { kind: 'Request', request: { request: requestId(`end${++this.#extra}`), key, op: 'get' }, via };
   }
@@ -257,7 +257,7 @@ class PlanRun implements PlanOutcome {
       return;
     }
     if ('backup' in step) {
-      if (step.backup === 'take') this.#backups.take(step.node);
+      if (step.backup === 'take') this.#backups.takeBackup(step.node);
       else
         for (const command of this.#backups.restoreCommands(step.node))
           if (this.#isValidNow(command)) this.#apply([command]);
@@ -286,7 +286,7 @@ class PlanRun implements PlanOutcome {
   // Checks that a command is valid now. A plan cannot predict which ring changes succeed.
   #isValidNow(command: Command): boolean {
     try {
-      expectSync(this.#run.check([command]));
+      expectSync(this.#run.checkCanApply([command]));
       return true;
     } catch (thrown) {
       if (isMembershipError(thrown)) return false;
@@ -300,16 +300,16 @@ class PlanRun implements PlanOutcome {
    * True if the node must stay down when faults are healed. A node in `plan.gone` stays down only if its removal
    * reached the ring; otherwise it restarts and leaves normally.
    */
-  #isGone(node: NodeId): boolean {
+  #mustStayDown(node: NodeId): boolean {
     return (
       this.#plan.staysDown?.includes(node) || (this.#plan.gone.includes(node) && this.#ring.isLeavingOrRemoved(node))
     );
   }
 
   #apply(commands: readonly Command[]): void {
-    expectSync(this.#run.check(commands));
+    expectSync(this.#run.checkCanApply(commands));
     expectSync(this.#run.apply(commands));
-    for (const command of commands) this.#ring.accept(command);
+    for (const command of commands) this.#ring.recordCommand(command);
     this.#collectEvents();
   }
 
@@ -359,7 +359,7 @@ class PlanRun implements PlanOutcome {
   }
 
   #unsettledReasons(): string[] {
-    const hosts = this.#ring.hosts.filter((node) => !this.#isGone(node));
+    const hosts = this.#ring.hosts.filter((node) => !this.#mustStayDown(node));
     const down = hosts.filter((node) => !this.#membership.isLive(node)).map((node) => `${node} is not up`);
     return [...down, ...this.#membership.disagreements(new Set(this.#ring.members)), ...this.#ring.unfinishedChanges()];
   }

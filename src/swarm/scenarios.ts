@@ -3,7 +3,7 @@
 import { type NodeId, nodeId, requestId, usFromMs } from '../base/ids';
 import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
-import { lossBudget } from '../protocol/loss-budget';
+import { toleratedDiskLosses } from '../protocol/loss-budget';
 import type { Settings, SettingsInput } from '../protocol/settings';
 import type { Plan, PlanStep } from './plan';
 
@@ -208,7 +208,7 @@ const longAbsence: Scenario = {
     const purged = deleted + 2 * requestUs + usFromMs(settings.tombstoneGraceMs) + 6 * suspectUs;
     // Let the absent node expire only if the settings tolerate a disk loss, because its data is then discarded.
     // Otherwise (N = 2), replace all other nodes, so that new owners must inherit the purge records.
-    const mayExpire = lossBudget(settings, true) > 0;
+    const mayExpire = toleratedDiskLosses(settings, true) > 0;
     const absence = [
       ...keys.flatMap((key, i) => [
         requestStep(start, `put${i}`, key, { put: key }),

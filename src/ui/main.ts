@@ -1,10 +1,10 @@
 // The page's entry point. Kept small so that the cluster starts while the UI bundle downloads (vite.config.ts preloads
 // it). May run before the document is fully parsed.
-import { prepareConductor } from '../lab/conductor-client/preload-conductor';
+import { preloadConductorWorker } from '../lab/conductor-client/preload-conductor';
 import { IS_EMBED } from './browser/embedding';
 import './theme.css';
 
-if (!IS_EMBED) prepareConductor();
+if (!IS_EMBED) preloadConductorWorker();
 // No top-level await: the chunks loaded here import this one and would deadlock waiting for it.
 openPage().catch(reportError);
 

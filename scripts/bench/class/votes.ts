@@ -57,7 +57,7 @@ export async function measureVotes(command: readonly string[], size: number) {
         void students[index]?.client.vote(poll.id, index % 3);
         return counted.promise;
       });
-      if (teacher.tally(poll).reduce((a, b) => a + b) !== size) throw new Error('The tally is wrong.');
+      if (teacher.countVotes(poll).reduce((a, b) => a + b) !== size) throw new Error('The tally is wrong.');
       await sleep(400);
       const echoes = await timeRound(size, spreadMs, async (index) =>
         sockets[index]?.emitWithAck('echo', { seq: id, poll: id, choice: index % 3 }),

@@ -112,4 +112,4 @@ export function benchMerkleUpdate(keyCount: number): HotPath {
   return { name: 'Merkle tree after a write', n: keyCount, ...times, packageName: '@zk-kit/imt' };
 }
 
-export const didWork = (): boolean => sink !== undefined;
+export const hasBenchmarkResult = (): boolean => sink !== undefined;

@@ -1,6 +1,6 @@
 // The benchmark rows measured on the built page in Chromium.
 import type { Page } from 'playwright';
-import { createAndPut, openPage } from '../page-startup';
+import { openPage, timeCreateAndPut } from '../page-startup';
 import type { limits } from './limits-page';
 import { measureLoadOnPage } from './load-on-page';
 import type { Point, Series } from './series';
@@ -26,7 +26,7 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
   const windows = await page.evaluate(() => window.limits.bareWindows(400));
   const opening = await openPage(page, address);
   const created: Point[] = [];
-  for (const { n, value } of bare) created.push({ n, value: (await createAndPut(page, n)) / 1000, limit: value });
+  for (const { n, value } of bare) created.push({ n, value: (await timeCreateAndPut(page, n)) / 1000, limit: value });
   const operations = Math.min(messages / MESSAGES_PER_OPERATION, records);
   return [
     {

@@ -3,13 +3,19 @@ import { assert } from '../../../src/base/assert';
 import { addTime } from '../../../src/base/ids';
 import { expectSync } from '../../../src/base/maybe-promise';
 import { ClusterRun } from '../../../src/cluster/conductor/run/cluster-run';
-import { newCluster } from '../../../src/cluster/conductor/run/cluster-state';
+import { newClusterOptions } from '../../../src/cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../../src/cluster/executors/in-process-executor';
 import { create } from '../../../src/lab/node-lab';
 import { prepareBoot } from '../../../src/protocol/boot';
 import { settingsFrom } from '../../../src/protocol/settings';
 import { cpuSeconds } from '../variants';
-import { benchClockComparison, benchMerkleUpdate, benchRingLookup, didWork, type HotPath } from './hot-paths';
+import {
+  benchClockComparison,
+  benchMerkleUpdate,
+  benchRingLookup,
+  type HotPath,
+  hasBenchmarkResult,
+} from './hot-paths';
 import type { Point, Series } from './series';
 
 interface ManyNodes {
@@ -28,7 +34,7 @@ const WARM_UP_SECONDS = 2;
 function runManyNodes(nodes: number, labSeconds: number): ManyNodes {
   const started = cpuSeconds();
   const run = new ClusterRun(
-    newCluster(settingsFrom({ nodes }), 1, false),
+    newClusterOptions(settingsFrom({ nodes }), 1, false),
     new InProcessExecutor({ boot: prepareBoot }),
   );
   expectSync(run.open());
@@ -86,7 +92,7 @@ function measureNodeScaling(): readonly Series[] {
 function hotPathSeries(per: string, goal: number, runs: readonly HotPath[]): Series {
   const [first] = runs;
   const last = runs.at(-1);
-  assert(first !== undefined && last !== undefined && didWork(), 'at least one measurement is required');
+  assert(first !== undefined && last !== undefined && hasBenchmarkResult(), 'at least one measurement is required');
   return {
     name: first.name,
     unit: 'ns',

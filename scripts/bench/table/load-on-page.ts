@@ -18,7 +18,7 @@ interface Run {
 }
 
 /** The load duration in lab time, scaled to give a few thousand operations for any client count. */
-const loadMs = (clients: number): number => Math.min(4000, Math.max(1000, 60_000 / clients));
+const loadDurationMs = (clients: number): number => Math.min(4000, Math.max(1000, 60_000 / clients));
 /** JIT warm-up for the workers: the first 5,000 requests run at half the speed reached after 50,000. */
 const WARM_UP_MS = 2000;
 /** The length of a simulation time window, which is the minimum latency of the default links. */
@@ -46,8 +46,8 @@ export async function measureLoadOnPage(
     ...(limits === undefined
       ? [operations]
       : [
-          withLimit(limits.operations, 'BroadcastChannel in batches, or IndexedDB', operations),
-          withLimit(limits.windows, 'bare windows', windows),
+          withBaseline(limits.operations, 'BroadcastChannel in batches, or IndexedDB', operations),
+          withBaseline(limits.windows, 'bare windows', windows),
         ]),
     ...frameSeries(metricsOnly, 'counted'),
     seriesOf(`quorum operations, fully traced, ${where}`, traced, 'operations'),
@@ -65,7 +65,7 @@ const seriesOf = (name: string, runs: readonly Run[], figure: keyof Run): Series
 
 const withGoal = (value: number, series: Series): Series => ({ ...series, goal: { n: 512, value } });
 
-const withLimit = (limit: number, limitName: string, series: Series): Series => ({
+const withBaseline = (limit: number, limitName: string, series: Series): Series => ({
   ...series,
   limitName,
   points: series.points.map((point) => ({ ...point, limit })),
@@ -79,7 +79,7 @@ async function measureRuns(
 ): Promise<Run[]> {
   const runs: Run[] = [];
   for (const n of counts) {
-    const plan = { executor, trace, clients: n, durationMs: loadMs(n), warmUpMs: WARM_UP_MS };
+    const plan = { executor, trace, clients: n, durationMs: loadDurationMs(n), warmUpMs: WARM_UP_MS };
     const { requests, seconds, frames } = await page.evaluate(runInPage, plan);
     runs.push({
       n,

@@ -1,6 +1,6 @@
 // Renders the benchmark results as HTML: each metric plotted against n, with its baseline and goal.
 import { line, scaleLinear, scaleLog } from 'd3';
-import { headlinePoint, isGoalReached, numberText, type Point, ratioToLimit, type Series } from './series';
+import { headlinePoint, isGoalReached, numberText, type Point, ratioToBaseline, type Series } from './series';
 
 const [WIDTH, HEIGHT, LEFT, BOTTOM] = [360, 200, 56, 24];
 
@@ -63,7 +63,7 @@ function seriesNote(series: Series): string {
   const point = headlinePoint(series);
   if (point === undefined) return '';
   const { per, unit, goal, limitName, better } = series;
-  const ratio = ratioToLimit(series, point);
+  const ratio = ratioToBaseline(series, point);
   return [
     `${numberText(point.value)} ${unit} with ${numberText(point.n)} ${per}`,
     ...(goal === undefined

@@ -20,7 +20,7 @@ export interface Series {
 }
 
 /** Returns how many times worse the value is than the baseline; 1 means equal. */
-export const ratioToLimit = ({ better }: Series, { value, limit }: Point): number | undefined =>
+export const ratioToBaseline = ({ better }: Series, { value, limit }: Point): number | undefined =>
   limit === undefined ? undefined : better === 'less' ? value / limit : limit / value;
 
 export const isGoalReached = ({ better, goal }: Series, value: number): boolean | undefined =>
@@ -39,7 +39,7 @@ export function tableText(all: readonly Series[]): string {
     if (point === undefined) return [];
     const { name, per, unit, goal, limitName } = series;
     const reached = isGoalReached(series, point.value);
-    const ratio = ratioToLimit(series, point);
+    const ratio = ratioToBaseline(series, point);
     return [
       [
         `${name}, ${point.n.toLocaleString('en')} ${per}`,

@@ -21,7 +21,7 @@ interface Change {
 
 const KEYS = ['k0', 'k1', 'k2', 'k3', 'k4', 'k5'] as const;
 
-const allKeysWith = (siblings: readonly unknown[]): ClusterSnapshot['values'] =>
+const sameSiblingsForAllKeys = (siblings: readonly unknown[]): ClusterSnapshot['values'] =>
   Object.fromEntries(KEYS.map((key) => [key, siblings]));
 
 const nodeNames = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -34,7 +34,7 @@ export const BEFORE: ClusterSnapshot = {
   members: nodeNames(5),
   cut: [],
   settings: { r: 2, seed: 1 },
-  values: allKeysWith(['first']),
+  values: sameSiblingsForAllKeys(['first']),
 };
 
 export const CHANGES = {
@@ -67,24 +67,24 @@ export const CHANGES = {
   wiped: {
     act: async (lab) => {
       await lab.wipe('n3');
-      await putAll(lab, 'second', 'n3');
-      await putAll(lab, 'third', 'n1');
+      await overwriteAllKeys(lab, 'second', 'n3');
+      await overwriteAllKeys(lab, 'third', 'n1');
       await lab.wipe('n3');
     },
-    after: (before) => ({ ...before, values: allKeysWith(['third']) }),
+    after: (before) => ({ ...before, values: sameSiblingsForAllKeys(['third']) }),
     writes: ['first', 'second', 'third'],
   },
   replaced: {
     act: async (lab) => {
       const next = await lab.create({ nodes: 7, r: 1 }, { seed: 9 });
-      await putAll(next, 'new');
+      await overwriteAllKeys(next, 'new');
     },
     after: () => ({
       nodes: allLive(nodeNames(7)),
       members: nodeNames(7),
       cut: [],
       settings: { r: 1, seed: 9 },
-      values: allKeysWith(['new']),
+      values: sameSiblingsForAllKeys(['new']),
     }),
     writes: ['', 'new'],
   },
@@ -93,7 +93,7 @@ export const CHANGES = {
 export type ChangeName = keyof typeof CHANGES;
 
 /** Overwrites every key, using the context of a fresh read. */
-export async function putAll(lab: Lab, value: string, via?: string): Promise<void> {
+export async function overwriteAllKeys(lab: Lab, value: string, via?: string): Promise<void> {
   const through = via === undefined ? {} : { via };
   for (const key of KEYS) {
     const { context } = await lab.get(key);

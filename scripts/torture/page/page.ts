@@ -4,7 +4,7 @@
 import type { RingsideGlobal } from '../../../src/lab/api/lab-api';
 import type { WriterMessage, WriterSpec } from '../../../src/storage/indexeddb/testing/kill-writer';
 import { terminateRounds } from '../../../src/storage/indexeddb/testing/terminate-rounds';
-import { CHANGES, type ChangeName, type ClusterSnapshot, putAll, takeSnapshot } from './lab-changes';
+import { CHANGES, type ChangeName, type ClusterSnapshot, overwriteAllKeys, takeSnapshot } from './lab-changes';
 import { visitLab } from './lab-visit';
 import { RemoteEngine } from './remote-engine';
 import type { MessageBatch, PageMessage, PageTask } from './task';
@@ -38,7 +38,7 @@ let pending: PageMessage[] = [];
 let isSending = false;
 
 /** Sends one request at a time; messages queued meanwhile are batched into the next. */
-async function report(message: PageMessage): Promise<void> {
+async function reportToHarness(message: PageMessage): Promise<void> {
   pending.push(message);
   if (isSending) return;
   isSending = true;
@@ -55,9 +55,9 @@ function startWriter(spec: WriterSpec): void {
     type: 'module',
     name: JSON.stringify(spec),
   });
-  worker.onerror = ({ message }) => void report({ kind: 'Wrong', message: `The worker failed: ${message}` });
+  worker.onerror = ({ message }) => void reportToHarness({ kind: 'Wrong', message: `The worker failed: ${message}` });
   worker.onmessage = async ({ data }: MessageEvent<WriterMessage>) => {
-    await report(data);
+    await reportToHarness(data);
     if (data.kind === 'Opened') worker.postMessage('write');
   };
   worker.postMessage('open');
@@ -66,11 +66,11 @@ function startWriter(spec: WriterSpec): void {
 async function changeLab(change: ChangeName): Promise<void> {
   const lab = await openLab();
   await lab.speed('max');
-  await putAll(lab, 'first');
+  await overwriteAllKeys(lab, 'first');
   await lab.speed('auto');
-  await report({ kind: 'LabChanges' });
+  await reportToHarness({ kind: 'LabChanges' });
   await CHANGES[change].act(lab);
-  await report({ kind: 'LabChanged' });
+  await reportToHarness({ kind: 'LabChanged' });
 }
 
 async function inspectLab(): Promise<ClusterSnapshot> {
@@ -78,29 +78,29 @@ async function inspectLab(): Promise<ClusterSnapshot> {
   await lab.speed('max');
   const snapshot = await takeSnapshot(lab);
   const via = snapshot.nodes.n3 === 'live' ? 'n3' : 'n1';
-  await putAll(lab, 'last', via);
+  await overwriteAllKeys(lab, 'last', via);
   const { values } = await takeSnapshot(lab);
   const lost = Object.entries(values).filter(([, siblings]) => JSON.stringify(siblings) !== '["last"]');
   if (lost.length > 0) throw new Error(`later writes through ${via} are missing: ${JSON.stringify(lost)}`);
   return snapshot;
 }
 
-async function run(): Promise<void> {
+async function runTask(): Promise<void> {
   switch (task.kind) {
     case 'Write':
       startWriter(task.spec);
       return;
     case 'Terminate':
-      await report({ kind: 'Terminated', result: await terminateRounds(task.spec) });
+      await reportToHarness({ kind: 'Terminated', result: await terminateRounds(task.spec) });
       return;
     case 'VisitLab':
-      await report({ kind: 'LabVisited', steps: await visitLab(task.again) });
+      await reportToHarness({ kind: 'LabVisited', steps: await visitLab(task.again) });
       return;
     case 'ChangeLab':
       await changeLab(task.change);
       return;
     case 'LookAtLab':
-      await report({ kind: 'LabSeen', sight: await inspectLab() });
+      await reportToHarness({ kind: 'LabSeen', sight: await inspectLab() });
       return;
     case 'OfferEngine':
       Object.assign(window, { engine: new RemoteEngine(task.database, task.memtableBytes) });
@@ -108,4 +108,4 @@ async function run(): Promise<void> {
   }
 }
 
-run().catch((thrown: unknown) => report({ kind: 'Wrong', message: String(thrown) }));
+runTask().catch((thrown: unknown) => reportToHarness({ kind: 'Wrong', message: String(thrown) }));

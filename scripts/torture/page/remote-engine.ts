@@ -61,7 +61,7 @@ export class RemoteEngine {
   }
 
   /** Attempts a write. Returns its error code, or undefined on success. */
-  writeErrorCode(): Promise<string | undefined> {
+  tryWrite(): Promise<string | undefined> {
     return errorCodeOf(() => this.#here.append([{ key: utf8('refused'), value: utf8('') }]));
   }
 

@@ -2,12 +2,12 @@
 // command log, because the trace holds only previews.
 import type { RequestId } from '../../base/ids';
 import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
-import { plainOf } from '../../protocol/value';
+import { unwrapValue } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
 import { commonAncestors } from '../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../trace/views/views';
-import { type MergeOrder, mergeInOrder, mergeOrders, threeWay } from './merge-order';
+import { type MergeOrder, mergeInOrder, mergeOrders, threeWayMerge } from './merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */
@@ -40,7 +40,7 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
   );
   const [first] = orders;
   if (base === undefined || first === undefined || !orders.every(isKnownOrder)) return undefined;
-  const together = mergeInOrder(first, threeWay);
+  const together = mergeInOrder(first, threeWayMerge);
   const latest = ids
     .flatMap((id) => key.versions.get(id) ?? [])
     .reduce<VersionNode | undefined>((a, b) => ((a?.writtenMs ?? 0) > (b.writtenMs ?? 0) ? a : b), undefined);
@@ -91,6 +91,6 @@ function writtenValueOf(lab: ObservableLab, version: VersionNode | undefined): W
   const written = requests.findLast(({ request }) => request === version?.request);
   if (written === undefined) return undefined;
   if (written.op !== 'put') return NOTHING;
-  const value = plainOf(written.value);
+  const value = unwrapValue(written.value);
   return value instanceof Uint8Array ? undefined : { part: value };
 }

@@ -33,7 +33,7 @@ export function mergeInOrder({ first, rest }: MergeOrder, merge: CustomMerge): C
   return result;
 }
 
-export const threeWay: CustomMerge = (base, [ours, theirs]) => {
+export const threeWayMerge: CustomMerge = (base, [ours, theirs]) => {
   const { value, disagreements } = mergeThreeWay(base, ours, theirs);
   const [first] = disagreements;
   if (first === undefined) return { ok: true, value };

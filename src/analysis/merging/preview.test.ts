@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { compileCustomMerge } from '../../sandbox/merge-function';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
-import { mergeInOrder, ordersWithBase, threeWay } from './merge-order';
+import { mergeInOrder, ordersWithBase, threeWayMerge } from './merge-order';
 import type { Conflict } from './model/field';
 import { resolveModel } from './model/resolve-model';
 import { templateFor } from './model-template';
@@ -55,5 +55,5 @@ it('the preview merges each pair of siblings against that pair’s common ancest
       { base: 10, sibling: 11 },
     ],
   };
-  expect(mergeInOrder(order, threeWay)).toEqual({ ok: true, value: 17 });
+  expect(mergeInOrder(order, threeWayMerge)).toEqual({ ok: true, value: 17 });
 });

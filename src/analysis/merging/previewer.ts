@@ -46,7 +46,7 @@ export class Previewer {
     worker
       .call('preview', request, () => worker === this.#worker && this.#startTimer())
       .then(
-        (preview) => this.#end(preview),
+        (preview) => this.#finishPreview(preview),
         (thrown: unknown) => worker === this.#worker && this.#fail(thrownMessage(thrown)),
       );
   }
@@ -59,10 +59,10 @@ export class Previewer {
 
   #fail(message: string): void {
     this.close();
-    this.#end({ result: { ok: false, error: { message, line: undefined } } });
+    this.#finishPreview({ result: { ok: false, error: { message, line: undefined } } });
   }
 
-  #end(preview: Preview): void {
+  #finishPreview(preview: Preview): void {
     this.#stopTimer();
     this.#isBusy = false;
     if (this.#next === undefined) this.#onPreview(preview);

@@ -1,6 +1,6 @@
 // Predicts staleness and latency for the current R and W and for neighbouring values.
 import { type Latencies, simulateStaleness } from './protocol-latencies';
-import { quantile, shareWithin } from './read-after-write';
+import { fractionAtOrBelow, quantile } from './read-after-write';
 
 const TRIALS = 20_000;
 const POINTS = 60;
@@ -47,7 +47,7 @@ export function predictStaleness(settings: Latencies & Quorum, nodes: number): S
     times,
     quorums: prospects.map(({ quorum, prospect: { freshAfterMs, readMs, writeMs } }) => ({
       ...quorum,
-      fresh: times.map((time) => shareWithin(freshAfterMs, time)),
+      fresh: times.map((time) => fractionAtOrBelow(freshAfterMs, time)),
       freshAfterMs: quantile(freshAfterMs, P999),
       readMs: quantile(readMs, 0.5),
       writeMs: quantile(writeMs, 0.5),

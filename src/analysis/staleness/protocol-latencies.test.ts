@@ -7,7 +7,7 @@ import { create } from '../../lab/node-lab';
 import type { SettingsInput } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import { simulateStaleness } from './protocol-latencies';
-import { quantile, shareWithin } from './read-after-write';
+import { fractionAtOrBelow, quantile } from './read-after-write';
 
 const NODES = 5;
 const SEEDS = 8;
@@ -68,7 +68,7 @@ it.each<[string, SettingsInput & { r: number; w: number }]>([
   );
   await lab.close();
   const stale = measured.filter(({ isStale }) => isStale).length;
-  const predicted = measured.reduce((sum, { betweenMs }) => sum + 1 - shareWithin(freshAfterMs, betweenMs), 0);
+  const predicted = measured.reduce((sum, { betweenMs }) => sum + 1 - fractionAtOrBelow(freshAfterMs, betweenMs), 0);
   expect(stale / predicted).toSatisfy(isNearOne);
   for (const [list, all] of [
     [measured.map((one) => one.writeMs), writeMs],

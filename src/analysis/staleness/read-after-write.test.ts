@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { type RandomStream, randomStream } from '../../base/random';
 import { thirdPartyPath } from '../../base/testing/fixtures';
-import { quantile, ReadsAfterWrites, shareWithin } from './read-after-write';
+import { fractionAtOrBelow, quantile, ReadsAfterWrites } from './read-after-write';
 
 const VECTORS = thirdPartyPath('vectors/pbs.json');
 const N = 3;
@@ -62,7 +62,7 @@ it.skipIf(missing)(
         Lr999: quantile(readMs, 0.999),
         Lw999: quantile(writeMs, 0.999),
         t999: quantile(freshAfterMs, 0.999),
-        pConsistentAt0: shareWithin(freshAfterMs, 0),
+        pConsistentAt0: fractionAtOrBelow(freshAfterMs, 0),
       };
       const near =
         isNear(found.Lr999, mc2M.Lr999, 0.05) &&

@@ -53,7 +53,7 @@ export class RequestModel {
 
   /** Models a get through `via`. `walk` is the key's extended preference list. */
   get(via: NodeId, walk: readonly NodeId[]): PredictedOutcome {
-    const plan = this.planFrom(via, walk);
+    const plan = this.planTargetsAt(via, walk);
     return this.contactReplicas(via, walk, plan.targets, countReachable(plan), this.settings.r);
   }
 
@@ -73,16 +73,16 @@ export class RequestModel {
       if (this.areConnected(via, next)) return this.predictWrite(next, walk);
       if (!mayForward) return noCoordinator;
       contacted.push(next);
-      next = candidates.find((node) => !contacted.includes(node) && this.isHealthy(via, node));
+      next = candidates.find((node) => !contacted.includes(node) && this.isSeenAsUp(via, node));
     }
     return noCoordinator;
   }
 
   private firstCoordinator(via: NodeId, walk: readonly NodeId[]): NodeId | undefined {
-    const { preference, targets } = this.planFrom(via, walk);
+    const { preference, targets } = this.planTargetsAt(via, walk);
     const [first] = preference;
     if (this.settings.replication === 'primary-secondary')
-      return first !== undefined && this.isHealthy(via, first) ? first : undefined;
+      return first !== undefined && this.isSeenAsUp(via, first) ? first : undefined;
     if (preference.includes(via)) return via;
     return (
       targets.find(({ node, standsInFor }) => standsInFor === undefined && this.inSameDc(via, node)) ?? targets[0]
@@ -91,7 +91,7 @@ export class RequestModel {
 
   private predictWrite(coordinator: NodeId, walk: readonly NodeId[]): PredictedOutcome {
     const { w } = this.settings;
-    const plan = this.planFrom(coordinator, walk);
+    const plan = this.planTargetsAt(coordinator, walk);
     const own = plan.targets.find(({ node }) => node === coordinator) ?? {
       node: coordinator,
       standsInFor: plan.preference.find((node) => this.inSameDc(coordinator, node)),
@@ -114,7 +114,7 @@ export class RequestModel {
       return { ok: false, coordinator, needed, copies: onePerHomeReplica(targets, walk.slice(0, this.n)) };
     const { replicaTimeoutMs, requestTimeoutMs } = this.settings;
     const fallbacks = this.sloppy
-      ? walk.slice(this.n).filter((node) => node !== coordinator && this.isHealthy(coordinator, node))
+      ? walk.slice(this.n).filter((node) => node !== coordinator && this.isSeenAsUp(coordinator, node))
       : [];
     const contacted = new Set(targets.map(({ node }) => node));
     const answered: Target[] = [];
@@ -138,17 +138,17 @@ export class RequestModel {
     return this.datacenters.get(a) === this.datacenters.get(b);
   }
 
-  private planFrom(at: NodeId, walk: readonly NodeId[]) {
-    return planTargets(walk, this.n, (node) => this.isHealthy(at, node), this.sloppy, this.datacenters);
+  private planTargetsAt(at: NodeId, walk: readonly NodeId[]) {
+    return planTargets(walk, this.n, (node) => this.isSeenAsUp(at, node), this.sloppy, this.datacenters);
   }
 
   /** True if the heartbeat of `node` reaches `at`, directly or through gossip. */
-  private isHealthy(at: NodeId, node: NodeId): boolean {
+  private isSeenAsUp(at: NodeId, node: NodeId): boolean {
     if (this.believesUp !== undefined) return at === node || this.believesUp(at, node);
-    return getOrInsert(this.heardBy, at, () => this.nodesHeardBy(at)).has(node);
+    return getOrInsert(this.heardBy, at, () => this.nodesWhoseGossipReaches(at)).has(node);
   }
 
-  private nodesHeardBy(at: NodeId): ReadonlySet<NodeId> {
+  private nodesWhoseGossipReaches(at: NodeId): ReadonlySet<NodeId> {
     const heard = new Set([at]);
     for (const receiver of heard) {
       for (const sender of this.nodes) if (this.canReceive(receiver, sender)) heard.add(sender);

@@ -136,11 +136,12 @@ function positionOf(text: string, path: readonly PropertyKey[]): string {
     }
     return leadsThere;
   };
-  const begin: JSONVisitor['onObjectBegin'] = (_offset, _length, line, column, here) => visitPath(here(), line, column);
+  const visitContainer: JSONVisitor['onObjectBegin'] = (_offset, _length, line, column, here) =>
+    visitPath(here(), line, column);
   visit(text, {
-    onObjectBegin: begin,
+    onObjectBegin: visitContainer,
     onObjectEnd: noop,
-    onArrayBegin: begin,
+    onArrayBegin: visitContainer,
     onArrayEnd: noop,
     onObjectProperty: (name, _offset, _length, line, column, here) => void visitPath([...here(), name], line, column),
     onLiteralValue: (_value, _offset, _length, line, column, here) => void visitPath(here(), line, column),

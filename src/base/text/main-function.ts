@@ -7,7 +7,7 @@ const DECLARATION =
 const withoutComments = (source: string): string => source.replace(/\/\/.*|\/\*[\s\S]*?\*\//g, '').trim();
 
 /** Returns the parameters at the start of a function's text, each with its type and default value. */
-export function parametersAt(text: string): readonly string[] {
+export function parseParameters(text: string): readonly string[] {
   const code = withoutComments(text);
   const [, bare] = /^\s*(?:async\s+)?([\w$]+)\s*=>/.exec(code) ?? [];
   if (bare !== undefined) return [bare];
@@ -26,7 +26,7 @@ export function parametersAt(text: string): readonly string[] {
  * Returns the name of the file's only exported function. Returns undefined if that export is just a helper of the
  * function chosen by default (`merge`, or else the last function).
  */
-export function soleExport(source: string): string | undefined {
+export function soleExportedFunction(source: string): string | undefined {
   const code = withoutComments(source);
   const listed: readonly string[] = /^export\s*\{([^}]*)\}/m.exec(code)?.[1]?.match(/[\w$]+/g) ?? [];
   const functions = [...code.matchAll(DECLARATION)].map((match, i, all) => {
@@ -37,7 +37,7 @@ export function soleExport(source: string): string | undefined {
       name,
       isExported: match[0].startsWith('export') || listed.includes(name),
       isHelper: elsewhere.match(/(?<![\w$.])[\w$]+/g)?.includes(name) === true,
-      arity: parametersAt(code.slice(match.index + match[0].length)).length,
+      arity: parseParameters(code.slice(match.index + match[0].length)).length,
     };
   });
   const [exported, ...more] = functions.filter(({ isExported }) => isExported);
@@ -52,16 +52,16 @@ export function soleExport(source: string): string | undefined {
 }
 
 /** Returns the parameters of the merge function that the sandbox will call. */
-export function mainParameters(source: string): readonly string[] {
+export function mergeFunctionParameters(source: string): readonly string[] {
   const code = withoutComments(source);
-  if (code.startsWith('(')) return parametersAt(code);
+  if (code.startsWith('(')) return parseParameters(code);
   const declared = [...code.matchAll(DECLARATION)];
   const exported = /^(?:export\s+default|module\.exports\s*=)\s*(?=([\w$]*))/m.exec(code);
-  const name = exported?.[1] ?? soleExport(source) ?? 'merge';
+  const name = exported?.[1] ?? soleExportedFunction(source) ?? 'merge';
   const main =
     declared.find(([, a, b]) => (a ?? b) === name) ??
     exported ??
     /function merge\b|const merge =|;\s*\n(?=\(.*=>)/.exec(code) ??
     declared.at(-1);
-  return parametersAt(main ? code.slice(main.index + main[0].length) : code);
+  return parseParameters(main ? code.slice(main.index + main[0].length) : code);
 }

@@ -1,6 +1,6 @@
 // A signature describes how a merge function takes arguments and returns its result. It is stored as a comment in the
 // function's source, so saved runs and shared links include it.
-import { mainParameters } from './main-function';
+import { mergeFunctionParameters } from './main-function';
 
 /** The signatures that the page offers. `parseSignature` accepts more. */
 export const SIGNATURES = [
@@ -166,8 +166,8 @@ export function signatureWarning(source: string): string | undefined {
   const invalid = DIRECTIVE.exec(source)?.[1];
   if (invalid !== undefined)
     return `The signature ${invalid} is not valid, so the merge function is called as (base, siblings). Write one such as (local, remote, base).`;
-  const [first = '', second, third] = mainParameters(source).map(parameterName);
-  const likely = likelySignature(mainParameters(source), source);
+  const [first = '', second, third] = mergeFunctionParameters(source).map(parameterName);
+  const likely = likelySignature(mergeFunctionParameters(source), source);
   const isBaseFirst = /^(_.*|\.\.\..*|b)$/.test(first) || roleOf(first) === 'base';
   const isPair = second === undefined || roleOf(second) !== undefined || /.[2B]$/.test(second);
   if (likely === SIGNATURES[0] || (third === undefined && likely !== 'rxdb' && (isBaseFirst || !isPair)))

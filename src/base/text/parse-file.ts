@@ -13,7 +13,7 @@ export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
  * Creates a function that throws validation errors. Each message starts with the prefix `invalid`, such as "Invalid
  * script", followed by the location.
  */
-export const createRejecter =
+export const createErrorThrower =
   (code: ErrorCode, invalid: string, where: PathLocator): RejectAt =>
   (path, message) => {
     const place = where(path);

@@ -50,7 +50,7 @@ export function checkAcknowledgedWritesPresent(run: Run): readonly Violation[] {
     const history = run.histories.get(response.key);
     if (history === undefined) return [missingVersionViolation(response)];
     const known = getOrInsert(has, history, () => coverageByHomeReplica(run, history));
-    return violationsOf(response, history, known);
+    return missingWriteViolations(response, history, known);
   });
 }
 
@@ -68,7 +68,7 @@ function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<Request
 const coverageByHomeReplica = (run: Run, history: KeyHistory): ReadonlyMap<NodeId, (dot: Dot) => boolean> =>
   new Map(history.primaries.map((node) => [node, coverageOf(run.settings, history, history.held(node)?.siblings)]));
 
-function violationsOf(
+function missingWriteViolations(
   response: ResponseEvent,
   history: KeyHistory,
   has: ReadonlyMap<NodeId, (dot: Dot) => boolean>,

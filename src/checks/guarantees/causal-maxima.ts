@@ -5,7 +5,7 @@
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurged, type KeyHistory } from '../trace-model/key-history';
+import { deletedByPurgedPredicate, type KeyHistory } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -29,10 +29,12 @@ export function checkCausalMaxima({ events, histories, settings }: Run): readonl
     const observed = siblingsObservedIn(event);
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');
     if (observed === undefined || history === undefined) continue;
-    const isForgotten = (): ((dot: Dot) => boolean) =>
-      deletedByPurged(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
+    const purgedVersionPredicate = (): ((dot: Dot) => boolean) =>
+      deletedByPurgedPredicate(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
     const wrong =
-      settings.consistency === 'cp' ? checkRegister(history, observed) : checkSiblings(history, observed, isForgotten);
+      settings.consistency === 'cp'
+        ? checkRegister(history, observed)
+        : checkSiblings(history, observed, purgedVersionPredicate);
     for (const { what, dot } of wrong) {
       // The same error spreads to many replicas, so report only its first occurrence.
       const id = JSON.stringify([history.key, what, dot]);
@@ -68,11 +70,11 @@ function checkSiblings(
   { clock, siblings }: ObservedSiblings,
   forgottenByNow: () => (dot: Dot) => boolean,
 ): readonly SiblingError[] {
-  const seen = ancestry.seenBy(clock);
+  const seen = ancestry.ancestorsOfCovered(clock);
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
   // True if only versions that were since deleted and purged supersede `seenDot`. With `grace-only`, replicas keep no
   // record of those versions, so `seenDot` may legitimately reappear.
-  const isSeenOnlyByForgotten = (seenDot: Dot): boolean => {
+  const isSupersededOnlyByPurged = (seenDot: Dot): boolean => {
     const isForgotten = forgottenByNow();
     return clock.every(({ actor, counter }) =>
       ancestry
@@ -84,7 +86,7 @@ function checkSiblings(
   for (const { dot } of siblings) {
     const id = versionId(dot);
     if (!covers(clock, dot)) wrong.push({ dot, what: `shows ${id}, which its clock does not cover` });
-    else if ((seen.get(dot.actor) ?? 0) >= dot.counter && !isSeenOnlyByForgotten(dot)) {
+    else if ((seen.get(dot.actor) ?? 0) >= dot.counter && !isSupersededOnlyByPurged(dot)) {
       wrong.push({
         dot,
         what: `shows ${id} beside ${otherSiblingsText(siblings, dot)}, though a known version supersedes it`,
@@ -92,7 +94,7 @@ function checkSiblings(
     }
   }
   // Report covered versions that are missing, except those deleted by a tombstone that has since been purged.
-  const seenByPurged = ancestry.seenBy(reaped);
+  const seenByPurged = ancestry.ancestorsOfCovered(reaped);
   for (const { actor, counter } of clock) {
     const gone = Math.max(seen.get(actor) ?? 0, seenByPurged.get(actor) ?? 0);
     for (const { dot } of ancestry.versionsBetween(actor, gone, counter)) {

@@ -4,7 +4,7 @@ import type { RequestId } from '../../base/ids';
 import { counterOf, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, ResponseEvent } from '../../trace/events/event';
 import type { Ancestry, CreatedVersion } from '../trace-model/ancestry';
-import { deletedByPurged } from '../trace-model/key-history';
+import { deletedByPurgedPredicate } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -16,10 +16,10 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
     if (event.kind !== 'RequestAnswered') continue;
     const history = histories.get(event.key);
     if (history === undefined) continue;
-    const isForgotten = deletedByPurged(settings, history);
+    const isForgotten = deletedByPurgedPredicate(settings, history);
     const unseen = coveredButUnseenVersions(event, history.ancestry, given.get(event.request) ?? []);
     const violating = unseen.filter(({ dot }) => !isForgotten(dot));
-    if (violating.length > 0) violations.push(violationOf(event, violating));
+    if (violating.length > 0) violations.push(unseenVersionsViolation(event, violating));
   }
   return violations;
 }
@@ -31,8 +31,10 @@ function coveredButUnseenVersions(
   ancestry: Ancestry,
   given: Clock,
 ): readonly CreatedVersion[] {
-  const superseded = ancestry.seenBy(context);
-  const untraced = (siblings ?? []).flatMap(({ dot }) => (isTraced(ancestry, dot) ? [] : [{ ...dot, timeMs: 0 }]));
+  const superseded = ancestry.ancestorsOfCovered(context);
+  const untraced = (siblings ?? []).flatMap(({ dot }) =>
+    hasCreationEvent(ancestry, dot) ? [] : [{ ...dot, timeMs: 0 }],
+  );
   const shown = new Set((siblings ?? []).map(({ dot }) => versionId(dot)));
   return context.flatMap(({ actor, counter }) => {
     const known = Math.max(superseded.get(actor) ?? 0, counterOf(given, actor), counterOf(untraced, actor));
@@ -43,10 +45,13 @@ function coveredButUnseenVersions(
 
 // True if the trace shows the version's creation. A write that survived a crash in mid-commit has no such event, so its
 // ancestors are unknown.
-const isTraced = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
+const hasCreationEvent = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
   ancestry.versionsBetween(actor, counter - 1, counter).length > 0;
 
-const violationOf = ({ at, node, key, op, request }: ResponseEvent, unseen: readonly CreatedVersion[]): Violation => ({
+const unseenVersionsViolation = (
+  { at, node, key, op, request }: ResponseEvent,
+  unseen: readonly CreatedVersion[],
+): Violation => ({
   at,
   node: nodeOf(node),
   key,

@@ -11,7 +11,7 @@ import type { Violation } from '../trace-model/verdict';
 export function checkConvergence(run: Run): readonly Violation[] {
   const partiallyTraced = partiallyTracedNodes(run);
   return [...run.histories.values()].flatMap((history) =>
-    violationsOf(
+    divergenceViolations(
       history,
       history.primaries.filter((node) => !partiallyTraced.has(node) || history.held(node) !== undefined),
       run.settings.consistency === 'cp',
@@ -31,10 +31,15 @@ function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<stri
   return new Set([...tracedKeys].flatMap(([node, copies]) => (copies < MAX_TRACED_KEYS_AT_START ? [] : node)));
 }
 
-function violationsOf(history: KeyHistory, homeReplicas: readonly NodeId[], isRegister: boolean): readonly Violation[] {
+function divergenceViolations(
+  history: KeyHistory,
+  homeReplicas: readonly NodeId[],
+  isRegister: boolean,
+): readonly Violation[] {
   const { key } = history;
   // Replicas purge a tombstone at different times, so after a purge only live values are compared.
-  const contentOf = history.reaped.length > 0 ? valuesOf : isRegister ? versionsOf : replicaFingerprint;
+  const contentOf =
+    history.reaped.length > 0 ? liveValuesFingerprint : isRegister ? versionsFingerprint : replicaFingerprint;
   const contents = new Set(homeReplicas.map((node) => contentOf(history.held(node))));
   if (contents.size <= 1) return [];
   const at = labTime(Math.max(0, ...homeReplicas.map((node) => history.held(node)?.since ?? 0)));
@@ -42,17 +47,18 @@ function violationsOf(history: KeyHistory, homeReplicas: readonly NodeId[], isRe
   return [{ at, key, sentence: `the home replicas of ${key} differ: ${each}` }];
 }
 
-const versionsIn = (held: TrackedReplica | undefined): readonly string[] =>
+const sortedVersionLabels = (held: TrackedReplica | undefined): readonly string[] =>
   (held?.siblings ?? []).map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();
 
-const valuesOf = (held: TrackedReplica | undefined): string => JSON.stringify(versionsIn(withoutTombstones(held)));
+const liveValuesFingerprint = (held: TrackedReplica | undefined): string =>
+  JSON.stringify(sortedVersionLabels(withoutTombstones(held)));
 
 const withoutTombstones = (held: TrackedReplica | undefined): TrackedReplica | undefined =>
   held === undefined ? undefined : { ...held, siblings: held.siblings.filter(({ value }) => value !== undefined) };
 
 // Fingerprints a `cp` register by its versions alone. Its clock may differ in overwritten writes, which do not matter.
-const versionsOf = (held: TrackedReplica | undefined): string => JSON.stringify(versionsIn(held));
+const versionsFingerprint = (held: TrackedReplica | undefined): string => JSON.stringify(sortedVersionLabels(held));
 
 // Clock timestamps are ignored: they are used only for truncation.
 const replicaFingerprint = (held: TrackedReplica | undefined): string =>
-  JSON.stringify([versionsIn(held), (held?.clock ?? []).map((pair) => versionId(pair)).sort()]);
+  JSON.stringify([sortedVersionLabels(held), (held?.clock ?? []).map((pair) => versionId(pair)).sort()]);

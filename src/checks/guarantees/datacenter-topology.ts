@@ -39,14 +39,14 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
 
 // True if the trace shows the datacenter of all these nodes. It does not for a node that joined and left before a page
 // reload.
-const areKnown = ({ datacenters }: Run, nodes: readonly string[]): boolean =>
+const haveKnownDatacenters = ({ datacenters }: Run, nodes: readonly string[]): boolean =>
   nodes.every((node) => datacenters.has(node));
 
 const crossesDatacenters = (run: Run, a: string, b: string): boolean =>
-  areKnown(run, [a, b]) && run.datacenters.get(a) !== run.datacenters.get(b);
+  haveKnownDatacenters(run, [a, b]) && run.datacenters.get(a) !== run.datacenters.get(b);
 
 function placementProblem(run: Run, { key, preference }: EventOf<'CoordinationStarted'>): string | undefined {
-  if (!areKnown(run, preference)) return undefined;
+  if (!haveKnownDatacenters(run, preference)) return undefined;
   for (const [dc, replicas] of Object.entries(run.settings.replicasPerDc ?? {})) {
     const { length } = preference.filter((node) => run.datacenters.get(node) === dc);
     if (length !== replicas) return `${key} has ${length} home replicas in ${dc} instead of ${replicas}`;
@@ -61,7 +61,7 @@ const fallbackProblem = (run: Run, fallback: string | undefined, replica: string
 
 function latencyProblem(run: Run, { at, due, id, node, to, copyOf }: EventOf<'MessageSent'>): string | undefined {
   const link = crossesDatacenters(run, node, to) ? run.settings.interDcLink : run.settings.link;
-  if (link === undefined || copyOf !== undefined || !areKnown(run, [node, to])) return undefined;
+  if (link === undefined || copyOf !== undefined || !haveKnownDatacenters(run, [node, to])) return undefined;
   const { minMs, maxMs } = link.latency;
   if (due - at >= usFromMs(minMs) && due - at <= usFromMs(maxMs)) return undefined;
   return `message ${id} takes ${(due - at) / 1000} ms on a link of ${minMs}–${maxMs} ms`;

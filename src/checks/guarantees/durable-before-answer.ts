@@ -85,8 +85,8 @@ function checkAcknowledgement(
   const hints = copies.hintsOf(node, key);
   const durable = dots.some(
     (dot) =>
-      (own !== undefined && accounted.inReplica(key, own, dot)) ||
-      hints.some((siblings) => accounted.inHint(key, siblings, dot)),
+      (own !== undefined && accounted.isCoveredByReplica(key, own, dot)) ||
+      hints.some((siblings) => accounted.isCoveredByHint(key, siblings, dot)),
   );
   if (durable) return [];
   const ids = dots.map(versionId).join(' or ');
@@ -102,7 +102,7 @@ function checkHintDeletion(
   const ever = everHeld.get(replicaKey(owner, key));
   const held = ever && asReplica(ever);
   const hint = copies.hint(node, owner, key) ?? [];
-  const missing = hint.filter(({ dot }) => held === undefined || !accounted.inReplica(key, held, dot));
+  const missing = hint.filter(({ dot }) => held === undefined || !accounted.isCoveredByReplica(key, held, dot));
   return missing.map(({ dot }) => ({
     at,
     node,

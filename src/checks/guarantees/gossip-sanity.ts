@@ -24,13 +24,13 @@ export function checkGossipSanity({ events, olderThanTrace }: Run): readonly Vio
     handlingDoubt: new Map(),
   };
   return events.flatMap((event) => {
-    const wrong = event.node === 'lab' ? checkStart(state, event) : checkEvent(state, event.node, event);
+    const wrong = event.node === 'lab' ? checkStartIncarnation(state, event) : checkEvent(state, event.node, event);
     state.views.apply(event);
     return wrong.map((sentence) => ({ at: event.at, node: nodeOf(event.node), sentence }));
   });
 }
 
-function checkStart({ views }: CheckState, event: LabEvent): readonly string[] {
+function checkStartIncarnation({ views }: CheckState, event: LabEvent): readonly string[] {
   if (event.kind !== 'NodeStarted') return [];
   const before = views.ownHeartbeat(event.subject);
   if (before === undefined || event.incarnation > before.incarnation) return [];
@@ -81,7 +81,7 @@ function checkOwnHeartbeat(
 
 function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
   const raised = views.ownHeartbeat(of);
-  const before = views.rowAt(node, of);
+  const before = views.lastHeartbeatSeen(node, of);
   const stale = before !== undefined && !isNewer(heard, before);
   const invented = raised !== undefined && isNewer(heard, raised);
   return [
@@ -132,7 +132,7 @@ function checkMarkedUp(
   node: NodeId,
   { of, incarnation, was }: EventOf<'NodeSeenUp'>,
 ): readonly string[] {
-  const verdict = views.verdictAt(node, of);
+  const verdict = views.markedDownIncarnation(node, of);
   if (was !== 'down' || verdict === undefined || incarnation > verdict) return [];
   return [
     `${node} sees ${of} up again with incarnation ${incarnation}, although it marked incarnation ${verdict} down`,

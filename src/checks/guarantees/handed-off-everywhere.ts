@@ -16,17 +16,18 @@ export function checkHandedOffEverywhere(run: Run): Violation[] {
   const owners = new Owners(run);
   const violations: Violation[] = [];
   for (const event of run.events) {
-    if (event.kind === 'KeyHandedOff' && event.node !== 'lab') violations.push(...lossesOf(event, event.node, owners));
+    if (event.kind === 'KeyHandedOff' && event.node !== 'lab')
+      violations.push(...incompleteHandoffViolations(event, event.node, owners));
     owners.apply(event);
   }
   return violations;
 }
 
-function lossesOf(event: HandOff, sender: NodeId, owners: Owners): Violation[] {
+function incompleteHandoffViolations(event: HandOff, sender: NodeId, owners: Owners): Violation[] {
   const { at, key, to } = event;
   const given = owners.sentBy(sender, event);
   return to.flatMap((owner) => {
-    const missing = given.filter((sibling) => !owners.has(owner, sender, key, sibling));
+    const missing = given.filter((sibling) => !owners.hasVersion(owner, sender, key, sibling));
     if (missing.length === 0) return [];
     const what = missing.map(({ dot }) => versionId(dot)).join(', ');
     return [
@@ -66,7 +67,7 @@ class Owners {
     return this.#replicas.replicaOn(sender, key)?.siblings ?? [];
   }
 
-  has(owner: NodeId, sender: NodeId, key: string, sibling: SiblingSummary): boolean {
+  hasVersion(owner: NodeId, sender: NodeId, key: string, sibling: SiblingSummary): boolean {
     const acknowledged = this.#acknowledged.get(handoffKey(owner, sender, key));
     const lost = acknowledged?.lost === true ? acknowledged.had : undefined;
     const purged = this.#purged.get(`${owner} ${key}`);
@@ -77,7 +78,7 @@ class Owners {
 
   #isInReplica(copy: TrackedReplica, key: string, { dot }: SiblingSummary): boolean {
     const isShown = copy.siblings.some((one) => versionId(one.dot) === versionId(dot));
-    return isShown || this.#coverage.inReplica(key, copy, dot);
+    return isShown || this.#coverage.isCoveredByReplica(key, copy, dot);
   }
 
   apply(event: LabEvent): void {

@@ -4,7 +4,7 @@ import type { Settings } from '../../trace/events/event';
 import { sampleSettings } from '../../trace/testing/sample-settings';
 import { answered, node, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
 import { operation } from '../testing/histories';
-import { runOf } from '../trace-model/run';
+import { runFromTrace } from '../trace-model/run';
 import { checkLinearizability, linearizabilityOfHistory, linearizabilityOfKeys } from './linearizability';
 
 describe('a register’s history is linearizable', () => {
@@ -122,7 +122,7 @@ describe('the linearizability check of a trace', () => {
       ['good', 'linearizable'],
       ['bad', 'not-linearizable'],
     ]);
-    expect(checkLinearizability(runOf(twoKeys()))).toEqual([
+    expect(checkLinearizability(runFromTrace(twoKeys()))).toEqual([
       {
         at: 4500,
         node: node('n1'),
@@ -137,7 +137,7 @@ describe('the linearizability check of a trace', () => {
     const withResurrection = (settings: Partial<Settings>, toldAt: number) => {
       const trace = addRequest(addRequest(opened(1, settings), 1, 'put', 'k', 'a'), 2, 'put', 'k', 'b');
       trace.at(toldAt).by('n2', { kind: 'KeyResurrected', key: 'k', dots: [], reapedAt: 0 });
-      return checkLinearizability(runOf(addRequest(trace, 4, 'get', 'k', 'a').events)).length;
+      return checkLinearizability(runFromTrace(addRequest(trace, 4, 'get', 'k', 'a').events)).length;
     };
     expect(withResurrection({ tombstoneReap: 'grace-only' }, 3)).toBe(0);
     expect(withResurrection({ tombstoneReap: 'grace-only' }, 5)).toBe(1);
@@ -145,7 +145,7 @@ describe('the linearizability check of a trace', () => {
   });
 
   it('reports "undecided" if the trace starts after a reload, since earlier operations are missing', () => {
-    expect(checkLinearizability(runOf(twoKeys(2))).map(({ sentence }) => sentence.slice(0, 46))).toEqual([
+    expect(checkLinearizability(runFromTrace(twoKeys(2))).map(({ sentence }) => sentence.slice(0, 46))).toEqual([
       'undecided: the trace begins after a reload, an',
       'undecided: the trace begins after a reload, an',
     ]);

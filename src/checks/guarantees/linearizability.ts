@@ -34,7 +34,7 @@ export const checkLinearizability = ({ events, settings }: Run): readonly Violat
 /** Returns a verdict for every key in the history, in order of first access. */
 export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
   const olderThanTrace = events.some((event) => event.kind === 'LabOpened' && event.session > 1);
-  const history = beforeResurrections(historyOf(events), events);
+  const history = cutAtResurrections(historyOf(events), events);
   return linearizabilityOfHistory(history, stepLimit).map((verdict) =>
     olderThanTrace ? undecidedAfterReload(verdict) : verdict,
   );
@@ -42,7 +42,7 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
 
 // Cuts off each key's history at its first resurrection; writes still in progress then get an unknown outcome.
 // `grace-only` lets a node that was down for longer than the grace period bring back a deleted value (rule 28).
-function beforeResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
+function cutAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
   const backAt = new Map<string, number>();
   for (const { key, at } of findResurrections(events)) if (!backAt.has(key)) backAt.set(key, at);
   return history.flatMap((operation): Operation[] => {

@@ -23,17 +23,17 @@ export function checkMerkleAgreement(run: Run): readonly Violation[] {
   if (run.olderThanTrace) return [];
   // Ranges are derived from each key's final home replicas, which is only valid if the ring never changed.
   if (run.events.some(({ kind }) => kind === 'RingAdopted')) return [];
-  const replicas = replicasOf(run);
+  const replicas = newReplicaState(run);
   return run.events.flatMap((event) => {
     replicas.copies.apply(event);
     trackChanges(replicas, event);
     if (event.kind !== 'MerkleLevelCompared' || event.level !== 0 || event.node === 'lab') return [];
-    const wrong = checkComparison(replicas, event.node, event);
+    const wrong = checkRootComparison(replicas, event.node, event);
     return wrong === undefined ? [] : [{ at: event.at, node: event.node, ...wrong }];
   });
 }
 
-function replicasOf({ histories }: Run): Replicas {
+function newReplicaState({ histories }: Run): Replicas {
   const rangeOf = new Map<string, string>();
   const keysOfRange = new Map<string, string[]>();
   for (const { key, primaries } of histories.values()) {
@@ -64,7 +64,7 @@ function trackChanges({ began, changed, rangeOf }: Replicas, event: LabEvent): v
   }
 }
 
-function checkComparison(
+function checkRootComparison(
   { copies, keysOfRange, began, changed }: Replicas,
   node: NodeId,
   { round, peer, range, nodes }: EventOf<'MerkleLevelCompared'>,
@@ -76,7 +76,9 @@ function checkComparison(
   if (!isQuiet) return undefined;
   const key = keysOfRange
     .get(range)
-    ?.find((one) => contentOf(copies.replicaOn(node, one)) !== contentOf(copies.replicaOn(peer, one)));
+    ?.find(
+      (one) => replicaFingerprint(copies.replicaOn(node, one)) !== replicaFingerprint(copies.replicaOn(peer, one)),
+    );
   const says = `${node} and ${peer} compared the roots of ${range}`;
   if (root.mine !== root.theirs) {
     return key === undefined
@@ -89,7 +91,7 @@ function checkComparison(
 /** Cached, because the same replica is compared in many rounds. */
 const contents = new WeakMap<TrackedReplica, string>();
 
-function contentOf(held: TrackedReplica | undefined): string {
+function replicaFingerprint(held: TrackedReplica | undefined): string {
   if (held === undefined) return '';
   return getOrInsert(contents, held, () => {
     const siblings = held.siblings.map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();

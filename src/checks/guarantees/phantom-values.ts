@@ -13,12 +13,12 @@ export function checkPhantomValues({ events, olderThanTrace }: Run): readonly Vi
       for (const sibling of event.siblings) written.add(valueId(event.key, sibling.value?.digest));
     }
     if (event.kind === 'RequestReceived' && event.op === 'put') written.add(valueId(event.key, event.value?.digest));
-    if (event.kind === 'RequestAnswered' && event.op === 'get') violations.push(...phantomsOf(event, written));
+    if (event.kind === 'RequestAnswered' && event.op === 'get') violations.push(...phantomViolations(event, written));
   }
   return violations;
 }
 
-const phantomsOf = (response: ResponseEvent, written: ReadonlySet<string>): readonly Violation[] =>
+const phantomViolations = (response: ResponseEvent, written: ReadonlySet<string>): readonly Violation[] =>
   (response.siblings ?? [])
     .filter(({ value }) => value !== undefined && !written.has(valueId(response.key, value.digest)))
     .map((sibling) => ({

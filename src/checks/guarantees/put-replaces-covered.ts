@@ -96,7 +96,8 @@ function checkRegister(
   after: readonly SiblingSummary[],
 ): readonly string[] {
   const others = after.map((one) => versionId(one.dot)).filter((id) => id !== versionId(dot));
-  const newer = context.length === 0 ? [] : before.siblings.filter((one) => !hasReplaced(context, one.dot));
+  const newer =
+    context.length === 0 ? [] : before.siblings.filter((one) => !supersedesRegisterVersion(context, one.dot));
   return [
     ...others.map((id) => `kept ${id} as a sibling, but a register holds one version`),
     ...newer.map((one) => `was not rejected, though its context does not cover ${versionId(one.dot)}`),
@@ -105,7 +106,7 @@ function checkRegister(
 
 // Register versions are totally ordered, so a context that contains any later version supersedes `dot`, even if the
 // context was truncated.
-const hasReplaced = (context: Clock, dot: Dot): boolean =>
+const supersedesRegisterVersion = (context: Clock, dot: Dot): boolean =>
   covers(context, dot) || context.some((pair) => isLater(pair, dot));
 
 const sameClock = (a: Clock, b: Clock): boolean =>

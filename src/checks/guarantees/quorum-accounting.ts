@@ -7,7 +7,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, ResponseEvent } from '../../trace/events/event';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
-import { quorumSize, type ReceivedEvent, unmetLevel } from '../trace-model/requested-quorum';
+import { describeUnmetLevel, quorumSize, type ReceivedEvent } from '../trace-model/requested-quorum';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
@@ -95,12 +95,12 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       return onVersionCreated(state, event);
     case 'VersionStored':
       recordStored(state, event.key, event.node as NodeId, 'replica', (dot) =>
-        state.accounted.inReplica(event.key, event, dot),
+        state.accounted.isCoveredByReplica(event.key, event, dot),
       );
       return [];
     case 'HintStored':
       recordStored(state, event.key, event.owner, 'hint', (dot) =>
-        state.accounted.inHint(event.key, event.siblings, dot),
+        state.accounted.isCoveredByHint(event.key, event.siblings, dot),
       );
       return [];
     case 'RequestAnswered':
@@ -136,7 +136,7 @@ function onVersionCreated(
   // A replica that already holds a newer register version counts as having stored this write.
   const owners = [...tally.primaries].filter((primary) => {
     const own = copies.replicaOn(primary, key);
-    return own !== undefined && accounted.inReplica(key, own, dot);
+    return own !== undefined && accounted.isCoveredByReplica(key, own, dot);
   });
   tally.durable.set(versionId(dot), { dot, owners: new Set(owners), homes: new Set(owners) });
   if (tally.answer === undefined) getOrInsert(open, key, () => new Set()).add(tally);
@@ -168,7 +168,8 @@ function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): re
   tally.answer = event;
   open.get(tally.key)?.delete(tally);
   const wrong =
-    (event.op === 'get' ? checkRead(tally, event) : checkWrite(tally, event)) ?? checkOwnQuorum(run, tally, event);
+    (event.op === 'get' ? checkRead(tally, event) : checkWrite(tally, event)) ??
+    checkPerRequestQuorum(run, tally, event);
   if (wrong === undefined) return [];
   const { at, node, key, op, request, outcome } = event;
   const sentence = `${op} ${request} of ${key} returned ${outcome}, ${wrong}`;
@@ -194,7 +195,11 @@ function checkWrite({ durable }: RequestTally, { outcome, needed }: ResponseEven
     : `but it was durable for only ${best.size} of W=${needed} home replicas${nodeListText(best)}`;
 }
 
-function checkOwnQuorum(run: Run, tally: RequestTally, { op, outcome, needed }: ResponseEvent): string | undefined {
+function checkPerRequestQuorum(
+  run: Run,
+  tally: RequestTally,
+  { op, outcome, needed }: ResponseEvent,
+): string | undefined {
   const { received, answeredFor, responders, primaries, durable } = tally;
   if (outcome !== 'ok' || received.quorum === undefined) return undefined;
   const { consistency, r, w } = run.settings;
@@ -205,7 +210,7 @@ function checkOwnQuorum(run: Run, tally: RequestTally, { op, outcome, needed }: 
     op === 'get'
       ? [{ owners: answeredFor, homes: [...responders].filter((node) => primaries.has(node)) }]
       : [...durable.values()];
-  const unmet = attempts.map(({ owners, homes }) => unmetLevel(run, received, owners, homes));
+  const unmet = attempts.map(({ owners, homes }) => describeUnmetLevel(run, received, owners, homes));
   return unmet.includes(undefined) ? undefined : `but ${unmet[0]}`;
 }
 

@@ -21,7 +21,7 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
   const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy;
   // True if the node may legitimately lack the tombstone. Ring changes must transfer tombstones, so in a run with ring
   // changes the only excuse is a disk wipe after the delete.
-  const mayHaveMissed = (node: string, { request }: Deletion): boolean => {
+  const mayHaveMissedDelete = (node: string, { request }: Deletion): boolean => {
     const deleted = run.events.findIndex((event) => event.kind === 'RequestReceived' && event.request === request);
     const wiped = run.events.findLastIndex((event) => event.kind === 'DiskWiped' && event.subject === node);
     return !run.ringChanges || (deleted !== -1 && wiped > deleted);
@@ -30,9 +30,9 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
     history.primaries.flatMap((node) => {
       const held = history.held(node);
       return (held?.siblings ?? []).flatMap((sibling) => {
-        const deletion = sibling.value === undefined ? undefined : deletionOf(sibling, deletions);
+        const deletion = sibling.value === undefined ? undefined : findCoveringDeletion(sibling, deletions);
         if (held === undefined || deletion === undefined) return [];
-        if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissed(node, deletion)) return [];
+        if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion)) return [];
         if (exempt.has(versionKey(sibling.dot, history.key))) return [];
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
         return [{ at: held.since, node, key: history.key, sentence }];
@@ -46,7 +46,7 @@ const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>
 
 const versionKey = (dot: Dot, key: string): string => `${versionId(dot)} ${key}`;
 
-const deletionOf = ({ dot }: SiblingSummary, deletions: readonly Deletion[]): Deletion | undefined =>
+const findCoveringDeletion = ({ dot }: SiblingSummary, deletions: readonly Deletion[]): Deletion | undefined =>
   deletions.find(({ context }) => covers(context, dot));
 
 function acknowledgedDeletions({ events, histories }: Run): ReadonlyMap<KeyHistory, readonly Deletion[]> {

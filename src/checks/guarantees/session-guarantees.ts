@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurged } from '../trace-model/key-history';
+import { deletedByPurgedPredicate } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
@@ -19,7 +19,7 @@ interface Clients {
 }
 
 export const checkMonotonicReads = (run: Run): readonly Violation[] =>
-  checkSessions(run, (response) => shownDots(response));
+  checkSessions(run, (response) => returnedDots(response));
 
 export function checkReadYourWrites(run: Run): readonly Violation[] {
   return checkSessions(run, (response) => {
@@ -43,8 +43,8 @@ function checkSessions(
     clients.atCall.delete(event.request);
     if (called === undefined || !called.client.startsWith(`${event.node} `)) continue;
     if (event.op === 'get') {
-      const isForgotten = deletedByPurged(settings, histories.get(event.key));
-      violations.push(...olderThan(called.known, event, settings.consistency === 'cp', isForgotten));
+      const isForgotten = deletedByPurgedPredicate(settings, histories.get(event.key));
+      violations.push(...staleReadViolations(called.known, event, settings.consistency === 'cp', isForgotten));
     }
     recordKnownDots(clients, called.client, event, learns(event));
   }
@@ -71,10 +71,10 @@ function recordKnownDots(
   known.set(client, after);
 }
 
-const shownDots = ({ op, siblings }: ResponseEvent): readonly Dot[] =>
+const returnedDots = ({ op, siblings }: ResponseEvent): readonly Dot[] =>
   op === 'get' ? (siblings ?? []).map(({ dot }) => dot) : [];
 
-function olderThan(
+function staleReadViolations(
   known: SessionState,
   response: ResponseEvent,
   isRegister: boolean,
@@ -84,10 +84,10 @@ function olderThan(
   const covered = new Map(context.map(({ actor, counter }) => [actor, counter]));
   // In `cp` mode, compare with the returned version instead of the context, which may have been truncated.
   const [shown] = siblings ?? [];
-  const isUnknown = (dot: Dot): boolean =>
+  const isMissedByRead = (dot: Dot): boolean =>
     isRegister && shown !== undefined ? isLater(dot, shown.dot) : (covered.get(dot.actor) ?? 0) < dot.counter;
   return [...known]
-    .filter(([actor, { counter }]) => isUnknown({ actor, counter }) && !isForgotten({ actor, counter }))
+    .filter(([actor, { counter }]) => isMissedByRead({ actor, counter }) && !isForgotten({ actor, counter }))
     .slice(0, 1)
     .map(([actor, { counter, by }]) => ({
       at,

@@ -22,13 +22,13 @@ export function* shrinkCounterexample(
   for (let size = 1; size < operations.length * 2; size *= 2) {
     const candidate = windowBefore(operations, blocked, size);
     if (searchLinearization([...candidate.keys()], WINDOW_STEPS).outcome === 'not-linearizable')
-      return yield* shrink(candidate);
+      return yield* shrinkWindow(candidate);
     yield undefined;
   }
 }
 
 /** Relaxes ever smaller chunks of operations while the window stays non-linearizable. */
-function* shrink(originals: HistoryWindow): Generator<readonly Operation[]> {
+function* shrinkWindow(originals: HistoryWindow): Generator<readonly Operation[]> {
   const all = [...originals.keys()];
   // Try removing reads first, because writes make a counterexample easier to understand.
   let needed = new Set(all.toSorted((a, b) => Number(isWrite(a)) - Number(isWrite(b))));
@@ -37,12 +37,12 @@ function* shrink(originals: HistoryWindow): Generator<readonly Operation[]> {
     for (let start = 0; start < candidates.length; start += size) {
       const kept = new Set(needed);
       for (const operation of candidates.slice(start, start + size)) kept.delete(operation);
-      const relaxed = all.flatMap((operation) => (kept.has(operation) ? operation : relax(operation)));
+      const relaxed = all.flatMap((operation) => (kept.has(operation) ? operation : relaxToAnyTime(operation)));
       if (searchLinearization(relaxed, SHRINK_STEPS).outcome === 'not-linearizable') needed = kept;
       yield [...needed].flatMap((operation) => originals.get(operation) ?? []);
     }
   }
 }
 
-const relax = (operation: Operation): readonly Operation[] =>
+const relaxToAnyTime = (operation: Operation): readonly Operation[] =>
   asIndeterminate(operation).map((open) => ({ ...open, calledAt: Number.NEGATIVE_INFINITY }));

@@ -68,7 +68,7 @@ export class LinearizationSearch {
       }
       const { done, value: choice } = frame.next.next();
       if (done) this.#popSearchStep();
-      else this.#pushSearchStep(choice, 'effect' in choice ? choice.effect.value : this.#writtenBy(choice.closed));
+      else this.#pushSearchStep(choice, 'effect' in choice ? choice.effect.value : this.#valueWrittenBy(choice.closed));
     }
     return { outcome: 'linearizable' };
   }
@@ -81,10 +81,10 @@ export class LinearizationSearch {
     const lifted: number[] = [];
     const open = chosen !== undefined && 'effect' in chosen;
     if (open) chosen.effect.used++;
-    else if (chosen !== undefined) this.#place(chosen.closed, lifted);
+    else if (chosen !== undefined) this.#placeOperation(chosen.closed, lifted);
     this.#placeReads(value, lifted);
     const unseen = open && lifted.length === 0;
-    const reached = JSON.stringify([this.#placed.key(), this.#open.key(), unseen, value]);
+    const reached = JSON.stringify([this.#placed.memoKey(), this.#open.memoKey(), unseen, value]);
     const choices = this.#reached.has(reached) ? [] : this.#nextChoices(value, unseen);
     this.#reached.add(reached);
     this.#frames.push({ chosen, lifted, next: choices.values() });
@@ -96,12 +96,12 @@ export class LinearizationSearch {
     if (chosen !== undefined && 'effect' in chosen) chosen.effect.used--;
     for (const operation of lifted.toReversed()) {
       this.#placed.delete(operation);
-      this.#timeline.putBack(operation);
+      this.#timeline.restoreOperation(operation);
     }
   }
 
-  #place(operation: number, lifted: number[]): void {
-    this.#timeline.lift(operation);
+  #placeOperation(operation: number, lifted: number[]): void {
+    this.#timeline.removeOperation(operation);
     this.#placed.add(operation);
     lifted.push(operation);
   }
@@ -112,7 +112,7 @@ export class LinearizationSearch {
     while (this.#timeline.size > 0 && !isReturn(entry)) {
       this.#stepsLeft--;
       const operation = operationAt(entry);
-      if (isValidRead(this.#operationAt(operation), value)) this.#place(operation, lifted);
+      if (isValidRead(this.#operationAt(operation), value)) this.#placeOperation(operation, lifted);
       // Placing a read also removes its return entry, so the scan can continue to calls that came after that return.
       entry = this.#timeline.nextEntry(entry);
     }
@@ -142,7 +142,7 @@ export class LinearizationSearch {
     }
     const first = this.#operationAt(operationAt(entry));
     this.#noteBlocked(first);
-    const effects = this.#open.candidates(value, wanted, anything, first.returnedAt ?? 0);
+    const effects = this.#open.candidateEffects(value, wanted, anything, first.returnedAt ?? 0);
     this.#stepsLeft -= effects.length;
     for (const effect of effects) if (!unseen || effect.compares !== undefined) choices.push({ effect });
     return choices;
@@ -154,7 +154,7 @@ export class LinearizationSearch {
     }
   }
 
-  #writtenBy(operation: number): RegisterValue {
+  #valueWrittenBy(operation: number): RegisterValue {
     const { input } = this.#operationAt(operation);
     return input.kind === 'get' ? undefined : input.value;
   }
@@ -196,7 +196,7 @@ class OperationSet {
    * Returns a memoisation key for the set. It omits leading all-ones words and trailing all-zero words, which keeps it
    * short when operations are numbered in call order.
    */
-  key(): string {
+  memoKey(): string {
     let from = 0;
     let to = this.#words.length;
     while (from < to && this.#words[from] === FULL) from++;
@@ -249,7 +249,12 @@ class OpenWrites {
    * been called by `until`, and must write a `wanted` value or one that an open compare-and-set expects. If `anything`
    * is set, any new value will do, because it could explain a failed compare-and-set.
    */
-  candidates(from: RegisterValue, wanted: ReadonlySet<RegisterValue>, anything: boolean, until: number): Effect[] {
+  candidateEffects(
+    from: RegisterValue,
+    wanted: ReadonlySet<RegisterValue>,
+    anything: boolean,
+    until: number,
+  ): Effect[] {
     const hasUnusedWrite = ({ calledAt, used }: Effect): boolean =>
       (calledAt[used] ?? Number.POSITIVE_INFINITY) <= until;
     const expected = this.#comparing.filter(hasUnusedWrite).map(({ compares }) => compares?.expected);
@@ -265,7 +270,7 @@ class OpenWrites {
   }
 
   /** Returns a memoisation key that encodes how many writes of each effect are placed. */
-  key(): string {
+  memoKey(): string {
     return this.#effects.flatMap(({ used }, i) => (used === 0 ? [] : `${i}*${used}`)).join();
   }
 }

@@ -50,14 +50,14 @@ export class Timeline {
   }
 
   /** Removes an operation. `nextEntry` still works on its call entry, so iteration can continue. */
-  lift(operation: number): void {
+  removeOperation(operation: number): void {
     this.#unlink(returnEntryOf(operation));
     this.#unlink(callEntryOf(operation));
     this.#size--;
   }
 
   /** REQUIRES: operations are restored in reverse order of removal. */
-  putBack(operation: number): void {
+  restoreOperation(operation: number): void {
     this.#relink(callEntryOf(operation));
     this.#relink(returnEntryOf(operation));
     this.#size++;

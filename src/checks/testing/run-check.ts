@@ -3,7 +3,7 @@
 import type { EventBody, Settings } from '../../trace/events/event';
 import { sampleSettings } from '../../trace/testing/sample-settings';
 import { answered, nodes, put, sibling, stored, TraceBuilder } from '../../trace/testing/trace-builder';
-import { runOf } from '../trace-model/run';
+import { runFromTrace } from '../trace-model/run';
 import type { Check, Violation } from '../trace-model/verdict';
 
 /** Starts a trace with a LabOpened event. */
@@ -15,7 +15,8 @@ export const opened = (settings: Partial<Settings> = {}, session = 1): TraceBuil
     session,
   });
 
-export const violationsIn = ({ events }: TraceBuilder, check: Check): readonly Violation[] => check(runOf(events));
+export const violationsIn = ({ events }: TraceBuilder, check: Check): readonly Violation[] =>
+  check(runFromTrace(events));
 
 export const violationMessages = (trace: TraceBuilder, check: Check): readonly string[] =>
   violationsIn(trace, check).map(({ sentence }) => sentence);

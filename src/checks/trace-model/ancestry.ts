@@ -35,7 +35,7 @@ export class Ancestry {
     if (counter <= (line.counters.at(-1) ?? 0)) return;
     line.counters.push(counter);
     line.versions.push(version);
-    line.joined.push(withContext(line.joined.at(-1), version.context));
+    line.joined.push(mergeContextInto(line.joined.at(-1), version.context));
   }
 
   has({ actor, counter }: Dot): boolean {
@@ -51,7 +51,7 @@ export class Ancestry {
   }
 
   /** Returns the merged contexts of all versions that the clock covers. */
-  seenBy(clock: readonly Dot[]): SeenCounters {
+  ancestorsOfCovered(clock: readonly Dot[]): SeenCounters {
     const seen = new Map<string, number>();
     for (const { actor, counter } of clock) {
       const line = this.#byActor.get(actor);
@@ -62,12 +62,12 @@ export class Ancestry {
   }
 
   /** Returns everything that writes with these contexts supersede, directly or transitively. */
-  replacedBy(contexts: readonly Clock[]): SeenCounters {
+  transitiveAncestors(contexts: readonly Clock[]): SeenCounters {
     let seen = new Map<string, number>();
     for (const context of contexts) for (const { actor, counter } of context) raiseCounters(seen, [[actor, counter]]);
     for (;;) {
       const further = new Map(seen);
-      raiseCounters(further, this.seenBy(clockOf(seen)));
+      raiseCounters(further, this.ancestorsOfCovered(clockOf(seen)));
       if ([...further].every(([actor, counter]) => counter === seen.get(actor))) return seen;
       seen = further;
     }
@@ -84,7 +84,7 @@ export const coversDot = (seen: SeenCounters, { actor, counter }: Dot): boolean 
 
 const clockOf = (seen: SeenCounters): Clock => [...seen].map(([actor, counter]) => ({ actor, counter, timeMs: 0 }));
 
-function withContext(seen: SeenCounters | undefined, context: Clock): SeenCounters {
+function mergeContextInto(seen: SeenCounters | undefined, context: Clock): SeenCounters {
   if (seen !== undefined && context.every(({ actor, counter }) => counter <= (seen.get(actor) ?? 0))) return seen;
   const joined = new Map(seen);
   for (const { actor, counter } of context) raiseCounters(joined, [[actor, counter]]);

@@ -30,19 +30,19 @@ export function keyHistories(events: readonly LabEvent[]): ReadonlyMap<string, K
     replicas.apply(event);
     older.apply(event);
     if (event.kind === 'CoordinationStarted') {
-      historyIn(histories, replicas, event.key).primaries = event.preference;
+      getOrCreateHistory(histories, replicas, event.key).primaries = event.preference;
     } else if (event.kind === 'VersionMinted') {
-      recordVersion(historyIn(histories, replicas, event.key), event);
+      recordVersion(getOrCreateHistory(histories, replicas, event.key), event);
     } else if (event.kind === 'TombstoneReaped') {
-      historyIn(histories, replicas, event.key).reaped.push(...event.dots);
+      getOrCreateHistory(histories, replicas, event.key).reaped.push(...event.dots);
     } else if (event.kind === 'VersionStored' && event.cause === 'recovered') {
-      recordUntracedVersions(historyIn(histories, replicas, event.key), event, events, older);
+      recordUntracedVersions(getOrCreateHistory(histories, replicas, event.key), event, events, older);
     }
   }
   return histories;
 }
 
-function historyIn(histories: Map<string, KeyHistory>, replicas: ReplicaTracker, key: string): KeyHistory {
+function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: ReplicaTracker, key: string): KeyHistory {
   return getOrInsert(histories, key, () => ({
     key,
     minted: [],
@@ -121,7 +121,7 @@ function coverageBySiblings(
 ): (dot: Dot) => boolean {
   const dots = [...siblings.map(({ dot }) => dot), ...reaped];
   const present = new Set(dots.map(versionId));
-  const replaced: SeenCounters = ancestry.replacedBy(dots.map((dot) => ancestry.contextOf(dot)));
+  const replaced: SeenCounters = ancestry.transitiveAncestors(dots.map((dot) => ancestry.contextOf(dot)));
   return (dot) => present.has(versionId(dot)) || coversDot(replaced, dot);
 }
 
@@ -140,7 +140,10 @@ export function coverageOf(
  * Returns a predicate for versions deleted by a purged tombstone (in `cp` mode, all older versions). No replica has to
  * remember them (rule 28).
  */
-export const deletedByPurged = (settings: Settings, history: KeyHistory | undefined): ((dot: Dot) => boolean) =>
+export const deletedByPurgedPredicate = (
+  settings: Settings,
+  history: KeyHistory | undefined,
+): ((dot: Dot) => boolean) =>
   history === undefined || history.reaped.length === 0 ? () => false : coverageOf(settings, history);
 
 /** Describes a replica's versions and clock for a violation message. */

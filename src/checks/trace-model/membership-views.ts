@@ -44,7 +44,7 @@ export class MembershipViews {
   }
 
   /** Returns the latest heartbeat of `of` that `node` has received since it started. */
-  rowAt(node: NodeId, of: NodeId): Heartbeat | undefined {
+  lastHeartbeatSeen(node: NodeId, of: NodeId): Heartbeat | undefined {
     return this.#views.get(node)?.rows.get(of);
   }
 
@@ -52,7 +52,7 @@ export class MembershipViews {
     return this.#views.get(node)?.suspicions.get(of);
   }
 
-  verdictAt(node: NodeId, of: NodeId): number | undefined {
+  markedDownIncarnation(node: NodeId, of: NodeId): number | undefined {
     return this.#views.get(node)?.verdicts.get(of);
   }
 

@@ -23,7 +23,8 @@ export function unsettledReason(
   const since = Math.max(changedAt, lastFaultAt(events));
   if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
   const quietMs = ((events.at(-1)?.at ?? 0) - since) / 1000;
-  const neededMs = settings.suspectAfterMs + CYCLES * longestCycleLength(events) * paceMs(events, settings, since);
+  const neededMs =
+    settings.suspectAfterMs + CYCLES * longestCycleLength(events) * slowestRoundIntervalMs(events, settings, since);
   return quietMs >= neededMs
     ? undefined
     : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
@@ -59,7 +60,11 @@ function longestCycleLength(events: readonly LabEvent[]): number {
  * Returns the slowest node's mean time between anti-entropy rounds. It exceeds the configured interval if there is much
  * to repair.
  */
-function paceMs(events: readonly LabEvent[], { antiEntropyIntervalMs }: Settings, since: number): number {
+function slowestRoundIntervalMs(
+  events: readonly LabEvent[],
+  { antiEntropyIntervalMs }: Settings,
+  since: number,
+): number {
   const rounds = new Map<string, { readonly first: number; last: number; count: number }>();
   for (const { kind, node, at } of events) {
     if (kind !== 'AntiEntropyStarted' || at < since) continue;
@@ -70,7 +75,7 @@ function paceMs(events: readonly LabEvent[], { antiEntropyIntervalMs }: Settings
   return Math.max(antiEntropyIntervalMs, ...paces);
 }
 
-const isFault = ({ kind }: LabEvent): boolean =>
+const disturbsConvergence = ({ kind }: LabEvent): boolean =>
   kind === 'NodeKilled' ||
   kind === 'NodeCrashed' ||
   kind === 'NodeStarted' ||
@@ -83,7 +88,7 @@ const isFault = ({ kind }: LabEvent): boolean =>
   kind === 'RingAdopted' ||
   kind === 'KeyHandedOff';
 
-const lastFaultAt = (events: readonly LabEvent[]): number => events.findLast(isFault)?.at ?? 0;
+const lastFaultAt = (events: readonly LabEvent[]): number => events.findLast(disturbsConvergence)?.at ?? 0;
 
 /** Reports a key that has not been read from all its home replicas after `since`. */
 function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], since: number): string | undefined {
@@ -144,15 +149,15 @@ function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
     }
   }
   const reasons = [
-    describeGroup(down, 'down'),
-    describeGroup(paused, 'paused'),
-    describeGroup(cut, 'cut'),
-    describeGroup(lossy, 'lossy'),
+    describeFaultState(down, 'down'),
+    describeFaultState(paused, 'paused'),
+    describeFaultState(cut, 'cut'),
+    describeFaultState(lossy, 'lossy'),
   ].filter((text) => text !== '');
   return reasons.length === 0 ? undefined : reasons.join('; ');
 }
 
 const touchesNode = (link: string, node: NodeId): boolean => link.split(' → ').includes(node);
 
-const describeGroup = (names: ReadonlySet<string>, state: string): string =>
+const describeFaultState = (names: ReadonlySet<string>, state: string): string =>
   names.size === 0 ? '' : `${[...names].join(', ')} ${names.size === 1 ? 'is' : 'are'} ${state}`;

@@ -68,7 +68,7 @@ export class ReplicaTracker {
         this.#hintsFor(node, event.owner).set(event.key, event.siblings);
         break;
       case 'HintsRecovered':
-        this.#dropUnrecovered(node, event.at);
+        this.#dropUnrecoveredKeys(node, event.at);
         this.#diskOf(node).hints.clear();
         for (const { owner, key, siblings } of event.hints) {
           if (siblings !== undefined) this.#hintsFor(node, owner).set(key, siblings);
@@ -88,7 +88,7 @@ export class ReplicaTracker {
   }
 
   /** Drops keys that the node did not report at start-up, unless the report was truncated. */
-  #dropUnrecovered(node: NodeId, startedAt: LabTime): void {
+  #dropUnrecoveredKeys(node: NodeId, startedAt: LabTime): void {
     const { own } = this.#diskOf(node);
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);
     if (own.size - unrecovered.length >= MAX_TRACED_KEYS_AT_START) return;

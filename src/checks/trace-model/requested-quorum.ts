@@ -10,7 +10,7 @@ type Demand = readonly [dc: string | undefined, needed: number];
 
 const majorityOf = (replicas: number): number => (replicas >> 1) + 1;
 
-function demandsOf({ settings, datacenters }: Run, level: QuorumLevel, via: string): readonly Demand[] {
+function requiredReplicaCounts({ settings, datacenters }: Run, level: QuorumLevel, via: string): readonly Demand[] {
   if (level === 'one') return [[undefined, 1]];
   if (level === 'quorum') return [[undefined, majorityOf(settings.n)]];
   if (level === 'all') return [[undefined, settings.n]];
@@ -24,7 +24,7 @@ function demandsOf({ settings, datacenters }: Run, level: QuorumLevel, via: stri
 export function quorumSize(run: Run, { op, node, quorum = {} }: ReceivedEvent): number {
   const { r = run.settings.r, w = run.settings.w, pr = 0, pw = 0 } = quorum;
   const sizeOf = (level: QuorumLevel): number =>
-    demandsOf(run, level, node).reduce((sum, [, needed]) => sum + needed, 0);
+    requiredReplicaCounts(run, level, node).reduce((sum, [, needed]) => sum + needed, 0);
   return Math.max(...(op === 'get' ? [r, pr] : [w, pw]).map(sizeOf));
 }
 
@@ -32,7 +32,7 @@ export function quorumSize(run: Run, { op, node, quorum = {} }: ReceivedEvent): 
  * Describes the first requested level that is not met, if any. `owners` are the home replicas that responded directly
  * or through a fallback; `homes` are those that responded directly.
  */
-export function unmetLevel(
+export function describeUnmetLevel(
   run: Run,
   { node, quorum = {} }: ReceivedEvent,
   owners: Iterable<string>,
@@ -40,7 +40,7 @@ export function unmetLevel(
 ): string | undefined {
   for (const [option, level] of Object.entries(quorum)) {
     const nodes = [...(option === 'pr' || option === 'pw' ? homes : owners)];
-    for (const [dc, needed] of demandsOf(run, level, node)) {
+    for (const [dc, needed] of requiredReplicaCounts(run, level, node)) {
       const { length } = nodes.filter((one) => dc === undefined || run.datacenters.get(one) === dc);
       if (length < needed)
         return `${option.toUpperCase()}=${level} had ${length} of ${needed} replicas${dc === undefined ? '' : ` in ${dc}`}`;

@@ -29,7 +29,7 @@ export interface Run {
 }
 
 /** Throws LabError `incomplete-trace` if the beginning of the trace is missing. */
-export function runOf(events: readonly LabEvent[]): Run {
+export function runFromTrace(events: readonly LabEvent[]): Run {
   const [first] = events;
   if (first?.kind !== 'LabOpened') {
     throw new LabError(

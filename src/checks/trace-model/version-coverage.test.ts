@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { dot, node, sibling } from '../../trace/testing/trace-builder';
 import { opened } from '../testing/run-check';
-import { runOf } from './run';
+import { runFromTrace } from './run';
 import { VersionCoverage } from './version-coverage';
 
 it('under last-write-wins, a replica covers a version until the trace shows that version is newer', () => {
   const [held, later, lost] = [dot('n1:1'), dot('n2:1'), dot('n3:1')];
-  const accounted = new VersionCoverage(runOf(opened({ conflicts: 'last-write-wins' }).events));
+  const accounted = new VersionCoverage(runFromTrace(opened({ conflicts: 'last-write-wins' }).events));
   const copy = { clock: [], siblings: [sibling('n1:1', 'v')] };
   const overruled = (winner: typeof held, writtenMs: number) =>
     opened().by(node('n1'), {
@@ -17,8 +17,8 @@ it('under last-write-wins, a replica covers a version until the trace shows that
       losers: [{ dot: lost, writtenMs: 1 }],
     }).events;
   for (const event of overruled(later, 20)) accounted.apply(event);
-  expect(accounted.inReplica('k', copy, later)).toBe(true); // the held version's timestamp is not known yet
+  expect(accounted.isCoveredByReplica('k', copy, later)).toBe(true); // the held version's timestamp is not known yet
   for (const event of overruled(held, 10)) accounted.apply(event);
-  expect(accounted.inReplica('k', copy, later)).toBe(false);
-  expect(accounted.inReplica('k', copy, lost)).toBe(true);
+  expect(accounted.isCoveredByReplica('k', copy, later)).toBe(false);
+  expect(accounted.isCoveredByReplica('k', copy, lost)).toBe(true);
 });

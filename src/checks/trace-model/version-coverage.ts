@@ -30,17 +30,17 @@ export class VersionCoverage {
   }
 
   /** True if the replica holds the version or one that supersedes it. */
-  inReplica(key: string, replica: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
-    if (this.#isLastWriteWins) return replica.siblings.some((one) => this.#isNoOlder(key, one.dot, dot));
+  isCoveredByReplica(key: string, replica: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
+    if (this.#isLastWriteWins) return replica.siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
     return hasSeen(replica, dot, this.#run.settings);
   }
 
   /**
-   * Like `inReplica`, for a hint. The trace has no clock for a hint, so this uses its siblings and their write
+   * Like `isCoveredByReplica`, for a hint. The trace has no clock for a hint, so this uses its siblings and their write
    * contexts.
    */
-  inHint(key: string, siblings: Siblings, dot: Dot): boolean {
-    if (this.#isLastWriteWins) return siblings.some((one) => this.#isNoOlder(key, one.dot, dot));
+  isCoveredByHint(key: string, siblings: Siblings, dot: Dot): boolean {
+    if (this.#isLastWriteWins) return siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
     const ancestry = this.#run.histories.get(key)?.ancestry;
     return siblings.some(
       (one) => versionId(one.dot) === versionId(dot) || covers(ancestry?.contextOf(one.dot) ?? [], dot),
@@ -52,7 +52,7 @@ export class VersionCoverage {
   }
 
   // Equal timestamps are ordered by actor name, then by counter.
-  #isNoOlder(key: string, held: Dot, dot: Dot): boolean {
+  #isAtLeastAsNew(key: string, held: Dot, dot: Dot): boolean {
     const heldMs = this.#writtenMs.get(versionKey(key, held));
     const dotMs = this.#writtenMs.get(versionKey(key, dot));
     if (heldMs === undefined || dotMs === undefined || heldMs > dotMs) return true;

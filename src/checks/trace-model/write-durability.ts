@@ -21,7 +21,7 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
  * exceeds the number of lost disks. The copy has `diskLosses` set to 0, so that the checks apply in full. Returns
  * undefined if no write sets W or no disk was lost.
  */
-export function withoutExcusedWrites(run: Run): Run | undefined {
+export function keepWritesThatMustSurvive(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;
   const copies = countDurableCopies(run);
   if (copies.size === 0) return undefined;

@@ -37,13 +37,13 @@ export class RequestQueue {
     return this.#waiting.size + this.#running;
   }
 
-  offer(student: Participant): void {
+  enqueueRequestOf(student: Participant): void {
     const { number, request } = student;
     if (student.isRemoved) return void this.#waiting.delete(number);
     if (request === undefined || request.seq <= (this.#accepted.get(number) ?? 0)) return;
     this.#accepted.set(number, request.seq);
     this.#waiting.set(number, { student, request });
-    this.#startWaiting();
+    this.#startWaitingRequests();
   }
 
   /** Drops the waiting requests. The server still has them, so another teacher page can execute them. */
@@ -51,7 +51,7 @@ export class RequestQueue {
     this.#waiting.clear();
   }
 
-  #startWaiting(): void {
+  #startWaitingRequests(): void {
     for (const [number, { student, request }] of this.#waiting) {
       if (this.#running >= MAX_RUNNING) return;
       this.#waiting.delete(number);
@@ -62,7 +62,7 @@ export class RequestQueue {
         .then((result) => {
           this.#running -= 1;
           this.#respond(number, request, result);
-          this.#startWaiting();
+          this.#startWaitingRequests();
         });
     }
   }

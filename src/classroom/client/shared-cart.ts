@@ -7,16 +7,22 @@ import type { CartRequest, CartResponse } from '../wire/schemas';
 import type { RequestResult } from './request-queue';
 
 /** The teacher can write any value to the key. Whatever is not a list of items counts as an empty cart. */
-const itemsOf = (value: PlainValue): readonly string[] =>
+const cartItemsOf = (value: PlainValue): readonly string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string' && item.length <= MAX_ITEM_LENGTH) : [];
 
-const unionOfItems = (siblings: readonly PlainValue[]): readonly string[] => [...new Set(siblings.flatMap(itemsOf))];
+const unionOfItems = (siblings: readonly PlainValue[]): readonly string[] => [
+  ...new Set(siblings.flatMap(cartItemsOf)),
+];
 
 function cartFromSiblings({ siblings = [] }: OperationResult): CartResponse['cart'] {
-  const carts = siblings.map((sibling) => new Set(itemsOf(sibling)));
+  const carts = siblings.map((sibling) => new Set(cartItemsOf(sibling)));
   const listed = unionOfItems(siblings).slice(0, MAX_LISTED_ITEMS);
-  const isInAll = (item: string): boolean => carts.every((cart) => cart.has(item));
-  return { siblings: siblings.length, items: listed.filter(isInAll), disputed: listed.filter((one) => !isInAll(one)) };
+  const isInEverySibling = (item: string): boolean => carts.every((cart) => cart.has(item));
+  return {
+    siblings: siblings.length,
+    items: listed.filter(isInEverySibling),
+    disputed: listed.filter((one) => !isInEverySibling(one)),
+  };
 }
 
 const reasonSuffix = ({ reason }: OperationResult): string => (reason === undefined ? '' : `: ${reason}`);

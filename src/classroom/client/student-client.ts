@@ -29,13 +29,13 @@ export class StudentClient {
       auth: () => (this.view === undefined ? first : { role: 'student', token: this.view.token }),
       onSnapshot: (snapshot) => {
         this.view ??= snapshot;
-        this.#merge(snapshot);
+        this.#mergeIntoView(snapshot);
       },
       onStatus: onChange,
       isExpectingEvents: () => this.view?.request !== undefined,
     });
-    this.#connection.socket.on('state', (state) => this.#merge({ state }));
-    this.#connection.socket.on('response', (response) => this.#merge({ response }));
+    this.#connection.socket.on('state', (state) => this.#mergeIntoView({ state }));
+    this.#connection.socket.on('response', (response) => this.#mergeIntoView({ response }));
   }
 
   get status(): ConnectionStatus {
@@ -54,7 +54,7 @@ export class StudentClient {
     const sent = this.#voting.then(() => this.#connection.call('vote', vote));
     this.#voting = sent.catch(() => undefined);
     await this.#resyncIfRejected(sent);
-    this.#merge({ vote });
+    this.#mergeIntoView({ vote });
   }
 
   /**
@@ -64,7 +64,7 @@ export class StudentClient {
   async request(operation: CartOperation): Promise<void> {
     const request: CartRequest = { seq: (this.view?.response?.seq ?? 0) + 1, ...operation };
     await this.#resyncIfRejected(this.#connection.call('request', request));
-    this.#merge({ request });
+    this.#mergeIntoView({ request });
   }
 
   sync = (): Promise<void> => this.#connection.sync();
@@ -78,7 +78,7 @@ export class StudentClient {
     });
   }
 
-  #merge(update: Partial<StudentSnapshot>): void {
+  #mergeIntoView(update: Partial<StudentSnapshot>): void {
     const { view } = this;
     if ((update.state?.version ?? 0) > (this.#state?.version ?? 0)) this.#state = update.state;
     if (view === undefined) return;

@@ -42,7 +42,7 @@ export class TeacherClient {
     });
     this.#connection.socket.on('participant', (update) => {
       if (this.room === undefined) return void this.#early.push(update);
-      this.#merge(update);
+      this.#mergeParticipant(update);
       listeners.onChange?.();
     });
     // Resend the state after a disconnect: the server may have stored it and crashed before forwarding it.
@@ -65,7 +65,7 @@ export class TeacherClient {
   }
 
   /** Returns the number of votes for each answer. */
-  tally({ id, answers }: Poll): number[] {
+  countVotes({ id, answers }: Poll): number[] {
     const counts = answers.map(() => 0);
     for (const { vote, isRemoved } of this.#participants.values())
       if (vote?.poll === id && !isRemoved) counts[vote.choice] = (counts[vote.choice] ?? 0) + 1;
@@ -86,7 +86,7 @@ export class TeacherClient {
     await this.#connection.call('respond', response);
   }
 
-  async remove(student: number): Promise<void> {
+  async removeStudent(student: number): Promise<void> {
     await this.#connection.call('remove', { student });
   }
 
@@ -115,12 +115,12 @@ export class TeacherClient {
   #applySnapshot({ room, state, participants }: TeacherSnapshot): void {
     this.room = room;
     if (state.version > (this.state?.version ?? 0)) this.state = state;
-    for (const participant of [...participants, ...this.#early.splice(0)]) this.#merge(participant);
+    for (const participant of [...participants, ...this.#early.splice(0)]) this.#mergeParticipant(participant);
     this.#sendState().catch(() => undefined); // the next snapshot tries again
     this.#listeners.onChange?.();
   }
 
-  #merge(update: Participant): void {
+  #mergeParticipant(update: Participant): void {
     const known = this.#participants.get(update.number);
     const merged = {
       ...update,

@@ -39,14 +39,14 @@ const FIRST_STATE: ClassState = {
 };
 
 /** Rejects with a RejectedError. */
-export async function admit(given: unknown, address: string, options: AdmissionOptions): Promise<Identity> {
+export async function authenticate(given: unknown, address: string, options: AdmissionOptions): Promise<Identity> {
   const auth = authSchema.safeParse(given).data;
   if (auth === undefined) throw new RejectedError('malformed');
   switch (auth.role) {
     case 'teacher':
       return { role: 'teacher', room: await openRoom(auth, options) };
     case 'newcomer':
-      return join(await findRoom(auth.code, address, options.backend), auth);
+      return joinRoom(await findRoom(auth.code, address, options.backend), auth);
     case 'student': {
       const room = new Room(options.backend.store, auth.token.slice(0, HASH_LENGTH));
       return { role: 'student', room, token: auth.token, number: await room.require(`token:${hash(auth.token)}`) };
@@ -90,7 +90,7 @@ async function findRoom(code: string, address: string, { store, guesses }: Backe
 }
 
 /** Each step is idempotent, so a join that a server crash interrupted completes when it is retried. */
-async function join(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): Promise<StudentIdentity> {
+async function joinRoom(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): Promise<StudentIdentity> {
   const name = nameSchema.safeParse(auth.name).data;
   if (name === undefined) throw new RejectedError('bad-name');
   const token = room.id + hash(room.id + auth.nonce);
@@ -100,11 +100,11 @@ async function join(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): Prom
   let number = known;
   if (number === undefined) {
     if (state.isLocked) throw new RejectedError('locked');
-    if (!(await room.hasPlaceFor(joined + 1))) throw new RejectedError('room-full');
+    if (!(await room.hasSpaceForStudent(joined + 1))) throw new RejectedError('room-full');
     const owner = await room.write(`name:${name.toLowerCase()}`, 1, tokenHash);
     if (owner !== tokenHash) throw new RejectedError('name-taken');
     const next = await room.nextStudentNumber();
-    if (!(await room.hasPlaceFor(next))) {
+    if (!(await room.hasSpaceForStudent(next))) {
       await room.write(`student:${next}`, 1, { name, isRemoved: true }); // another newcomer took the last place
       throw new RejectedError('room-full');
     }
@@ -115,7 +115,7 @@ async function join(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): Prom
 }
 
 /** Returns the room's state and the student's name. Rejects if the room has ended or the student was removed. */
-export async function checkStudent({ room, token, number }: StudentIdentity) {
+export async function requireActiveStudent({ room, token, number }: StudentIdentity) {
   const [state, holder, student] = await room.read('state', `token:${hash(token)}`, `student:${number}`);
   if (state === undefined || student === undefined || holder !== number) throw new RejectedError('ended');
   if (student.isRemoved) throw new RejectedError('removed');

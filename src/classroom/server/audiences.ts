@@ -9,7 +9,7 @@ export type ClassServer = Server<Record<string, never>, ServerEvents>;
 export type ClassSocket = Socket<Record<string, never>, ServerEvents>;
 
 export const teacherAudience = ({ id }: Room): string => `${id}/teacher`;
-export const studentsAudience = ({ id }: Room): string => `${id}/students`;
+export const allStudentsAudience = ({ id }: Room): string => `${id}/students`;
 export const studentAudience = ({ id }: Room, number: number): string => `${id}/${number}`;
 
 /** Sends the reason to every socket in the audience and disconnects it, whichever server it is on. */

@@ -34,14 +34,14 @@ const MAX_MISSED_HEARTBEATS = 5;
 const CONNECT_TIMEOUT_MS = 10_000;
 const STREAM = `${PREFIX}:events`;
 
-const newClient = (url: string, isStarting: () => boolean) =>
+const createRedisClient = (url: string, isStarting: () => boolean) =>
   createClient({
     url,
     RESP: 2, // the adapter expects RESP2 replies
     socket: { reconnectStrategy: (_, cause) => (isStarting() ? cause : RECONNECT_MS) },
   });
 
-type Redis = ReturnType<typeof newClient>;
+type Redis = ReturnType<typeof createRedisClient>;
 
 /** Rejects with LabError `no-redis` if Redis is unreachable or denies access. Later outages are logged and retried. */
 export async function redisBackend(url: string, log: (message: string) => void): Promise<Backend> {
@@ -102,7 +102,7 @@ async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
     timer = setTimeout(() => reject(new Error('it does not respond')), CONNECT_TIMEOUT_MS);
   });
   try {
-    redis = newClient(url, isStarting).on('error', () => undefined); // `connect` rejects with the same error
+    redis = createRedisClient(url, isStarting).on('error', () => undefined); // `connect` rejects with the same error
     await Promise.race([redis.connect().then(checkPermissions), deadline]);
     return redis;
   } catch (thrown) {

@@ -107,7 +107,7 @@ it.runIf(isRedisInstalled)(
     await eventually(() => ann.status).toBe('connecting');
     redisLink.ports = ports;
     await voted;
-    await eventually(() => teacher.tally(POLL)).toEqual([0, 1, 0]);
+    await eventually(() => teacher.countVotes(POLL)).toEqual([0, 1, 0]);
     await teacher.publish({ isFrozen: true });
     await eventually(() => ann.view?.state.isFrozen).toBe(true);
   },
@@ -183,10 +183,10 @@ describe.each([
     await teacher.publish({ activity: lessonWith(POLL) });
     await eventually(() => ann.view?.state.activity).toEqual(lessonWith(POLL));
     await Promise.all([ann.vote(POLL.id, 0), ann.vote(POLL.id, 1), bo.vote(POLL.id, 1)]);
-    await eventually(() => teacher.tally(POLL)).toEqual([0, 2, 0]);
+    await eventually(() => teacher.countVotes(POLL)).toEqual([0, 2, 0]);
     await expect(bo.vote(POLL.id, 3)).rejects.toMatchObject({ reason: 'malformed' });
     await expect(bo.vote(POLL.id + 1, 0)).rejects.toMatchObject({ reason: 'poll-closed' });
-    await teacher.publish({ activity: lessonWith({ ...POLL, counts: teacher.tally(POLL) }) });
+    await teacher.publish({ activity: lessonWith({ ...POLL, counts: teacher.countVotes(POLL) }) });
     await expect(bo.vote(POLL.id, 0)).rejects.toMatchObject({ reason: 'poll-closed' });
     expect(bo.view?.vote?.choice).toBe(1);
   });
@@ -199,7 +199,10 @@ describe.each([
       execute: async ({ name }, request) => ({ outcome: 'ok', message: `${executed.push([name, request])}` }),
       respond: (response) => void teacher.respond(response),
     });
-    const teacher = await teach({ secret: randomSecret(), key }, { onParticipant: (one) => queue.offer(one) });
+    const teacher = await teach(
+      { secret: randomSecret(), key },
+      { onParticipant: (one) => queue.enqueueRequestOf(one) },
+    );
     await teacher.publish({ activity: OPEN_CART });
     const wifi = await separateNetwork();
     const ann = await join(teacher, 'Ann', wifi.url);
@@ -229,7 +232,7 @@ describe.each([
     const reloaded = await teach(credentials);
     await eventually(() => teacher.status).toEqual({ closed: 'replaced' });
     expect([reloaded.room, reloaded.state]).toEqual([teacher.room, teacher.state]);
-    expect(reloaded.tally(POLL)).toEqual([0, 0, 1]);
+    expect(reloaded.countVotes(POLL)).toEqual([0, 0, 1]);
     expect(reloaded.students.map(({ request }) => request)).toEqual([{ seq: 1, op: 'read' }, undefined]);
     const { view } = await connect({ token: ann.view?.token ?? '' });
     expect(view).toMatchObject({ name: 'Ann', number: 1, vote: { choice: 2 }, request: { seq: 1 } });
@@ -318,8 +321,8 @@ describe.each([
     const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
     await teacher.publish({ activity: lessonWith(POLL), isLocked: true });
     await Promise.all([ann.vote(POLL.id, 0), bo.vote(POLL.id, 1)]);
-    await teacher.remove(1);
-    await eventually(() => [ann.status, teacher.tally(POLL)]).toEqual([{ closed: 'removed' }, [0, 1, 0]]);
+    await teacher.removeStudent(1);
+    await eventually(() => [ann.status, teacher.countVotes(POLL)]).toEqual([{ closed: 'removed' }, [0, 1, 0]]);
     expect((await connect({ token: ann.view?.token ?? '' })).status).toEqual({ closed: 'removed' });
     expect((await join(teacher, 'Ann 2')).status).toEqual({ closed: 'locked' });
     await teacher.end();
@@ -348,10 +351,10 @@ describe.each([
     const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));
     expect(new Set(students.map(({ view }) => view?.number)).size).toBe(MAX_STUDENTS);
     expect((await join(teacher, 'late')).status).toEqual({ closed: 'room-full' });
-    await Promise.all([teacher.remove(1), teacher.remove(1)]);
+    await Promise.all([teacher.removeStudent(1), teacher.removeStudent(1)]);
     const late = await Promise.all(['late 1', 'late 2'].map((name) => join(teacher, name)));
     expect(late.filter(({ status }) => status === 'connected')).toHaveLength(1);
-    await teacher.remove(2);
+    await teacher.removeStudent(2);
     const { view } = await join(teacher, 'late');
     await teacher.respond({ student: view?.number ?? 0, seq: 1, outcome: 'ok', message: '' });
     await eventually(() => teacher.students.length).toBe(MAX_STUDENTS);

@@ -6,7 +6,7 @@ import { Server } from 'socket.io';
 import { MAX_CONNECTIONS, MAX_MESSAGE_BYTES, MAX_ROOMS, ROOM_LIFETIME_MS } from '../wire/limits';
 import { randomSecret } from '../wire/random-secret';
 import { OBSTACLES, type Obstacle } from '../wire/rejections';
-import { admit } from './admission';
+import { authenticate } from './admission';
 import type { ClassServer } from './audiences';
 import type { Backend } from './backend';
 import { isAllowedOrigin } from './origin';
@@ -43,7 +43,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
   const logOnce = (message: string): void => {
     if (!logged.has(message) && logged.size < MAX_LOGGED_OBSTACLES && logged.add(message)) log(message);
   };
-  const findObstacle = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
+  const findWebSocketObstacle = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
     if (!isAllowedOrigin({ origin, host }, publicUrl())) return 'wrong-origin';
     return io.engine.clientsCount < MAX_CONNECTIONS ? undefined : 'too-many-connections';
   };
@@ -59,7 +59,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
     connectTimeout: AUTHENTICATION_TIMEOUT_MS,
     ...(backend.adapter && { adapter: backend.adapter }),
     allowRequest: ({ headers: { origin = '', host } }, decide) => {
-      const obstacle = findObstacle(origin, host);
+      const obstacle = findWebSocketObstacle(origin, host);
       const page = URL.canParse(origin) ? new URL(origin).origin : 'an unknown address';
       if (obstacle !== undefined) logOnce(`Rejected a connection from a page at ${page}. ${OBSTACLES[obstacle]}`);
       isUpgradeStripped = false;
@@ -72,8 +72,8 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
   });
   const sessions = new Sessions(io, options);
   io.use((socket, next) => {
-    admit(socket.handshake.auth, socket.handshake.address, { backend, key, maxRooms, lifetimeMs })
-      .then((identity) => sessions.prepare(socket, identity))
+    authenticate(socket.handshake.auth, socket.handshake.address, { backend, key, maxRooms, lifetimeMs })
+      .then((identity) => sessions.completeAdmission(socket, identity))
       .then(
         () => next(),
         (thrown: unknown) => next(Object.assign(new Error('rejected'), { data: sessions.rejectionFor(thrown) })),
@@ -90,7 +90,9 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       isUpgradeStripped ||= isHandshake;
       if (isHandshake) logOnce(`A connection failed. ${OBSTACLES['no-upgrade']} See examples/nginx.conf.`);
       // A client whose WebSocket has failed sends this HTTP request to learn the cause.
-      const obstacle = isUpgradeStripped ? 'no-upgrade' : findObstacle(query.get('origin') ?? '', headers.host);
+      const obstacle = isUpgradeStripped
+        ? 'no-upgrade'
+        : findWebSocketObstacle(query.get('origin') ?? '', headers.host);
       response.writeHead(isHandshake ? 400 : 200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' });
       response.end(obstacle);
       return true;

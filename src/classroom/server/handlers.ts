@@ -14,8 +14,14 @@ import {
   type Vote,
   voteSchema,
 } from '../wire/schemas';
-import { checkStudent, type StudentIdentity } from './admission';
-import { type ClassServer, disconnectAudience, studentAudience, studentsAudience, teacherAudience } from './audiences';
+import { requireActiveStudent, type StudentIdentity } from './admission';
+import {
+  allStudentsAudience,
+  type ClassServer,
+  disconnectAudience,
+  studentAudience,
+  teacherAudience,
+} from './audiences';
 import type { Room } from './room';
 
 export type Handler<Value = unknown> = (input: unknown) => Promise<Value>;
@@ -45,7 +51,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
 
   publish: validatedHandler(stateSchema, async (state) => {
     const stored = await room.write('state', state.version, state);
-    io.to(studentsAudience(room)).emit('state', stored);
+    io.to(allStudentsAudience(room)).emit('state', stored);
     return null;
   }),
 
@@ -68,7 +74,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
 
   end: validatedHandler(emptySchema, async () => {
     await room.delete();
-    disconnectAudience(io.to([studentsAudience(room), teacherAudience(room)]), 'ended');
+    disconnectAudience(io.to([allStudentsAudience(room), teacherAudience(room)]), 'ended');
     return null;
   }),
 });
@@ -83,7 +89,7 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
   return {
     sync: validatedHandler(emptySchema, async () => {
       const [{ state, name }, participant, [response]] = await Promise.all([
-        checkStudent(identity),
+        requireActiveStudent(identity),
         room.participant(number),
         room.read(`response:${number}`),
       ]);
@@ -93,7 +99,10 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
     }),
 
     vote: validatedHandler(voteSchema, async (vote) => {
-      const [{ state, name }, [previous]] = await Promise.all([checkStudent(identity), room.read(`vote:${number}`)]);
+      const [{ state, name }, [previous]] = await Promise.all([
+        requireActiveStudent(identity),
+        room.read(`vote:${number}`),
+      ]);
       if (!isDeepStrictEqual(previous, vote)) checkVote(vote, state);
       const stored = await room.write(`vote:${number}`, vote.seq, vote);
       if (!isDeepStrictEqual(stored, vote)) throw new RejectedError('busy'); // another tab voted first
@@ -103,7 +112,7 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
 
     request: validatedHandler(requestSchema, async (request) => {
       const [{ state, name }, [previous, response]] = await Promise.all([
-        checkStudent(identity),
+        requireActiveStudent(identity),
         room.read(`request:${number}`, `response:${number}`),
       ]);
       if (!isDeepStrictEqual(previous, request)) {

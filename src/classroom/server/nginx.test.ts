@@ -64,7 +64,7 @@ it.runIf(isInstalled(NGINX))('a full class can join and vote through nginx', asy
     for (const { client } of students) client.close();
   });
   await Promise.all(students.map(({ client, joined }) => joined.then(() => client.vote(poll.id, 1))));
-  await eventually(() => teacher.tally(poll)).toEqual([0, MAX_STUDENTS, 0]);
+  await eventually(() => teacher.countVotes(poll)).toEqual([0, MAX_STUDENTS, 0]);
   expect(students.filter(({ client }) => client.status !== 'connected')).toEqual([]);
 });
 

@@ -46,8 +46,8 @@ return version + 1`;
 
 const DELETE = `redis.call('DEL', KEYS[1], KEYS[2]) redis.call('ZREM', KEYS[3], ARGV[1])`;
 
-const encode = (version: number, value: unknown): string => `${version} ${JSON.stringify(value)}`;
-const decode = (stored: string | null): unknown =>
+const encodeField = (version: number, value: unknown): string => `${version} ${JSON.stringify(value)}`;
+const decodeField = (stored: string | null): unknown =>
   stored === null ? undefined : JSON.parse(stored.slice(stored.indexOf(' ')));
 
 interface RedisConnection {
@@ -61,7 +61,7 @@ export class RedisStore implements RoomStore {
   constructor(private readonly redis: RedisConnection) {}
 
   async adoptKey(candidate: string): Promise<string> {
-    this.#key = await this.#run<string>(ADOPT_KEY, [TEACHER_KEY], [candidate]);
+    this.#key = await this.#runScript<string>(ADOPT_KEY, [TEACHER_KEY], [candidate]);
     return this.#key;
   }
 
@@ -72,47 +72,47 @@ export class RedisStore implements RoomStore {
   async heartbeat(): Promise<void> {
     const key = this.#key;
     await (key === undefined
-      ? this.#send(['PING'])
-      : this.#run(ANNOUNCE_KEY, [TEACHER_KEY, announcementKey(key)], [key]));
+      ? this.#sendCommand(['PING'])
+      : this.#runScript(ANNOUNCE_KEY, [TEACHER_KEY, announcementKey(key)], [key]));
   }
 
   async hasKey(key: string): Promise<boolean> {
-    const [stored, announced] = await this.#send<(string | null)[]>(['MGET', TEACHER_KEY, announcementKey(key)]);
+    const [stored, announced] = await this.#sendCommand<(string | null)[]>(['MGET', TEACHER_KEY, announcementKey(key)]);
     return announced !== null || digest(stored ?? '') === digest(key);
   }
 
   create({ id, code, lifetimeMs, maxRooms, fields }: NewRoom): ReturnType<RoomStore['create']> {
-    const pairs = Object.entries(fields).flatMap(([field, value]) => [field, encode(1, value)]);
-    return this.#run(CREATE, [roomKey(id), codeKey(code), ROOMS], [id, `${lifetimeMs}`, `${maxRooms}`, ...pairs]);
+    const pairs = Object.entries(fields).flatMap(([field, value]) => [field, encodeField(1, value)]);
+    return this.#runScript(CREATE, [roomKey(id), codeKey(code), ROOMS], [id, `${lifetimeMs}`, `${maxRooms}`, ...pairs]);
   }
 
   async idOf(code: string): Promise<string | undefined> {
-    return (await this.#send<string | null>(['GET', codeKey(code)])) ?? undefined;
+    return (await this.#sendCommand<string | null>(['GET', codeKey(code)])) ?? undefined;
   }
 
   async read(id: string, fields: readonly string[]): Promise<readonly unknown[]> {
     if (fields.length === 0) return [];
-    return (await this.#send<(string | null)[]>(['HMGET', roomKey(id), ...fields])).map(decode);
+    return (await this.#sendCommand<(string | null)[]>(['HMGET', roomKey(id), ...fields])).map(decodeField);
   }
 
   async write(id: string, field: string, version: number, value: unknown): Promise<unknown> {
-    return decode(await this.#run(WRITE, [roomKey(id)], [field, `${version}`, encode(version, value)]));
+    return decodeField(await this.#runScript(WRITE, [roomKey(id)], [field, `${version}`, encodeField(version, value)]));
   }
 
   async increment(id: string, field: string): Promise<number | undefined> {
-    return (await this.#run<number | null>(INCREMENT, [roomKey(id)], [field])) ?? undefined;
+    return (await this.#runScript<number | null>(INCREMENT, [roomKey(id)], [field])) ?? undefined;
   }
 
   async delete(id: string, code: string): Promise<void> {
-    await this.#run(DELETE, [roomKey(id), codeKey(code), ROOMS], [id]);
+    await this.#runScript(DELETE, [roomKey(id), codeKey(code), ROOMS], [id]);
   }
 
-  #run<Reply>(script: string, keys: readonly string[], args: readonly string[]): Promise<Reply> {
-    return this.#send(['EVAL', script, `${keys.length}`, ...keys, ...args]);
+  #runScript<Reply>(script: string, keys: readonly string[], args: readonly string[]): Promise<Reply> {
+    return this.#sendCommand(['EVAL', script, `${keys.length}`, ...keys, ...args]);
   }
 
   /** Fails at once during an outage. Queued commands would pile up, because clients keep retrying. */
-  async #send<Reply>(words: string[]): Promise<Reply> {
+  async #sendCommand<Reply>(words: string[]): Promise<Reply> {
     if (!this.redis.isReady) throw new Error('Redis is not connected.');
     return this.redis.sendCommand<Reply>(words);
   }

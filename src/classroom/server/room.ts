@@ -61,7 +61,7 @@ export class Room {
   }
 
   /** Whether the class has space for the student with this number. Removed students free their places. */
-  async hasPlaceFor(number: number): Promise<boolean> {
+  async hasSpaceForStudent(number: number): Promise<boolean> {
     if (number <= MAX_STUDENTS || number > MAX_JOINS) return number <= MAX_STUDENTS;
     const earlier = await this.read(...Array.from({ length: number - 1 }, (_, i) => `student:${i + 1}` as const));
     return earlier.filter((student) => !student?.isRemoved).length < MAX_STUDENTS;

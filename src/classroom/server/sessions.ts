@@ -4,13 +4,13 @@ import { thrownMessage } from '../../base/lab-error';
 import type { Reply } from '../wire/events';
 import { STUDENT_RATE, TEACHER_RATE } from '../wire/limits';
 import { RejectedError, type Rejection } from '../wire/rejections';
-import { checkStudent, type Identity } from './admission';
+import { type Identity, requireActiveStudent } from './admission';
 import {
+  allStudentsAudience,
   type ClassServer,
   type ClassSocket,
   disconnectAudience,
   studentAudience,
-  studentsAudience,
   teacherAudience,
 } from './audiences';
 import { type Handler, studentHandlers, teacherHandlers } from './handlers';
@@ -34,8 +34,8 @@ export class Sessions {
   ) {}
 
   /** Completes a connection's authentication. Rejects if the room has ended or the student was removed. */
-  async prepare(socket: ClassSocket, identity: Identity): Promise<void> {
-    if (identity.role === 'student') await checkStudent(identity);
+  async completeAdmission(socket: ClassSocket, identity: Identity): Promise<void> {
+    if (identity.role === 'student') await requireActiveStudent(identity);
     const { expiresAt } = await identity.room.require('header');
     this.#admitted.set(socket, { identity, expiresAt });
   }
@@ -48,7 +48,7 @@ export class Sessions {
     const sender = identity.role === 'teacher' ? teacherAudience(room) : studentAudience(room, identity.number);
     // Disconnect any other teacher page, because two pages would both execute every request.
     if (identity.role === 'teacher') disconnectAudience(this.io.to(sender).except(socket.id), 'replaced');
-    void socket.join(identity.role === 'teacher' ? sender : [sender, studentsAudience(room)]);
+    void socket.join(identity.role === 'teacher' ? sender : [sender, allStudentsAudience(room)]);
     const expiry = setTimeout(() => disconnectAudience(this.io.local.to(socket.id), 'ended'), expiresAt - Date.now());
     socket.on('disconnect', () => clearTimeout(expiry));
 

@@ -45,7 +45,11 @@ async function openRoom(url: string, key: string, size: number, isPoll: boolean)
     },
     respond: (response) => void teacher.respond(response).catch(() => undefined),
   });
-  const teacher = new TeacherClient(url, { secret: randomSecret(), key }, { onParticipant: (one) => queue.offer(one) });
+  const teacher = new TeacherClient(
+    url,
+    { secret: randomSecret(), key },
+    { onParticipant: (one) => queue.enqueueRequestOf(one) },
+  );
   await waitUntil(() => teacher.room !== undefined);
   await teacher.publish({ activity: isPoll ? lessonWith(POLL) : OPEN_CART });
   const students = Array.from({ length: size }, (_, i) => watchedStudent(url, teacher.room?.code ?? '', `s${i}`));
@@ -95,7 +99,7 @@ export async function runFailover(command: readonly string[], roomCount: number,
     const countMiscounts = (): number[] =>
       polls.flatMap(({ teacher, students }) =>
         teacher
-          .tally(POLL)
+          .countVotes(POLL)
           .map((count, choice) => count - students.filter(({ client }) => client.view?.vote?.choice === choice).length),
       );
     await waitUntil(

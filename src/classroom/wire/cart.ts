@@ -10,7 +10,10 @@ export const SUGGESTED_ITEMS: readonly string[] = ['pen', 'ink', 'book', 'lamp',
  * Assigns students to nodes. The teacher's page and the phones compute the same result. Students alternate between the
  * sides in order of joining, and between the nodes of their side.
  */
-export function seatOf(student: number, sides: readonly Side[]): { readonly side: Side; readonly node: string } {
+export function assignedSideAndNode(
+  student: number,
+  sides: readonly Side[],
+): { readonly side: Side; readonly node: string } {
   const index = student - 1;
   const side = sides[index % sides.length];
   const node = side?.nodes[Math.floor(index / sides.length) % side.nodes.length];

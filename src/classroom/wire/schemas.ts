@@ -11,14 +11,14 @@ const studentNumber = z.int().min(1).max(MAX_JOINS);
  * A schema for text typed by a student. Invisible characters are replaced, because they could disguise a name or
  * reorder the text around it.
  */
-const studentText = (maxLength: number) =>
+const studentTextSchema = (maxLength: number) =>
   z
     .string()
     .max(4 * maxLength)
     .transform((text) => text.replace(/\s+/g, ' ').replace(/\p{C}/gu, '').normalize('NFC').trim())
     .pipe(z.string().min(1).max(maxLength));
 
-export const nameSchema = studentText(MAX_NAME_LENGTH);
+export const nameSchema = studentTextSchema(MAX_NAME_LENGTH);
 
 export const authSchema = z.discriminatedUnion('role', [
   /** If `key` is the server's key and no room exists for `secret`, the server creates one. */
@@ -75,7 +75,7 @@ export const voteSchema = z.strictObject({ seq: sequence, poll: sequence, choice
 /** A student has at most one pending request. Its `seq` is the last response's `seq` plus one. */
 export const requestSchema = z.discriminatedUnion('op', [
   z.strictObject({ seq: sequence, op: z.literal('read') }),
-  z.strictObject({ seq: sequence, op: z.enum(['add', 'remove']), item: studentText(MAX_ITEM_LENGTH) }),
+  z.strictObject({ seq: sequence, op: z.enum(['add', 'remove']), item: studentTextSchema(MAX_ITEM_LENGTH) }),
 ]);
 
 const items = z.array(z.string().max(MAX_ITEM_LENGTH)).max(MAX_LISTED_ITEMS);

@@ -50,7 +50,7 @@ export class Conductor {
       clock,
       stallAfterMs,
     });
-    await this.#opened.begin();
+    await this.#opened.startNodesAndLoop();
     return opened;
   }
 
@@ -60,15 +60,15 @@ export class Conductor {
    */
   submit(commands: readonly Command[]): Promise<readonly LoggedCommand[]> {
     const { run } = this.#driver;
-    return this.#driver.call(
-      () => run.check(commands),
+    return this.#driver.runBetweenWindows(
+      () => run.checkCanApply(commands),
       () => run.apply(commands),
     );
   }
 
   /** Runs all events before `time` at full speed, whether the lab is playing or paused. */
   runUntil(time: LabTime, wakeConditions?: WakeConditions): Promise<boolean> {
-    return this.#runTowards({ limit: time, drivesClock: () => true, isMet: () => false }, wakeConditions);
+    return this.#runUntilGoalOrWake({ limit: time, drivesClock: () => true, isMet: () => false }, wakeConditions);
   }
 
   /**
@@ -79,14 +79,16 @@ export class Conductor {
     const { run } = this.#driver;
     const isAnswered = (request: RequestId): boolean => run.isAnswered(request);
     const stuckRequest = (): RequestId | undefined =>
-      at === undefined && answered.every((request) => run.pausedFor(request) !== undefined) ? answered[0] : undefined;
+      at === undefined && answered.every((request) => run.blockingPausedNode(request) !== undefined)
+        ? answered[0]
+        : undefined;
     await this.#driver.runUntilGoal({
       limit: at ?? addTime(run.now, STUCK_AFTER_US),
       drivesClock: () => true,
       isMet: () => answered.some(isAnswered) || stuckRequest() !== undefined,
     });
     const waiting = answered.some(isAnswered) ? undefined : stuckRequest();
-    if (waiting !== undefined) throw pausedError(waiting, run.pausedFor(waiting));
+    if (waiting !== undefined) throw pausedError(waiting, run.blockingPausedNode(waiting));
     if (at === undefined && !answered.some(isAnswered)) throw stuckError(answered);
   }
 
@@ -106,13 +108,13 @@ export class Conductor {
     const drivesClock = (): boolean => driver.transport === 'on-demand';
     // While another script is sleeping, a request at a paused node is not stuck: that script may resume the node.
     const isStuck = (request: RequestId): boolean =>
-      drivesClock() && wakeConditions?.at === undefined && run.pausedFor(request) !== undefined;
+      drivesClock() && wakeConditions?.at === undefined && run.blockingPausedNode(request) !== undefined;
     const limit = addTime(run.now, STUCK_AFTER_US);
     const isMet = (): boolean => requests.every((request) => isDone(request) || isStuck(request));
-    if (!(await this.#runTowards({ limit, drivesClock, isMet }, wakeConditions))) return false;
+    if (!(await this.#runUntilGoalOrWake({ limit, drivesClock, isMet }, wakeConditions))) return false;
     const stuck = requests.find((request) => !isDone(request) && isStuck(request));
     if (stuck !== undefined) {
-      throw pausedError(stuck, run.pausedFor(stuck));
+      throw pausedError(stuck, run.blockingPausedNode(stuck));
     }
     if (!isMet()) throw stuckError(requests);
     return true;
@@ -132,14 +134,14 @@ export class Conductor {
       idle = run.idle;
       return idle;
     };
-    if (!(await this.#runTowards({ limit, drivesClock, isMet }, wakeConditions))) return false;
+    if (!(await this.#runUntilGoalOrWake({ limit, drivesClock, isMet }, wakeConditions))) return false;
     return idle ? [] : run.pendingWork();
   }
 
   /** Runs exactly the next event. Returns false if no event is scheduled. */
   step(): Promise<boolean> {
     const { run } = this.#driver;
-    return this.#driver.call(
+    return this.#driver.runBetweenWindows(
       () => {},
       () => run.step(),
     );
@@ -147,21 +149,21 @@ export class Conductor {
 
   /** Makes lab time follow the wall clock at the given speed, by default the previous speed. */
   play(speed: Speed = this.#driver.speed): Promise<void> {
-    return this.#driver.call(
+    return this.#driver.runBetweenWindows(
       () => checkSpeed(speed),
       () => this.#driver.play(speed),
     );
   }
 
   pause(): Promise<void> {
-    return this.#driver.call(
+    return this.#driver.runBetweenWindows(
       () => {},
       () => this.#driver.pause(),
     );
   }
 
   setSpeed(speed: Speed): Promise<void> {
-    return this.#driver.call(
+    return this.#driver.runBetweenWindows(
       () => checkSpeed(speed),
       () => this.#driver.setSpeed(speed),
     );
@@ -174,7 +176,7 @@ export class Conductor {
   async exportDisk(node: NodeId): Promise<Uint8Array> {
     const { run } = this.#driver;
     // An unreadable disk must reject only this call, not fail the lab.
-    const outcome = await this.#driver.call(
+    const outcome = await this.#driver.runBetweenWindows(
       () => run.checkNode(node),
       () => runSteps(catchFailure(() => this.#driver.executor.exportDisk(node))),
     );
@@ -187,7 +189,7 @@ export class Conductor {
   async inspect(query: Query): Promise<Inspected<Query>> {
     const { run } = this.#driver;
     let at = run.now;
-    const outcome = await this.#driver.call(
+    const outcome = await this.#driver.runBetweenWindows(
       () => {
         at = run.now;
       },
@@ -226,7 +228,7 @@ export class Conductor {
   }
 
   /** Returns true when the goal is met or times out, and false if a wake condition is met first. */
-  async #runTowards(
+  async #runUntilGoalOrWake(
     goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>,
     wakeConditions: WakeConditions | undefined,
   ): Promise<boolean> {

@@ -78,12 +78,12 @@ export class Driver {
   }
 
   /** Starts the nodes, then the loop. Rejects when the lab cannot be opened. */
-  async begin(): Promise<void> {
+  async startNodesAndLoop(): Promise<void> {
     try {
       await this.#health.watchForStall(Promise.resolve(this.run.open()));
       await this.#notifyListeners();
     } catch (thrown) {
-      await this.#end('failed', toLabError(thrown));
+      await this.#shutDown('failed', toLabError(thrown));
       throw thrown;
     }
     void this.#loop();
@@ -97,7 +97,7 @@ export class Driver {
    * Runs `check`, then `work`, between two simulation windows. An error from `check` rejects only this call; an error
    * from `work` fails the whole lab.
    */
-  call<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
+  runBetweenWindows<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
     const result = this.#calls.add(check, () => this.#health.watchForStall(Promise.resolve(work())));
     this.#wake();
@@ -134,33 +134,33 @@ export class Driver {
 
   async close(): Promise<void> {
     if (this.#health.phase === 'closed') return;
-    await this.#end('closed', new LabError('closed', 'This lab is closed. Create a new one.'));
+    await this.#shutDown('closed', new LabError('closed', 'This lab is closed. Create a new one.'));
   }
 
   async #loop(): Promise<void> {
     try {
       while (this.#health.endError === undefined) {
         await this.#calls.runAll(() => this.#notifyListeners());
-        this.#goals.settle(this.run.now);
+        this.#goals.resolveEndedGoals(this.run.now);
         if (this.#calls.count > 0) continue;
-        const goal = this.#goals.drivenTo();
+        const goal = this.#goals.nearestClockLimit();
         if (goal !== undefined) await this.#runUnpaced(goal);
-        else if (this.#transport === 'playing') await this.#play();
+        else if (this.#transport === 'playing') await this.#playOneSlice();
         else await this.#sleep(undefined);
       }
     } catch (thrown) {
-      if (this.#health.endError === undefined) await this.#end('failed', toLabError(thrown));
+      if (this.#health.endError === undefined) await this.#shutDown('failed', toLabError(thrown));
     }
   }
 
   async #runUnpaced(limit: LabTime): Promise<void> {
-    const hasEndedGoal = (): boolean => this.#goals.someEnded(this.run.now);
-    await this.#runTo(limit, hasEndedGoal);
+    const hasAnyGoalEnded = (): boolean => this.#goals.someEnded(this.run.now);
+    await this.#runTo(limit, hasAnyGoalEnded);
     await this.#notifyListeners();
-    if (!hasEndedGoal()) await this.#ports.clock.yieldToEventLoop();
+    if (!hasAnyGoalEnded()) await this.#ports.clock.yieldToEventLoop();
   }
 
-  async #play(): Promise<void> {
+  async #playOneSlice(): Promise<void> {
     const { clock } = this.#ports;
     const { now: from, closedRequests } = this.run;
     const startedMs = clock.nowMs();
@@ -170,9 +170,9 @@ export class Driver {
     const pace = paceOf(this.#speed, this.run.scene, speedup);
     const unpaced = pace === Number.POSITIVE_INFINITY;
     if (!unpaced) this.#pace = pace;
-    const limit = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.allow(startedMs, pace));
-    const paceChanges = (): boolean => isAutoSpeed && paceOf(this.#speed, this.run.scene, speedup) !== pace;
-    const hadMore = await this.#runTo(limit, paceChanges);
+    const limit = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
+    const hasPaceChanged = (): boolean => isAutoSpeed && paceOf(this.#speed, this.run.scene, speedup) !== pace;
+    const hadMore = await this.#runTo(limit, hasPaceChanged);
     const ranUs = this.run.now - from;
     if (unpaced) this.#pace = ranUs / 1000 / Math.max(0.001, clock.nowMs() - startedMs);
     else this.#pacer.spend(ranUs);
@@ -209,7 +209,7 @@ export class Driver {
   // Waits for the journal first, so that listeners never see anything that a browser crash could undo.
   async #notifyListeners(): Promise<void> {
     const { events: onEvents, replies: onReplies } = this.#ports.listeners;
-    const settled = this.run.settled();
+    const settled = this.run.flushJournal();
     if (isPromise(settled)) await this.#health.watchForStall(settled);
     const events = this.run.takeEvents();
     const replies = this.run.takeReplies();
@@ -235,7 +235,7 @@ export class Driver {
     });
   }
 
-  async #end(phase: 'failed' | 'closed', error: LabError): Promise<void> {
+  async #shutDown(phase: 'failed' | 'closed', error: LabError): Promise<void> {
     this.#health.end(phase, error);
     this.#calls.rejectAll(error);
     this.#goals.rejectAll(error);

@@ -17,7 +17,7 @@ import type { JournalPages } from './journal/parse-journal';
 import { defaultSnapshot, inferSettings, reconcileSnapshot } from './journal/resume';
 import { RetryingWriter } from './journal/retrying-writer';
 import type { ReplaySession, SessionReplayPorts } from './replay/replay-sessions';
-import { newCluster, type RunOptions } from './run/cluster-state';
+import { newClusterOptions, type RunOptions } from './run/cluster-state';
 
 export interface SessionSetup {
   readonly opened: OpenedSession;
@@ -64,7 +64,7 @@ async function openReplay(
   const { session = 1, standing } = sessions.at(-1) ?? {};
   return {
     opened: { cluster, created: ports.clock.epochMs(), session, unreadable: undefined },
-    run: { ...newCluster(cluster.settings, cluster.seed, true), standing },
+    run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing },
     executor: await executorFor((node) => disks.get(node) ?? memoryDisk()),
   };
 }
@@ -79,7 +79,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
 
 const inMemorySession = ({ created, ...cluster }: ClusterPage, executor: Executor): SessionSetup => ({
   opened: { cluster, created, session: 1, unreadable: undefined },
-  run: newCluster(cluster.settings, cluster.seed, true),
+  run: newClusterOptions(cluster.settings, cluster.seed, true),
   executor,
 });
 
@@ -95,7 +95,7 @@ async function createCluster(
     return inMemorySession(first, await executorFor(first));
   }
   const journal = new Journal(first, INITIAL_HEAD, new RetryingWriter(disk, session));
-  journal.begin({ session: 1, standing: undefined, disks: [] });
+  journal.logSessionStart({ session: 1, standing: undefined, disks: [] });
   const { opened, run } = inMemorySession(first, disks);
   return { opened, run: { ...run, journal }, executor: disks };
 }
@@ -162,12 +162,12 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
   const session = standing.session + 1;
   const { now, disks, refusal } = recovered.hasLog
     ? { ...recovered, refusal: undefined }
-    : await beginLog(storage, recovered);
+    : await startLogFromDiskCopies(storage, recovered);
   const journal = new Journal(first, now, new RetryingWriter(storage.disk, storage.session), refusal);
-  journal.begin({ session, standing, disks });
+  journal.logSessionStart({ session, standing, disks });
   return {
     opened: { cluster, created, session, unreadable },
-    run: { ...newCluster(cluster.settings, cluster.seed, true), standing, journal },
+    run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing, journal },
     executor,
   };
 }
@@ -180,7 +180,7 @@ interface LogStart {
 }
 
 // Starts a new log from copies of the disks, taken before the nodes start changing them.
-async function beginLog(
+async function startLogFromDiskCopies(
   storage: JournalStorage,
   { now, standing, disks, executor }: RecoveredState,
 ): Promise<LogStart> {

@@ -26,10 +26,12 @@ export class NodeWorker {
     this.#worker.addEventListener('error', (event) => {
       event.preventDefault();
       const what = event.message || 'its script could not be loaded';
-      this.#end(new LabError('worker-error', `The worker of ${node} has failed: ${what}. Reload the page.`));
+      this.#rejectRequests(new LabError('worker-error', `The worker of ${node} has failed: ${what}. Reload the page.`));
     });
     this.#worker.addEventListener('messageerror', () => {
-      this.#end(new LabError('worker-error', `A response from the worker of ${node} cannot be read. Reload the page.`));
+      this.#rejectRequests(
+        new LabError('worker-error', `A response from the worker of ${node} cannot be read. Reload the page.`),
+      );
     });
   }
 
@@ -52,11 +54,11 @@ export class NodeWorker {
   }
 
   terminate(reason: LabError): void {
-    this.#end(reason);
+    this.#rejectRequests(reason);
     this.#worker.terminate();
   }
 
-  #end(reason: LabError): void {
+  #rejectRequests(reason: LabError): void {
     this.#endError ??= reason;
     const waiting = this.#waiting;
     this.#waiting = undefined;

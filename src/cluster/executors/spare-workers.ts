@@ -20,7 +20,7 @@ export class SpareWorkers {
   }
 
   /** Terminates the workers that were not taken. */
-  end(): void {
+  terminateUnused(): void {
     for (const worker of this.#workers.values())
       worker.terminate(new LabError('closed', 'The spare worker was not needed.'));
     this.#workers.clear();

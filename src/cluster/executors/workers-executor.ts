@@ -18,7 +18,7 @@ import type { DiskSummary } from '../wire/disk-summary';
 import type { Executor } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
-import { channelsOf, isHello, nodeResource } from '../wire/worker-messages';
+import { channelsOf, isHello, nodeResourceName } from '../wire/worker-messages';
 import { NodeWorker } from './node-worker';
 import type { SpareWorkers } from './spare-workers';
 
@@ -59,7 +59,7 @@ export class WorkersExecutor implements Executor {
   }
 
   async start(specs: readonly StartSpec[]): Promise<readonly StartReport[]> {
-    const failures = await Promise.all(specs.map((spec) => this.#listen(spec)));
+    const failures = await Promise.all(specs.map((spec) => this.#startListening(spec)));
     return Promise.all(specs.map((spec, i) => this.#start(spec, failures[i])));
   }
 
@@ -110,7 +110,7 @@ export class WorkersExecutor implements Executor {
       return (await worker.request({ kind: 'Inspect', query }, 'Inspected')).result as NodeResultOf<Q>;
     const { inspectStoppedNode } = await import('../node/inspect-node');
     // Use an empty memory disk if the node has no database, because opening one would create it.
-    const name = nodeResource(this.#options.lab, node);
+    const name = nodeResourceName(this.#options.lab, node);
     const disk = (await listDatabases(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
     return runSteps(inspectStoppedNode(node, settings, disk, query));
   }
@@ -132,19 +132,19 @@ export class WorkersExecutor implements Executor {
 
   // Returns the disk of a stopped node. A disk error rejects the call that is using the disk.
   #diskOf(node: NodeId): Disk {
-    return this.#diskAt(nodeResource(this.#options.lab, node));
+    return this.#diskAt(nodeResourceName(this.#options.lab, node));
   }
 
   // Lists the nodes that have a database. The lab's other databases have names that start with a dot, which is not
   // allowed in node names.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
-    const prefix = nodeResource(this.#options.lab, '');
+    const prefix = nodeResourceName(this.#options.lab, '');
     const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
     return [...new Set(names)].filter((name) => !name.startsWith('.')).map(nodeId);
   }
 
   #quarantineName(node: NodeId): string {
-    return `${nodeResource(this.#options.lab, node)}/${QUARANTINE_FOLDER}`;
+    return `${nodeResourceName(this.#options.lab, node)}/${QUARANTINE_FOLDER}`;
   }
 
   #diskAt(name: string): Disk {
@@ -153,7 +153,7 @@ export class WorkersExecutor implements Executor {
 
   // Starts the node's worker and waits until it listens on its channel. Resolves to undefined on success, or to the
   // error.
-  async #listen({ node, settings }: StartSpec): Promise<unknown> {
+  async #startListening({ node, settings }: StartSpec): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} must not be running already`);
     const initialNodes = settings.nodes.map(({ id }) => id);
     const names = channelsOf(this.#options.lab, node, initialNodes);

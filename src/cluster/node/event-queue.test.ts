@@ -39,18 +39,18 @@ describe('a node’s event queue', () => {
   it('drops obsolete events from a FIFO lane to make room for new ones', () => {
     const queue = new EventQueue(1000, ({ order }) => order % 100 > 0);
     for (let order = 0; order < 5000; order++) queue.push(event(order, 1, order), 'time-outs');
-    expect(() => queue.checkLoad()).not.toThrow();
+    expect(() => queue.throwIfOverloaded()).not.toThrow();
     const left: number[] = [];
     for (let next = queue.popBefore(5000); next !== undefined; next = queue.popBefore(5000)) left.push(next.order);
     expect(left.filter((order) => order % 100 === 0)).toEqual(Array.from({ length: 50 }, (_, i) => 100 * i));
   });
 
-  it('makes checkLoad throw once an event has exceeded the queue’s capacity', () => {
+  it('makes throwIfOverloaded throw once an event has exceeded the queue’s capacity', () => {
     const queue = new EventQueue(2);
     queue.push(event(1, 1, 0));
     queue.push(event(2, 1, 1));
-    expect(() => queue.checkLoad()).not.toThrow();
+    expect(() => queue.throwIfOverloaded()).not.toThrow();
     queue.push(event(3, 1, 2));
-    expect(() => queue.checkLoad()).toThrow('2 events are queued at this node');
+    expect(() => queue.throwIfOverloaded()).toThrow('2 events are queued at this node');
   });
 });

@@ -77,7 +77,7 @@ export class EventQueue {
   }
 
   /** Throws LabError `overload` if an event was dropped, because the node cannot continue without it. */
-  checkLoad(): void {
+  throwIfOverloaded(): void {
     if (!this.#overloaded) return;
     throw new LabError('overload', reasonFor('event-queue-full', this.#limit));
   }

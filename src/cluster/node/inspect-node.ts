@@ -2,11 +2,11 @@
 import { assertUnreachable } from '../../base/assert';
 import { textOf, utf8 } from '../../base/bytes';
 import type { NodeId } from '../../base/ids';
-import { LabError, unlessLabError } from '../../base/lab-error';
+import { LabError, tryIgnoringLabError } from '../../base/lab-error';
 import { type Steps, wait } from '../../base/maybe-promise';
-import { dataKey, decodeHint, decodeSet, hintKey, keyOfDataRecord, recordNameOf } from '../../protocol/records';
+import { dataKey, decodeHint, decodeSet, hintKey, keyOfDataRecord, parseRecordKey } from '../../protocol/records';
 import { MerkleIndex } from '../../protocol/repair/merkle-index';
-import { hashText, type MerkleTree } from '../../protocol/repair/merkle-tree';
+import { formatHash, type MerkleTree } from '../../protocol/repair/merkle-tree';
 import type { RingChange } from '../../protocol/ring/configuration';
 import { rangesOf } from '../../protocol/ring/ranges';
 import { sharedRing } from '../../protocol/ring/shared-ring';
@@ -80,7 +80,7 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
     case 'Roots':
       return (yield* treesOf(node, query.changes))
         .filter(({ tree }) => tree.keys > 0)
-        .map(({ range, tree }) => ({ range, hash: hashText(tree.hash(0, 0)), keys: tree.keys }));
+        .map(({ range, tree }) => ({ range, hash: formatHash(tree.hash(0, 0)), keys: tree.keys }));
     case 'Tree': {
       const found = (yield* treesOf(node, query.changes)).find(({ range }) => range === query.range);
       if (found === undefined) throw new LabError('bad-arguments', `${node.node} is not a replica of ${query.range}.`);
@@ -108,7 +108,7 @@ function* hintsOf(engine: Engine, key: string): Steps<NodeRecords['hints']> {
   const all = prefixBounds(utf8('h/'));
   for (let { gte } = all; ; ) {
     const [entry] = yield* wait(engine.peek({ ...all, gte }, 1));
-    const name = entry && recordNameOf(textOf(entry[0]));
+    const name = entry && parseRecordKey(textOf(entry[0]));
     if (name?.kind !== 'hint') return hints;
     const record = yield* recordAt(engine, hintKey(name.owner, key));
     if (record !== undefined) hints.push({ owner: name.owner, ...decodeHint(record) });
@@ -151,10 +151,10 @@ function* indexFromRecords({ settings, engine }: InspectedNode): Steps<MerkleInd
 function describeTree(tree: MerkleTree): NodeTree {
   const hashes = [''];
   for (let level = 0; level <= tree.depth; level++) {
-    for (let index = 0; index < 2 ** level; index++) hashes.push(hashText(tree.hash(level, index)));
+    for (let index = 0; index < 2 ** level; index++) hashes.push(formatHash(tree.hash(level, index)));
   }
   const listBucket = (_: unknown, bucket: number) =>
-    tree.listBucket(bucket).map(({ key, digest }) => [key, hashText(digest)] as const);
+    tree.listBucket(bucket).map(({ key, digest }) => [key, formatHash(digest)] as const);
   const buckets = tree.keys > MAX_INSPECTED_KEYS ? undefined : Array.from({ length: 2 ** tree.depth }, listBucket);
   return { hashes, keys: tree.keys, buckets };
 }
@@ -179,5 +179,5 @@ function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
 // on its next read (rule 37).
 function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
   if (prefix !== 'd/' && prefix !== 'h/') return [];
-  return unlessLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];
+  return tryIgnoringLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];
 }

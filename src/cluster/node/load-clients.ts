@@ -9,7 +9,7 @@ import { type RandomStream, randomStream } from '../../base/random';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
 import type { Clock } from '../../protocol/versions/clock';
-import { type HostLoad, intervalOf, type LoadPlan, type LoadTally } from '../wire/load';
+import { type HostLoad, type LoadPlan, type LoadTally, reportingIntervalOf } from '../wire/load';
 
 const STEPS = 2 ** 30;
 /**
@@ -64,7 +64,7 @@ export class LoadClients {
     this.#ports = ports;
   }
 
-  begin(host: HostLoad, at: LabTime): void {
+  startLoad(host: HostLoad, at: LabTime): void {
     const { self, seed, session, start, schedule } = this.#ports;
     const { plan, clients, gapUs } = host;
     const random = randomStream(seed, `session ${session} start ${start} ${plan.load} ${self}`);
@@ -101,7 +101,7 @@ export class LoadClients {
     const willWrite = read === undefined && writes && !plan.blind;
     const request = this.#nextRequestId(load);
     this.#open.set(request, { turn, key, since: due, willWrite });
-    this.#tallyOf(load, now).asked++;
+    this.#currentTally(load, now).asked++;
     const { quorum } = plan;
     if (!writes || willWrite) return { request, key, op: 'get', quorum };
     const text = `${isMetricsOnly(request) ? request.slice(1) : request} `
@@ -118,7 +118,7 @@ export class LoadClients {
     this.#open.delete(request);
     const { turn, key, since, willWrite } = open;
     const { load, isOpenLoop } = turn;
-    const tally = this.#tallyOf(load, now);
+    const tally = this.#currentTally(load, now);
     tally[outcome === 'failed' ? 'refused' : outcome]++;
     if (siblings !== undefined && siblings.length > 1) tally.siblings++;
     tally.latencies.push(bucketOf(now - since));
@@ -154,8 +154,8 @@ export class LoadClients {
     return loadRequestId(name, start === 1 ? self : `${self}.${start}`, number, isTraced);
   }
 
-  #tallyOf(load: RunningLoad, now: LabTime): LoadTally {
-    const count = intervalOf(now);
+  #currentTally(load: RunningLoad, now: LabTime): LoadTally {
+    const count = reportingIntervalOf(now);
     if (load.tally?.count === count) return load.tally;
     const tally = {
       load: load.host.plan.load,

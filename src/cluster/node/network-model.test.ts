@@ -86,10 +86,10 @@ describe('the sender-side network model', () => {
   it('loses a message on a cut link without changing the latencies of later messages', () => {
     const { network, events, send } = networkOf(plain);
     const other = networkOf(plain);
-    network.change({ from: n1, to: n2, state: { settings: plain, cut: true } });
+    network.applyLinkChange({ from: n1, to: n2, state: { settings: plain, cut: true } });
     expect(send()).toEqual([]);
     expect(events.map(({ kind }) => kind)).toEqual(['MessageSent', 'MessageLost']);
-    network.change({ from: n1, to: n2, state: { settings: plain, cut: false } });
+    network.applyLinkChange({ from: n1, to: n2, state: { settings: plain, cut: false } });
     other.send();
     expect(send()[0]?.due).toBe(other.send()[0]?.due);
   });
@@ -98,7 +98,7 @@ describe('the sender-side network model', () => {
     const cutIn = { from: n3, to: n1, state: { settings: plain, cut: true } };
     const { network } = networkOf(plain, { links: [cutIn] });
     expect([network.isCutFrom(n3), network.isCutFrom(n2)]).toEqual([true, false]);
-    network.change({ ...cutIn, state: { settings: plain, cut: false } });
+    network.applyLinkChange({ ...cutIn, state: { settings: plain, cut: false } });
     expect(network.isCutFrom(n3)).toBe(false);
   });
 });

@@ -47,11 +47,11 @@ export class NetworkModel {
   constructor(options: NetworkOptions, trace: Trace) {
     this.#options = options;
     this.#trace = trace;
-    for (const change of options.links) this.change(change);
+    for (const change of options.links) this.applyLinkChange(change);
     for (const [to, number] of options.lastNumbers) this.#linkTo(to).lastNumber = number;
   }
 
-  change({ from, to, state }: LinkChange): void {
+  applyLinkChange({ from, to, state }: LinkChange): void {
     if (from === this.#options.self) this.#linkTo(to).state = state;
     else if (state.cut) this.#incomingCut.add(from);
     else this.#incomingCut.delete(from);

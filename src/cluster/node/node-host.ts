@@ -58,7 +58,7 @@ export interface HostPorts {
 export class NodeHost {
   readonly #spec: StartSpec;
   readonly #ports: HostPorts;
-  readonly #queue = new EventQueue(undefined, (event) => this.#isObsolete(event));
+  readonly #queue = new EventQueue(undefined, (event) => this.#isStaleTimeout(event));
   readonly #network: NetworkModel;
   #node: ProtocolNode | undefined;
   #engine: Engine | undefined;
@@ -152,7 +152,7 @@ export class NodeHost {
   }
 
   /** Makes the node crash with this error when it next runs. */
-  fail(error: LabError): void {
+  crashOnNextRun(error: LabError): void {
     this.#pendingError ??= error;
   }
 
@@ -175,7 +175,7 @@ export class NodeHost {
       const storage = new NodeStorage(engine, disk, randomStreamFor('disk'), at, () => this.#watermark());
       this.#engine = engine;
       this.#storage = storage;
-      const recovered = yield* storage.records();
+      const recovered = yield* storage.readStartupRecords();
       const ownMerge =
         settings.mergeFunction && (yield* wait((yield* wait(loadMergeCompiler()))(settings.mergeFunction)));
       const { writes, node, freshDisk } = this.#ports.boot({
@@ -190,10 +190,10 @@ export class NodeHost {
       const written = yield* storage.tryFirstCommit(writes, this.#spec.neededBytes);
       this.#node = node;
       this.#performOutputs(node.start(at, written.kind === 'Failed' ? written.reason : undefined));
-      for (const load of this.#spec.loads) this.#loads.begin(load, at);
+      for (const load of this.#spec.loads) this.#loads.startLoad(load, at);
       return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
     } catch (thrown) {
-      return { ...this.#buildReport(window, undefined, failureOf(thrown, at)), incarnation, freshDisk: false };
+      return { ...this.#buildReport(window, undefined, toHostFailure(thrown, at)), incarnation, freshDisk: false };
     }
   }
 
@@ -202,40 +202,40 @@ export class NodeHost {
     const firstSeq = this.#nextSeq;
     let failure: HostFailure | undefined;
     try {
-      this.#moveTo(grant.from);
+      this.#advanceClockTo(grant.from);
       this.#window = { from: grant.from, commands: grant.logged };
       if (this.#pendingError !== undefined) throw this.#pendingError;
       this.#applyCommands(grant);
-      this.#queue.checkLoad();
+      this.#queue.throwIfOverloaded();
       for (let left = grant.maxEvents ?? Number.POSITIVE_INFINITY; left > 0; left--) {
         const next = this.#queue.popBefore(grant.until);
         if (next === undefined) break;
         if (next.at < this.#now) probe('backlog-of-a-pause');
-        this.#moveTo(next.at); // after a pause, overdue events run at the current time
+        this.#advanceClockTo(next.at); // after a pause, overdue events run at the current time
         this.#handled++;
         this.#traceFilter.inUntracedRequest = isFromUntracedRequest(next);
         if (next.kind === 'Storage') {
           const result = this.#openStorage.execute(next.command);
           this.#completeStorageCommand(next.command, isPromise(result) ? yield* wait(result) : result);
-        } else this.#handle(next);
-        this.#queue.checkLoad();
+        } else this.#dispatchEvent(next);
+        this.#queue.throwIfOverloaded();
       }
-      if (grant.maxEvents === undefined) this.#moveTo(grant.until);
+      if (grant.maxEvents === undefined) this.#advanceClockTo(grant.until);
     } catch (thrown) {
-      failure = failureOf(thrown, this.#now);
+      failure = toHostFailure(thrown, this.#now);
     }
     try {
       const committed = this.#storage?.commit();
       if (isPromise(committed)) yield* wait(committed);
     } catch (thrown) {
       this.#discardWindow(firstSeq);
-      failure = failureOf(thrown, grant.from);
+      failure = toHostFailure(thrown, grant.from);
     }
     if (failure?.code === DISK_FULL) failure = { ...failure, neededBytes: this.#storage?.refusedBytes };
     return this.#buildReport(grant.window, foreign, failure);
   }
 
-  #moveTo(time: LabTime): void {
+  #advanceClockTo(time: LabTime): void {
     if (time <= this.#now) return;
     this.#now = time;
     this.#handled = 0;
@@ -251,7 +251,7 @@ export class NodeHost {
     for (const command of commands) {
       switch (command.kind) {
         case 'Link':
-          this.#network.change(command.change);
+          this.#network.applyLinkChange(command.change);
           break;
         case 'Message':
           this.#redirectMessage(command);
@@ -268,10 +268,10 @@ export class NodeHost {
           break;
         }
         case 'Load':
-          this.#loads.begin(command.load, command.at);
+          this.#loads.startLoad(command.load, command.at);
           break;
         case 'RingRequests':
-          this.#step(command);
+          this.#stepProtocol(command);
           break;
         case 'StopLoad':
           this.#loads.stop(command.load);
@@ -301,25 +301,25 @@ export class NodeHost {
       });
   }
 
-  #handle(event: Exclude<QueuedEvent, { kind: 'Storage' }>): void {
+  #dispatchEvent(event: Exclude<QueuedEvent, { kind: 'Storage' }>): void {
     switch (event.kind) {
       case 'Message':
         this.#deliver(event.from, event.id, event.message);
         return;
       case 'Timer':
-        this.#step({ kind: 'Timer', timer: event.timer });
+        this.#stepProtocol({ kind: 'Timer', timer: event.timer });
         return;
       case 'Client':
-        this.#step({ kind: 'Client', request: event.request });
+        this.#stepProtocol({ kind: 'Client', request: event.request });
         return;
       case 'ChangeRing':
-        this.#step({ kind: 'ChangeRing', change: event.change });
+        this.#stepProtocol({ kind: 'ChangeRing', change: event.change });
         return;
       case 'Turn': {
         const request = this.#loads.nextRequest(event.turn, event.at, this.#now);
         if (request === undefined) return;
         this.#traceFilter.inUntracedRequest = isMetricsOnly(request.request);
-        this.#step({ kind: 'Client', request });
+        this.#stepProtocol({ kind: 'Client', request });
         return;
       }
       default:
@@ -335,15 +335,15 @@ export class NodeHost {
       return;
     }
     if (isTraced) this.#trace({ kind: 'MessageDelivered', id, from, type: message.kind });
-    this.#step({ kind: 'Message', from, message });
+    this.#stepProtocol({ kind: 'Message', from, message });
   }
 
   #completeStorageCommand(command: StorageCommand, result: StorageResult): void {
     if (command.kind === 'Write' && result.kind !== 'Failed') this.#performOutputs(command.release);
-    this.#step({ kind: 'StorageDone', op: command.op, result });
+    this.#stepProtocol({ kind: 'StorageDone', op: command.op, result });
   }
 
-  #step(input: Input): void {
+  #stepProtocol(input: Input): void {
     assert(this.#node !== undefined, 'a node must be started before it handles events');
     this.#performOutputs(
       this.#node.step(input, this.#now, clockUsAt(this.#clock, this.#now), this.#traceFilter.inUntracedRequest),
@@ -404,7 +404,7 @@ export class NodeHost {
 
   // True for the timeout of a request that has finished. Most requests finish long before their timeouts, so dropping
   // these keeps the queue small.
-  #isObsolete(event: QueuedEvent): boolean {
+  #isStaleTimeout(event: QueuedEvent): boolean {
     return event.kind === 'Timer' && 'request' in event.timer && this.#node?.isOver(event.timer.request) === true;
   }
 
@@ -455,7 +455,7 @@ function isFromUntracedRequest(event: QueuedEvent): boolean {
 const clampToNow = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
   at === undefined || at >= now ? at : now;
 
-const failureOf = (thrown: unknown, at: LabTime): HostFailure => ({
+const toHostFailure = (thrown: unknown, at: LabTime): HostFailure => ({
   at,
   code: thrown instanceof LabError ? thrown.code : 'crash',
   reason: thrownReason(thrown),

@@ -3,7 +3,7 @@ import { labTime, nodeId } from '../../base/ids';
 import { FakeClock } from '../testing/fake-clock';
 import { runOptions } from '../testing/scripts';
 import { startSpec } from '../testing/start-spec';
-import { nodeResource } from '../wire/worker-messages';
+import { nodeResourceName } from '../wire/worker-messages';
 import { NodeService } from './node-service';
 
 const n1 = nodeId('n1');
@@ -21,7 +21,7 @@ it('a node reports a timeout if expected messages never arrive, instead of runni
   onTestFinished(() => {
     for (const channel of channels) channel.close();
   });
-  expect(await service.handle({ kind: 'Listen', channel: nodeResource(lab, n1), pairs: new Map() })).toEqual({
+  expect(await service.handle({ kind: 'Listen', channel: nodeResourceName(lab, n1), pairs: new Map() })).toEqual({
     kind: 'Listening',
   });
   const spec = startSpec(n1, settings, seed);

@@ -15,7 +15,7 @@ import {
   type Hello,
   type NodeWorkerRequest,
   type NodeWorkerResponse,
-  nodeResource,
+  nodeResourceName,
 } from '../wire/worker-messages';
 import { openNodeEngine } from './node-engine';
 import { NodeHost } from './node-host';
@@ -72,11 +72,11 @@ export class NodeService {
 
   async #start(spec: StartSpec, lab: string): Promise<NodeWorkerResponse> {
     const disk = indexedDbDisk({
-      name: nodeResource(lab, spec.node),
+      name: nodeResourceName(lab, spec.node),
       durability: spec.settings.durability,
       startTimer: this.#clock.after,
       onError: (error) => {
-        if (error.code !== 'disk-blocked') host.fail(error); // a blocked open keeps waiting and reports its own timeout
+        if (error.code !== 'disk-blocked') host.crashOnNextRun(error); // a blocked open keeps waiting and reports its own timeout
       },
     });
     const host = new NodeHost(spec, {
@@ -101,7 +101,7 @@ export class NodeService {
       throw new LabError('lab-failed', 'A node was told to advance lab time before it was started.');
     const { host, spec } = this.#running;
     if (host.missingMessageCount(grant) > 0) await this.#waitForMessages(host, spec, grant);
-    return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeign()) };
+    return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeignTraffic()) };
   }
 
   #onBatch(batch: Batch): void {
@@ -110,7 +110,7 @@ export class NodeService {
       return;
     }
     const { host, spec } = this.#running;
-    if (!isAddressed(batch, spec.node, spec.settings.nodes)) {
+    if (!isFromMemberToNode(batch, spec.node, spec.settings.nodes)) {
       this.#channels?.countForeign(`a batch from '${batch.from}' to '${batch.to}'`);
       return;
     }
@@ -176,7 +176,7 @@ class NodeChannels {
    */
   post(lab: string, batch: Batch): void {
     const pair = this.#pairs.get(batch.to);
-    const channel = pair ?? this.#open(nodeResource(lab, batch.to));
+    const channel = pair ?? this.#open(nodeResourceName(lab, batch.to));
     channel.postMessage(batch);
     if (pair === undefined) channel.close();
   }
@@ -187,7 +187,7 @@ class NodeChannels {
   }
 
   /** Returns and resets the count of ignored messages from outside the cluster. `detail` describes the first one. */
-  takeForeign(): ForeignTraffic | undefined {
+  takeForeignTraffic(): ForeignTraffic | undefined {
     const taken = this.#foreign;
     this.#foreign = undefined;
     return taken;
@@ -198,5 +198,5 @@ class NodeChannels {
  * True if a batch is addressed to this node and its sender is a cluster member: either a configured node, or one added
  * later (which has a higher `source` number).
  */
-const isAddressed = (batch: Batch, to: NodeId, nodes: readonly { readonly id: NodeId }[]): boolean =>
+const isFromMemberToNode = (batch: Batch, to: NodeId, nodes: readonly { readonly id: NodeId }[]): boolean =>
   batch.to === to && (batch.source >= FIRST_SENDER + nodes.length || nodes.some(({ id }) => id === batch.from));

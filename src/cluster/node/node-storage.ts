@@ -82,8 +82,8 @@ export class NodeStorage {
   }
 
   /** Reads the records needed at start-up: the node's metadata, its hints and all readable data. */
-  *records(): Steps<StoredRecord[]> {
-    const needed = [...(yield* this.#scan('m/')), ...(yield* this.#scan('h/'))];
+  *readStartupRecords(): Steps<StoredRecord[]> {
+    const needed = [...(yield* this.#scanPrefix('m/')), ...(yield* this.#scanPrefix('h/'))];
     const all = { count: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
     const purged = yield* this.#scanRange({ prefix: 'r/', after: 'r/', ...all }, 1024);
     const replicas = yield* this.#scanRange({ prefix: 'd/', after: 'd/', ...all }, 1024);
@@ -92,7 +92,7 @@ export class NodeStorage {
     return [...needed, ...kept];
   }
 
-  *#scan(prefix: string): Steps<StoredRecord[]> {
+  *#scanPrefix(prefix: string): Steps<StoredRecord[]> {
     const entries = yield* wait(this.#engine.scan(utf8(prefix)));
     return entries.map(([key, value]) => ({ key: textOf(key), value }));
   }
@@ -128,7 +128,7 @@ export class NodeStorage {
         values.push(found);
       }
     } catch (thrown) {
-      return failureOf(thrown);
+      return corruptionResultOrThrow(thrown);
     }
     return { kind: 'Read', values };
   }
@@ -184,15 +184,15 @@ export class NodeStorage {
   append(batch: readonly WriteEntry[]): MaybePromise<void> {
     if (batch.length === 0) return;
     this.#uncommitted = true;
-    const fail = (thrown: unknown): never => {
+    const recordAndRethrow = (thrown: unknown): never => {
       this.#failure = { thrown };
       throw thrown;
     };
     try {
       const appended = this.#engine.append(batch.map(({ key, value }) => ({ key: utf8(key), value })));
-      return isPromise(appended) ? appended.then(undefined, fail) : appended;
+      return isPromise(appended) ? appended.then(undefined, recordAndRethrow) : appended;
     } catch (thrown) {
-      return fail(thrown);
+      return recordAndRethrow(thrown);
     }
   }
 
@@ -261,11 +261,11 @@ function* catchCorruption(steps: Steps<StorageResult>): Steps<StorageResult> {
   try {
     return yield* steps;
   } catch (thrown) {
-    return failureOf(thrown);
+    return corruptionResultOrThrow(thrown);
   }
 }
 
-function failureOf(thrown: unknown): StorageResult {
+function corruptionResultOrThrow(thrown: unknown): StorageResult {
   if (!isCorrupt(thrown)) throw thrown;
   return { kind: 'Failed', code: thrown.code, reason: thrownReason(thrown) };
 }

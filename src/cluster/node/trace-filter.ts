@@ -51,10 +51,13 @@ export class TraceFilter {
     const { request } = event as { readonly request?: RequestId };
     if (request !== undefined) return isMetricsOnly(request);
     if (!this.#inUntracedRequest || !REQUEST_SIDE_EFFECTS.has(event.kind)) return false;
-    return event.kind !== 'LogAppended' || !this.#hasGrown(event);
+    return event.kind !== 'LogAppended' || !this.#crossesMemtableStep(event);
   }
 
-  #hasGrown({ memtableBytes, memtableLimitBytes }: Extract<EventBody, { readonly kind: 'LogAppended' }>): boolean {
+  #crossesMemtableStep({
+    memtableBytes,
+    memtableLimitBytes,
+  }: Extract<EventBody, { readonly kind: 'LogAppended' }>): boolean {
     const part = Math.floor((MEMTABLE_PARTS * memtableBytes) / memtableLimitBytes);
     const hasChanged = part !== this.#lastTracedPart;
     this.#lastTracedPart = part;

@@ -7,12 +7,12 @@ import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/
 import { valueFrom } from '../../protocol/value';
 import type { Command, Link, LoggedCommand, RequestCommand } from '../conductor/commands/command';
 import { ClusterRun } from '../conductor/run/cluster-run';
-import { newCluster, type RunOptions } from '../conductor/run/cluster-state';
+import { newClusterOptions, type RunOptions } from '../conductor/run/cluster-state';
 import { InProcessExecutor } from '../executors/in-process-executor';
 import type { LabEvent } from '../wire/lab-event';
 
 export const runOptions = (config: SettingsInput = {}, seed = 1): RunOptions =>
-  newCluster(settingsFrom(config), seed, true);
+  newClusterOptions(settingsFrom(config), seed, true);
 
 /** Opens an in-process run. Its start-up events stay buffered for the next `takeEvents` call. */
 export function openRun(options = runOptions(), log: readonly LoggedCommand[] = [], boot = prepareBoot): ClusterRun {

@@ -8,24 +8,24 @@ type Fields = Readonly<Record<string, unknown>>;
 type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === 'string';
-const isCount: Check = (value) => Number.isSafeInteger(value);
+const isInteger: Check = (value) => Number.isSafeInteger(value);
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const isMessage: Check = (value) =>
   isObject(value) && typeof value.kind === 'string' && Object.hasOwn(MESSAGE_CLASS, value.kind);
 
 const ENVELOPE: Readonly<Record<string, Check>> = {
   id: isText,
-  order: isCount,
-  due: isCount,
+  order: isInteger,
+  due: isInteger,
   message: isMessage,
   untraced: (value) => value === undefined || value === true,
 };
 const BATCH: Readonly<Record<string, Check>> = {
-  session: isCount,
-  window: isCount,
+  session: isInteger,
+  window: isInteger,
   from: isText,
   to: isText,
-  source: isCount,
+  source: isInteger,
   envelopes: (value) => Array.isArray(value) && value.length <= MAX_ENVELOPES,
 };
 

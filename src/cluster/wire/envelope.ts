@@ -80,7 +80,7 @@ export const MESSAGE_CLASS: Readonly<Record<MessageKind, MessageClass>> = {
 export const isWorkMessage = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'upkeep';
 
-export const isFollowed = (type: MessageKind): boolean =>
+export const slowsPlayback = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'question';
 
 /** Returns the key that a message concerns, if any, for display. */

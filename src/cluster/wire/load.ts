@@ -46,7 +46,7 @@ export interface HostLoad {
 /** The reporting interval. Load metrics are traced at every multiple of it. */
 export const COUNT_EVERY_US = 100_000;
 
-export const intervalOf = (at: LabTime): number => Math.floor(at / COUNT_EVERY_US);
+export const reportingIntervalOf = (at: LabTime): number => Math.floor(at / COUNT_EVERY_US);
 
 /** One node's load metrics for one simulation window. A window that spans two reporting intervals gives two tallies. */
 export interface LoadTally {

@@ -25,7 +25,7 @@ export const offsetAt = ({ offsetMs, driftPpm, setAt }: NodeClock, now: LabTime)
 /** The clock's reading in whole µs. It can be negative. */
 export const clockUsAt = (clock: NodeClock, now: LabTime): number => Math.floor(now + 1000 * offsetAt(clock, now));
 
-export const changedClock = (clock: NodeClock, { offsetMs, driftPpm }: ClockChange, now: LabTime): NodeClock => ({
+export const applyClockChange = (clock: NodeClock, { offsetMs, driftPpm }: ClockChange, now: LabTime): NodeClock => ({
   offsetMs: offsetMs ?? offsetAt(clock, now),
   driftPpm: driftPpm ?? clock.driftPpm,
   setAt: now,

@@ -41,7 +41,7 @@ export const encodeWatermark = ({
     .varint(until)
     .varint(events)
     .varint(commands)
-    .take();
+    .copyBytes();
 
 /** Returns undefined for a newer format. Throws a LabError if the bytes are corrupt. */
 export function decodeWatermark(bytes: Uint8Array): Watermark | undefined {

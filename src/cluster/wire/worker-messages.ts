@@ -30,7 +30,7 @@ export type NodeWorkerResponse =
   | { readonly kind: 'Refused'; readonly code: ErrorCode; readonly message: string };
 
 /** The name of a node's channel, of its database and of its lock. */
-export const nodeResource = (lab: string, node: string): string => `ringside/${lab}/${node}`;
+export const nodeResourceName = (lab: string, node: string): string => `ringside/${lab}/${node}`;
 
 /** The largest cluster that gets a channel per pair of nodes. More channels would slow start-up. */
 const MAX_PAIRED_NODES = 12;
@@ -40,13 +40,13 @@ export function channelsOf(lab: string, node: string, initialNodes: readonly str
   const isPaired = initialNodes.length <= MAX_PAIRED_NODES && initialNodes.includes(node);
   const others = isPaired ? initialNodes.filter((other) => other !== node) : [];
   return {
-    channel: nodeResource(lab, node),
-    pairs: new Map(others.map((other) => [other, nodeResource(lab, [node, other].sort().join(' '))])),
+    channel: nodeResourceName(lab, node),
+    pairs: new Map(others.map((other) => [other, nodeResourceName(lab, [node, other].sort().join(' '))])),
   };
 }
 
 /** The name of the journal's database, which cannot collide with a node's. */
-export const journalResource = (lab: string): string => nodeResource(lab, '.logbook');
+export const journalDatabaseName = (lab: string): string => nodeResourceName(lab, '.logbook');
 
 /** Posted on a node's channel once it is listening, to show the executor that the channel works. */
 export interface Hello {

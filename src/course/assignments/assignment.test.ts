@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import { validateRun } from '../../lab/runs/run-file';
 import { RENAMED_LESSONS } from '../content/lessons/former-names';
-import { get, kill, put, schedule, start } from '../exercises/commands';
+import { get, kill, put, scheduleSteps, start } from '../exercises/commands';
 import { checkGoalWithSeed } from '../grading/attempt';
 import type { CustomExercise } from '../grading/custom-exercise';
 import { workFromSteps } from '../grading/solvability';
@@ -26,7 +26,7 @@ const CART = 'cart:alice';
 const taskOf = (item: TaskItem, id: string) => requireTask(studentTaskLink(assignmentOf(item), item, id));
 
 function customItem(check: CustomExercise['check']): TaskItem {
-  const commands = schedule([
+  const commands = scheduleSteps([
     [90_000, put('phone', CART, 'pen')],
     [500, kill('n4')],
     [500, put('laptop', CART, 'ink')],

@@ -76,17 +76,17 @@ export const emptyAssignment = (id: string): Assignment => ({
 export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => `${kind}/${name}`;
 
 /** Returns the item's current name. It differs from `name` if the assignment lists a lesson that was later renamed. */
-export const catalogueName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string =>
+export const currentItemName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string =>
   kind === 'lesson' ? currentLessonName(name) : name;
 
 /** Like `itemKey`, but equal for a lesson's former and current names. */
-export const catalogueKey = (item: Item): string => itemKey({ kind: item.kind, name: catalogueName(item) });
+export const currentItemKey = (item: Item): string => itemKey({ kind: item.kind, name: currentItemName(item) });
 
 /** Throws LabError `bad-assignment` for an unknown name. */
 export function itemTitle(item: Item): string {
   if (item.kind === 'custom') return item.definition.title;
   const entries = CATALOGUE[item.kind];
-  const title = entries.find(({ name }) => name === catalogueName(item))?.title;
+  const title = entries.find(({ name }) => name === currentItemName(item))?.title;
   if (title !== undefined) return { exercise: title, code: `Coding: ${title}`, lesson: `Lesson: ${title}` }[item.kind];
   const names = entries.map(({ name }) => name);
   throw new LabError(
@@ -102,10 +102,10 @@ export const sumPoints = (items: readonly { readonly points: number }[]): number
 /** Parses an assignment file. Throws LabError `bad-assignment`. */
 export function parseAssignment(text: string): Assignment {
   const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
-  const keys = assignment.items.map(catalogueKey);
+  const keys = assignment.items.map(currentItemKey);
   for (const [i, item] of assignment.items.entries()) {
     const title = itemTitle(item);
-    if (keys.indexOf(catalogueKey(item)) < i)
+    if (keys.indexOf(currentItemKey(item)) < i)
       throw new LabError('bad-assignment', `Invalid assignment: “${title}” is listed twice.`);
   }
   return assignment;
@@ -132,7 +132,7 @@ export const parseAssignmentLink = (link: string): Assignment =>
   parseAssignment(decodeLinkParameter('assignment', link) ?? '');
 
 /** Normalises a student id, so that comparisons ignore case and white space. */
-export const normalizeId = (id: string): string =>
+export const normalizeStudentId = (id: string): string =>
   id
     .normalize('NFKC')
     .replace(/[\s\p{Cf}]/gu, '')
@@ -146,7 +146,7 @@ export const hintParameter = ({ hints }: Assignment): string =>
 export function studentTaskLink(assignment: Assignment, item: TaskItem, studentId: string): string {
   const fields = new URLSearchParams(`exercise=${item.name}${hintParameter(assignment)}`);
   fields.set('part-of', assignment.id);
-  fields.set('student', hexOf(sha256Of(utf8(`${assignment.id}/${normalizeId(studentId)}`))).slice(0, 16));
+  fields.set('student', hexOf(sha256Of(utf8(`${assignment.id}/${normalizeStudentId(studentId)}`))).slice(0, 16));
   if (item.kind === 'custom') return `${fields}&${encodeCustomExercise(item.definition)}`;
   if (item.allow !== undefined) fields.set('allow', item.allow.join());
   for (const [setting, value] of Object.entries(item.settings ?? {})) fields.append(setting, JSON.stringify(value));

@@ -5,7 +5,7 @@ import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { CODE_RESULT_FORMAT } from '../coding/code-result';
 import { currentLessonName } from '../content/lessons/former-names';
-import { type Assignment, assignmentLink, catalogueKey, type Item, studentTaskLink } from './assignment';
+import { type Assignment, assignmentLink, currentItemKey, type Item, studentTaskLink } from './assignment';
 
 const FORMAT = 'ringside-submission';
 
@@ -37,7 +37,7 @@ export type Answer = Readonly<Record<string, unknown>>;
 export function workOnItem(work: Work, item: Item): Work[string] {
   const currentKey = (key: string): string =>
     key.replace(/^lesson\/(.*)/, (_, name) => `lesson/${currentLessonName(name)}`);
-  return Object.entries(work).find(([key]) => currentKey(key) === catalogueKey(item))?.[1] ?? {};
+  return Object.entries(work).find(([key]) => currentKey(key) === currentItemKey(item))?.[1] ?? {};
 }
 
 export function submissionText(assignment: Assignment, student: Student, work: Work, savedAtMs: number): string {
@@ -68,7 +68,7 @@ export const pickAnswerFields = ({ choice, variant, held, tried, until, commands
 });
 
 /** Builds a result file from an answer. The exercise and its rules always come from `assignment`. */
-export const resultOfAnswer = (
+export const resultFileFromAnswer = (
   assignment: Assignment,
   item: Exclude<Item, { kind: 'lesson' }>,
   studentId: string,

@@ -4,7 +4,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
 import type { StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS, prepareGrading } from '../grading/grading';
-import { referenceWork, solvabilityProblem } from '../grading/solvability';
+import { referenceAttempt, solvabilityProblem } from '../grading/solvability';
 import { requireTask } from '../grading/task';
 import { type Assignment, itemTitle, studentTaskLink, type TaskItem } from './assignment';
 
@@ -13,7 +13,7 @@ const SAMPLED_VARIANTS = 20;
 /** Returns the reference or recorded solution, translated to this student's variant. */
 export function solutionFor(assignment: Assignment, item: TaskItem, studentId: string): StudentWork {
   const task = requireTask(studentTaskLink(assignment, item, studentId));
-  if (item.kind === 'exercise') return referenceWork(task);
+  if (item.kind === 'exercise') return referenceAttempt(task);
   if (item.solution === undefined) throw new LabError('bad-assignment', 'It has no recorded solution.');
   const commands = item.solution.commands.map((command) => loggedCommandSchema.parse(command));
   return {

@@ -13,7 +13,10 @@ export function valueText(value: unknown): string {
 export const errorText = ({ message, line }: CallError): string =>
   `${line === undefined ? '' : `Line ${line}: `}${message}.`;
 
-export function callText({ functionName }: CodingExercise, { args, output, expected, error }: CheckedCall): string {
+export function describeWrongCall(
+  { functionName }: CodingExercise,
+  { args, output, expected, error }: CheckedCall,
+): string {
   const result =
     error === undefined
       ? `returned ${valueText(output)} instead of ${valueText(expected)}.`

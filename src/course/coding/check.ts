@@ -1,7 +1,7 @@
 // Checks a student's function on the visible examples, then in seeded fault runs.
 import { shrinkFailingList } from '../../base/delta-debugging';
 import { MAX_FUNCTION_CHARACTERS } from '../../protocol/settings';
-import { callText } from './call-text';
+import { describeWrongCall } from './call-text';
 import type { CodingExercise } from './coding-exercise';
 import { CONSEQUENCES } from './consequence';
 import { SEEDS } from './fault-runs';
@@ -83,13 +83,16 @@ export async function gradeCode(exercise: CodingExercise, source: string): Promi
   const trial = await prepareTrial(exercise, source);
   for (const [i, { title, args }] of examples.entries()) {
     const call = trial.call(args);
-    if (!call.isCorrect) return fail(i, `Example "${title}": ${callText(exercise, call)}`);
+    if (!call.isCorrect) return fail(i, `Example "${title}": ${describeWrongCall(exercise, call)}`);
   }
   for (const [i, seed] of SEEDS.entries()) {
     const failure = trial.run(seed);
     if (failure === undefined) continue;
     const { kind, text } = failure.consequence;
-    return fail(examples.length + i, `Fault run ${seed}: ${callText(exercise, failure.call)} ${kind}: ${text}`);
+    return fail(
+      examples.length + i,
+      `Fault run ${seed}: ${describeWrongCall(exercise, failure.call)} ${kind}: ${text}`,
+    );
   }
   return { isPassed: true, passed: total, total, feedback: '' };
 }

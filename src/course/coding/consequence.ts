@@ -27,7 +27,7 @@ export interface Consequence {
 type Trace = readonly LabEvent[];
 type Detector = (actual: Trace, reference: Trace) => Consequence | undefined;
 
-export function consequenceOf(actual: Trace, reference: Trace): Consequence {
+export function findWorstConsequence(actual: Trace, reference: Trace): Consequence {
   for (const detect of [
     detectLostWrite,
     detectMisplacedReplica,

@@ -4,7 +4,7 @@ import { randomStream } from '../../base/random';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { Run } from '../../lab/runs/run-file';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
-import { schedule } from '../exercises/commands';
+import { scheduleSteps } from '../exercises/commands';
 import type { CodingExercise } from './coding-exercise';
 
 export const SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -29,7 +29,7 @@ export type FaultRun = Run & { readonly until: LabTime };
  * Returns a run in which every node calls the function in `source`. The commands are generated from `seed`, unless they
  * are passed as `given`.
  */
-export function codingRunOf(
+export function buildCodingRun(
   exercise: CodingExercise,
   source: string,
   seed = 1,
@@ -37,7 +37,7 @@ export function codingRunOf(
 ): FaultRun {
   const customFunction = { name: exercise.functionName, source };
   const settings = settingsFrom({ ...COMMON_SETTINGS, ...exercise.settings, customFunction });
-  const commands = given ?? schedule(exercise.scenario(randomStream(seed, exercise.name), settings));
+  const commands = given ?? scheduleSteps(exercise.scenario(randomStream(seed, exercise.name), settings));
   const until = labTime((commands.at(-1)?.at ?? 0) + SETTLE_US);
   return {
     name: `${exercise.title}, seed ${seed}`,

@@ -1,7 +1,7 @@
 // Runs a student's function on given arguments or in a cluster, and compares each call with the reference solution.
 import type { LabTime } from '../../base/ids';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import { type Arguments, compileDecision } from '../../cluster/node/custom-function/signatures';
+import { type Arguments, compileValidatedFunction } from '../../cluster/node/custom-function/signatures';
 import { prepareReplay, replaySync } from '../../lab/runs/replay-sync';
 import type { CustomFunctionName } from '../../protocol/settings';
 import type { Json } from '../../protocol/value';
@@ -9,8 +9,8 @@ import type { CallResult } from '../../sandbox/named-function';
 import { sandbox } from '../../sandbox/sandbox';
 import type { LabEvent } from '../../trace/events/event';
 import type { CodingExercise } from './coding-exercise';
-import { type Consequence, consequenceOf } from './consequence';
-import { codingRunOf, type FaultRun } from './fault-runs';
+import { type Consequence, findWorstConsequence } from './consequence';
+import { buildCodingRun, type FaultRun } from './fault-runs';
 
 type AnyArguments = Arguments[CustomFunctionName];
 
@@ -47,28 +47,28 @@ const passingInputs = new Map<string, readonly string[]>();
 
 /** Rejects with LabError `bad-config` if the source is too long. */
 export async function prepareTrial(exercise: CodingExercise, source: string): Promise<Trial> {
-  await prepareReplay(codingRunOf(exercise, source).settings);
-  const student = compileDecision(await sandbox(), exercise.functionName, source);
-  const reference = compileDecision(await sandbox(), exercise.functionName, exercise.solution);
-  const check = (args: AnyArguments): CheckedCall => {
+  await prepareReplay(buildCodingRun(exercise, source).settings);
+  const student = compileValidatedFunction(await sandbox(), exercise.functionName, source);
+  const reference = compileValidatedFunction(await sandbox(), exercise.functionName, exercise.solution);
+  const checkCall = (args: AnyArguments): CheckedCall => {
     const { decision, ...result } = student(args);
     const correct = reference(args);
     const isCorrect = decision !== undefined && JSON.stringify(decision) === JSON.stringify(correct.decision);
     return { ...result, args, expected: correct.output, isCorrect };
   };
   return {
-    call: check,
+    call: checkCall,
     run(seed, commands) {
       const id = `${exercise.name} ${seed}`;
       const known = commands === undefined ? passingInputs.get(id) : undefined;
-      if (known?.every((input) => check(JSON.parse(input) as AnyArguments).isCorrect)) return undefined;
+      if (known?.every((input) => checkCall(JSON.parse(input) as AnyArguments).isCorrect)) return undefined;
       const inputs = new Set<string>();
-      const run = codingRunOf(exercise, source, seed, commands);
+      const run = buildCodingRun(exercise, source, seed, commands);
       const trace = replaySync(run);
       const wrong = trace.flatMap((event, index) => {
         if (event.kind !== 'CustomFunctionCalled') return [];
         inputs.add(event.input);
-        const call = check(JSON.parse(event.input) as AnyArguments);
+        const call = checkCall(JSON.parse(event.input) as AnyArguments);
         return call.isCorrect ? [] : [{ event, index, call }];
       });
       if (wrong[0] === undefined) {
@@ -78,7 +78,7 @@ export async function prepareTrial(exercise: CodingExercise, source: string): Pr
       const { event, index, call } = wrong[0];
       const consequence =
         call.error === undefined
-          ? consequenceOf(trace, replaySync(codingRunOf(exercise, exercise.solution, seed, commands)))
+          ? findWorstConsequence(trace, replaySync(buildCodingRun(exercise, exercise.solution, seed, commands)))
           : errorConsequence(event);
       const shown = {
         at: event.at,

@@ -60,7 +60,11 @@ function linksBetween(some: string, others: string): Link[] {
 }
 
 /** Schedules each step the given number of ms after the previous one. Request numbers continue after `requestCount`. */
-export function schedule(steps: readonly (readonly [number, Step])[], fromUs = 0, requestCount = 0): LoggedCommand[] {
+export function scheduleSteps(
+  steps: readonly (readonly [number, Step])[],
+  fromUs = 0,
+  requestCount = 0,
+): LoggedCommand[] {
   let at = fromUs;
   let number = requestCount;
   return steps.map(([gapMs, step]) => {

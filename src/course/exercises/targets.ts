@@ -24,7 +24,7 @@ export function restrictToKey(attempt: Attempt, key: string): Attempt {
   };
 }
 
-export const getViaTarget = (node: string): Target => ({
+export const readViaNodeTarget = (node: string): Target => ({
   node,
   text: `Send the get via ${node}.`,
   restrict: (attempt, own) => keepRequests(attempt, ({ op, via }) => op !== 'get' || via === own),

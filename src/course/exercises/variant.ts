@@ -48,13 +48,14 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   const names = new Map<string, NodeId | undefined>(from.map((node, i) => [node, to[i]]));
   const renameNode = (node: string): NodeId => names.get(node) ?? nodeId(node);
   const renameKey = (word: string): string => (key !== undefined && word === variation.key ? key : word);
-  const rename = (text: string): string => text.replace(/\w+(?:[:./-]\w+)*/g, (word) => renameNode(renameKey(word)));
+  const renameInText = (text: string): string =>
+    text.replace(/\w+(?:[:./-]\w+)*/g, (word) => renameNode(renameKey(word)));
   const translate: Variant['translate'] = (commands) =>
     commands.map(({ at, command }) => ({ at, command: renameCommand(command, renameNode, renameKey) }));
 
   const { target } = variation;
-  const requirement = [key && `Use the key ${key}.`, target && rename(target.text)].filter(Boolean).join(' ');
-  const baseGoal = variation.renameGoal?.(rename) ?? original.goalOf;
+  const requirement = [key && `Use the key ${key}.`, target && renameInText(target.text)].filter(Boolean).join(' ');
+  const baseGoal = variation.renameGoal?.(renameInText) ?? original.goalOf;
   const goalOf: Goal = (attempt) => {
     const onKey = key === undefined ? attempt : restrictToKey(attempt, key);
     const own = baseGoal(target?.restrict(onKey, renameNode(target.node)) ?? onKey);
@@ -72,9 +73,9 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   const exercise: Exercise = {
     ...original,
     settings: { ...original.settings, nodes },
-    goal: `${rename(original.goal)} ${requirement}`.trim(),
-    hints: original.hints.map(rename),
-    explains: rename(original.explains),
+    goal: `${renameInText(original.goal)} ${requirement}`.trim(),
+    hints: original.hints.map(renameInText),
+    explains: renameInText(original.explains),
     given: (chosen, attempt) => translate(given?.(chosen, attempt + offset) ?? []),
     goalOf,
   };

@@ -7,9 +7,9 @@ import { preferenceListOf, type Ring, ringOf } from '../../lab/settings/ring-que
 import { ownedShares } from '../../protocol/ring/ring';
 import type { LabEvent } from '../../trace/events/event';
 import type { ClusterView, RequestView } from '../../trace/views/views';
-import { type Expression, isEventKind, isView } from './expression';
+import { type Expression, isEventKind, isViewName } from './expression';
 import { BEGINNING, type Binding, type FormulaScope, viewAtEnd } from './scope';
-import { formatForError, isLess, isSame, requireNumber } from './values';
+import { areValuesEqual, formatForError, isLess, requireNumber } from './values';
 
 /** Throws LabError `bad-claim` if the formula refers to something that does not exist. */
 export function evaluate(expression: Expression, scope: FormulaScope, event?: LabEvent): unknown {
@@ -56,8 +56,8 @@ function resolveIdentifier(name: string, scope: FormulaScope, event: LabEvent | 
   if (event !== undefined && Object.hasOwn(event, name)) return event[name as keyof LabEvent];
   const binding = scope.names.get(name);
   if (binding !== undefined) return evaluateBinding(name, binding, scope);
-  if (isEventKind(name)) return eventsOf(name, scope);
-  if (isView(name)) return viewAtEnd(scope)[name];
+  if (isEventKind(name)) return eventsInScope(name, scope);
+  if (isViewName(name)) return viewAtEnd(scope)[name];
   const what = event === undefined ? '' : `; ${event.kind} has ${Object.keys(event).join(', ')}`;
   throw new LabError('bad-claim', `there is no '${name}'${what}`);
 }
@@ -69,11 +69,11 @@ function evaluateBinding(name: string, binding: Binding, scope: FormulaScope): u
     case 'let':
       return evaluate(binding.expression, { ...scope, from: binding.from, to: binding.to });
     case 'request':
-      return resultOf(name, viewAtEnd(scope).requests.recent.get(binding.request));
+      return requestResultFields(name, viewAtEnd(scope).requests.recent.get(binding.request));
   }
 }
 
-const eventsOf = (kind: string, { trace, from, to }: FormulaScope): readonly LabEvent[] =>
+const eventsInScope = (kind: string, { trace, from, to }: FormulaScope): readonly LabEvent[] =>
   trace.events({ kind, from: from + 1, to });
 
 function evaluateBinary(operator: string, left: () => unknown, right: () => unknown): unknown {
@@ -83,9 +83,9 @@ function evaluateBinary(operator: string, left: () => unknown, right: () => unkn
     case 'or':
       return toBoolean(left()) || toBoolean(right());
     case '=':
-      return isSame(left(), right());
+      return areValuesEqual(left(), right());
     case '!=':
-      return !isSame(left(), right());
+      return !areValuesEqual(left(), right());
     case '<':
       return isLess(left(), right());
     case '<=':
@@ -111,7 +111,7 @@ function evaluateArithmetic(operator: string, left: number, right: number): numb
 
 function isInCollection(item: unknown, list: unknown): boolean {
   if (list instanceof Map) return list.has(item);
-  if (Array.isArray(list)) return list.some((one) => isSame(one, item));
+  if (Array.isArray(list)) return list.some((one) => areValuesEqual(one, item));
   throw new LabError('bad-claim', `${formatForError(list)} is not a list`);
 }
 
@@ -122,7 +122,9 @@ function evaluateCall(
   event: LabEvent | undefined,
 ): unknown {
   if (isEventKind(name))
-    return eventsOf(name, scope).filter((one) => args.every((condition) => toBoolean(evaluate(condition, scope, one))));
+    return eventsInScope(name, scope).filter((one) =>
+      args.every((condition) => toBoolean(evaluate(condition, scope, one))),
+    );
   const [first, second] = args;
   if (first === undefined) throw new LabError('bad-claim', `${name} needs an argument`);
   switch (name) {
@@ -152,7 +154,7 @@ function comparisonScope(title: unknown, scope: FormulaScope): FormulaScope {
 }
 
 /** Returns a named request's result for use in formulas. Throws LabError `bad-claim`. */
-function resultOf(name: string, view: RequestView | undefined): object {
+function requestResultFields(name: string, view: RequestView | undefined): object {
   if (view === undefined)
     throw new LabError('bad-claim', `'${name}' has not been sent yet, or is older than the last 500 requests`);
   const { outcome, siblings, merged, startedAt, answeredAt, missed } = view;

@@ -66,7 +66,7 @@ const VIEWS: { readonly [Name in ViewName]: true } = {
   transfers: true,
 };
 
-export const isView = (name: string): name is ViewName => Object.hasOwn(VIEWS, name);
+export const isViewName = (name: string): name is ViewName => Object.hasOwn(VIEWS, name);
 
 const KINDS: ReadonlySet<string> = new Set(EVENT_KINDS);
 export const isEventKind = (name: string): boolean => KINDS.has(name);
@@ -95,7 +95,7 @@ const FUNCTIONS: Readonly<Record<string, readonly [least: number, most: number]>
 
 /** True if the name belongs to a view, an event kind or a function. */
 export const isReservedName = (name: string): boolean =>
-  isView(name) || isEventKind(name) || Object.hasOwn(FUNCTIONS, name);
+  isViewName(name) || isEventKind(name) || Object.hasOwn(FUNCTIONS, name);
 
 /** `names` are the results and variables defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {
@@ -127,7 +127,7 @@ function checkExpression(
       return;
     case 'Identifier': {
       const { name } = expression;
-      if (inEventFilter || names.has(name) || isView(name) || isEventKind(name)) return;
+      if (inEventFilter || names.has(name) || isViewName(name) || isEventKind(name)) return;
       const known = [...names, ...Object.keys(VIEWS), ...EVENT_KINDS];
       throw formulaError(
         text,

@@ -6,13 +6,15 @@ import type { ValueSummary } from '../../trace/events/event';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-const isSummary = (value: unknown): value is ValueSummary => isObject(value) && 'digest' in value && 'preview' in value;
+const isValueSummary = (value: unknown): value is ValueSummary =>
+  isObject(value) && 'digest' in value && 'preview' in value;
 
 /** Equality for formulas. Two stored values are compared by digest; a stored value and a literal, by preview text. */
-export function isSame(a: unknown, b: unknown): boolean {
-  if (isSummary(a)) return isSummary(b) ? a.digest === b.digest : a.preview === String(b);
-  if (isSummary(b)) return isSame(b, a);
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, i) => isSame(one, b[i]));
+export function areValuesEqual(a: unknown, b: unknown): boolean {
+  if (isValueSummary(a)) return isValueSummary(b) ? a.digest === b.digest : a.preview === String(b);
+  if (isValueSummary(b)) return areValuesEqual(b, a);
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((one, i) => areValuesEqual(one, b[i]));
   return a === b;
 }
 
@@ -28,7 +30,7 @@ export function requireNumber(value: unknown): number {
 export function formatForLesson(value: unknown): string {
   if (value === undefined || value === null) throw new LabError('bad-claim', 'the placeholder has no value');
   if (typeof value === 'number') return numberText(value);
-  if (isSummary(value)) return value.preview;
+  if (isValueSummary(value)) return value.preview;
   if (Array.isArray(value)) return value.length === 0 ? 'none' : joinWithAnd(value.map(formatForLesson));
   if (isObject(value))
     throw new LabError('bad-claim', `the value is an object; select one of its fields: ${memberNamesText(value)}`);
@@ -41,7 +43,7 @@ const numberText = (value: number): string =>
 /** Formats a value for error messages to the lesson's author. */
 export function formatForError(value: unknown): string {
   if (value === undefined) return 'none';
-  if (isSummary(value)) return `'${value.preview}'`;
+  if (isValueSummary(value)) return `'${value.preview}'`;
   if (typeof value === 'string') return `'${value}'`;
   if (Array.isArray(value))
     return value.length > 9 ? `a list of ${value.length}` : `[${value.map(formatForError).join(', ')}]`;

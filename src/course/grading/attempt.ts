@@ -6,7 +6,7 @@ import type { Run } from '../../lab/runs/run-file';
 import { TraceLog } from '../../trace/log/trace-log';
 import { countMoves } from '../exercises/allowed-actions';
 import type { Attempt, GoalResult } from '../exercises/exercise';
-import { goalMissed, requestsOf } from '../exercises/goals/helpers';
+import { goalMissed, studentRequests } from '../exercises/goals/helpers';
 import { settingsOf, type Task } from './task';
 
 /** Extra replay time, because another seed may reach the goal slightly later than the student's run did. */
@@ -28,7 +28,7 @@ export interface StudentWork extends StartedTask {
 }
 
 /** Returns the exercise's setup as a run. The student starts at its `until`. */
-export function setupRunOf(
+export function buildSetupRun(
   { task: { exercise }, choice, variant }: StartedTask,
   seed = 1,
 ): Run & { readonly until: LabTime } {
@@ -39,8 +39,8 @@ export function setupRunOf(
 }
 
 /** Returns the setup followed by the student's commands, as a run with this seed. */
-export function runOfWork(work: StudentWork, seed: number): Run & { readonly until: LabTime } {
-  const beginning = setupRunOf(work, seed);
+export function buildAttemptRun(work: StudentWork, seed: number): Run & { readonly until: LabTime } {
+  const beginning = buildSetupRun(work, seed);
   return { ...beginning, commands: [...beginning.commands, ...work.commands], until: work.until };
 }
 
@@ -50,7 +50,7 @@ export const countCommands = ({ choice, commands }: Pick<StudentWork, 'choice' |
 
 /** Evaluates the goal at the end of the trace. */
 export function checkGoal(trace: TraceLog, started: StartedTask): GoalResult {
-  const { settings, until: begins } = setupRunOf(started);
+  const { settings, until: begins } = buildSetupRun(started);
   const attempt: Attempt = {
     settings,
     begins,
@@ -59,7 +59,7 @@ export function checkGoal(trace: TraceLog, started: StartedTask): GoalResult {
     events: (filter) => trace.events(filter),
   };
   const finding = started.task.exercise.goalOf(attempt);
-  const open = requestsOf(attempt).findLast(({ outcome }) => outcome === 'running');
+  const open = studentRequests(attempt).findLast(({ outcome }) => outcome === 'running');
   if (finding.holds || open === undefined) return finding;
   return goalMissed(`The ${open.op} of ${open.key} is still in progress. Check again when it completes.`, {
     at: open.startedAt,
@@ -72,7 +72,7 @@ export function checkGoal(trace: TraceLog, started: StartedTask): GoalResult {
  * evaluates it again `graceUs` later.
  */
 export function checkGoalWithSeed(work: StudentWork, seed: number, graceUs = GRACE_US): GoalResult {
-  const events = replaySync({ ...runOfWork(work, seed), until: addTime(work.until, graceUs) });
+  const events = replaySync({ ...buildAttemptRun(work, seed), until: addTime(work.until, graceUs) });
   const trace = new TraceLog();
   trace.append(events.filter(({ at }) => at <= work.until));
   const onTime = checkGoal(trace, work);
@@ -95,7 +95,7 @@ const MAX_ASSIGNED_MINUTES = 60;
  * Returns a failed result if an assigned attempt has too many commands or lasts too long. Both the page and the grader
  * use it.
  */
-export function exceededLimit({ task, commands, until }: StudentWork): GoalResult | undefined {
+export function checkAttemptLimits({ task, commands, until }: StudentWork): GoalResult | undefined {
   const isWithin = commands.length <= MAX_ASSIGNED_COMMANDS && until <= usFromMs(MAX_ASSIGNED_MINUTES * 60_000);
   if (task.assignment === undefined || isWithin) return undefined;
   return goalMissed(

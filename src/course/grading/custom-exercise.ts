@@ -29,7 +29,7 @@ export const REUSABLE_GOALS = [
   'crash-recovery',
 ] as const;
 
-const boundedText = (max: number) => z.string().trim().min(1, 'must not be empty').max(max);
+const boundedTextSchema = (max: number) => z.string().trim().min(1, 'must not be empty').max(max);
 
 /** Validates commands but leaves them in their JSON form. */
 export const storedCommands = z
@@ -39,13 +39,16 @@ export const storedCommands = z
   .max(500);
 
 export const customExerciseSchema = exactObject('field', {
-  title: boundedText(80),
-  goal: boundedText(600),
+  title: boundedTextSchema(80),
+  goal: boundedTextSchema(600),
   check: z.union(
-    [exactObject('field', { formula: boundedText(600) }), exactObject('field', { builtIn: z.enum(REUSABLE_GOALS) })],
+    [
+      exactObject('field', { formula: boundedTextSchema(600) }),
+      exactObject('field', { builtIn: z.enum(REUSABLE_GOALS) }),
+    ],
     `must have either "formula" or "builtIn" (one of ${REUSABLE_GOALS.join(', ')})`,
   ),
-  hints: z.array(boundedText(400)).max(3).default([]),
+  hints: z.array(boundedTextSchema(400)).max(3).default([]),
   actions: z.array(z.enum(ACTIONS)).default([]),
   settings: z.record(z.string(), z.unknown()).default({}),
   setup: storedCommands.default([]),

@@ -9,7 +9,7 @@ import { ZOMBIE } from '../content/exercises/failures';
 import { EXERCISES, getExercise } from '../content/exercises/index';
 import { forbiddenReason } from '../exercises/allowed-actions';
 import { cut, get, kill, put, remove, start } from '../exercises/commands';
-import { checkGoal, checkGoalWithSeed, countCommands, runOfWork } from './attempt';
+import { buildAttemptRun, checkGoal, checkGoalWithSeed, countCommands } from './attempt';
 import { prepareGrading } from './grading';
 import { REFERENCE_ATTEMPTS, workOf } from './testing/solutions';
 
@@ -42,7 +42,7 @@ it('the feedback asks the student to wait while a request is in flight', () => {
   const work = workOf(TWO_TRUTHS, REFERENCE_ATTEMPTS['two-truths']?.solution ?? []);
   const asked = work.commands.at(-1)?.at ?? work.until;
   const trace = new TraceLog();
-  trace.append(replaySync(runOfWork({ ...work, until: addTime(asked, usFromMs(3)) }, 1)));
+  trace.append(replaySync(buildAttemptRun({ ...work, until: addTime(asked, usFromMs(3)) }, 1)));
   expect(checkGoal(trace, work)).toMatchObject({
     holds: false,
     says: 'The get of cart:alice is still in progress. Check again when it completes.',

@@ -6,10 +6,10 @@ import { prepareReplay } from '../../lab/runs/replay-sync';
 import type { Run } from '../../lab/runs/run-file';
 import { gradeCode } from '../coding/check';
 import { parseCodeResult } from '../coding/code-result';
-import { codingRunOf } from '../coding/fault-runs';
+import { buildCodingRun } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
-import { countCommands, exceededLimit, passesWithSeed, runOfWork } from './attempt';
-import { canPass, GRADED_SEEDS, type Grade, grade, isPassed } from './grading';
+import { buildAttemptRun, checkAttemptLimits, countCommands, passesWithSeed } from './attempt';
+import { canStillPass, GRADED_SEEDS, type Grade, gradeAcrossSeeds, isPassed } from './grading';
 import { parseResultFile, type Result } from './result-file';
 import { commandsFingerprint, timingFingerprint } from './similarity';
 import { settingsOf } from './task';
@@ -56,7 +56,9 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
   let grading: Promise<Outcome>;
   try {
     grading =
-      formatOf(text) === 'code' ? gradeSource(readCodeResult(text)) : gradeResult(parseResultFile(text), sampleKey);
+      formatOf(text) === 'code'
+        ? gradeCodeResult(readCodeResult(text))
+        : gradeExerciseResult(parseResultFile(text), sampleKey);
   } catch (thrown) {
     return { status: 'failed', reason: thrownMessage(thrown) };
   }
@@ -64,10 +66,10 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
 }
 
 /** Rebuilds the run that a result file records, with the given seed. Throws LabError `bad-result`. */
-export function runOfResult(text: string, seed = 1): Run {
-  if (formatOf(text) !== 'code') return runOfWork(parseResultFile(text).work, seed);
+export function runFromResultFile(text: string, seed = 1): Run {
+  if (formatOf(text) !== 'code') return buildAttemptRun(parseResultFile(text).work, seed);
   const { exercise, source } = readCodeResult(text);
-  return codingRunOf(exercise, source);
+  return buildCodingRun(exercise, source);
 }
 
 function readCodeResult(text: string) {
@@ -77,7 +79,7 @@ function readCodeResult(text: string) {
   return { ...result, exercise };
 }
 
-async function gradeSource({ student, exercise, source }: ReturnType<typeof readCodeResult>): Promise<Outcome> {
+async function gradeCodeResult({ student, exercise, source }: ReturnType<typeof readCodeResult>): Promise<Outcome> {
   const result = await gradeCode(exercise, source);
   return {
     status: result.isPassed ? 'solved' : 'failed',
@@ -87,7 +89,7 @@ async function gradeSource({ student, exercise, source }: ReturnType<typeof read
   };
 }
 
-async function gradeResult(result: Result, sampleKey: string | undefined): Promise<Outcome> {
+async function gradeExerciseResult(result: Result, sampleKey: string | undefined): Promise<Outcome> {
   const { student, work } = result;
   const { link, exercise } = work.task;
   const changed = new URLSearchParams(link);
@@ -113,7 +115,7 @@ async function gradeResult(result: Result, sampleKey: string | undefined): Promi
 
 function replayResult(result: Result, sampleKey: string | undefined): Outcome {
   const { work } = result;
-  const limit = exceededLimit(work);
+  const limit = checkAttemptLimits(work);
   if (limit !== undefined) return { status: 'failed', reason: limit.says };
   if (sampleKey !== undefined && isPassed(result)) {
     const sample = randomStream(0, sampleKey).sample(SEEDS, SAMPLED_SEEDS);
@@ -122,7 +124,7 @@ function replayResult(result: Result, sampleKey: string | undefined): Outcome {
   }
   let now: Grade = { held: 0, tried: 0, miss: undefined };
   // An assignment needs only pass or fail, so stop as soon as the attempt cannot pass.
-  for (now of grade(work)) if (work.task.assignment !== undefined && !canPass(now)) break;
+  for (now of gradeAcrossSeeds(work)) if (work.task.assignment !== undefined && !canStillPass(now)) break;
   const held = `${now.held} of ${now.tried}`;
   if (isPassed(now)) return { status: 'solved', reason: '', held };
   return {

@@ -21,7 +21,7 @@ export interface Grade {
 export const isPassed = ({ held }: Pick<Grade, 'held'>): boolean => held >= MIN_PASSING_SEEDS;
 
 /** Whether the attempt can still pass, assuming that it succeeds on all remaining seeds. */
-export const canPass = ({ held, tried }: Grade): boolean => tried - held <= GRADED_SEEDS - MIN_PASSING_SEEDS;
+export const canStillPass = ({ held, tried }: Grade): boolean => tried - held <= GRADED_SEEDS - MIN_PASSING_SEEDS;
 
 /** Loads the sandbox, which some exercises need for merge functions. Await this before grading. */
 export const prepareGrading = async (): Promise<void> => {
@@ -29,7 +29,7 @@ export const prepareGrading = async (): Promise<void> => {
 };
 
 /** Yields after each seed so that the caller can report progress or stop. REQUIRES: `prepareGrading`. */
-export function* grade(work: StudentWork): Generator<Grade, Grade> {
+export function* gradeAcrossSeeds(work: StudentWork): Generator<Grade, Grade> {
   let now: Grade = { held: 0, tried: 0, miss: undefined };
   while (now.tried < GRADED_SEEDS) {
     const seed = now.tried + 1;

@@ -5,7 +5,7 @@ import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type CheckStage, checkCode } from '../coding/check';
 import { findCodingExercise } from '../content/coding/index';
 import type { StudentWork } from './attempt';
-import { type Grade, grade, prepareGrading } from './grading';
+import { type Grade, gradeAcrossSeeds, prepareGrading } from './grading';
 import { requireTask } from './task';
 
 const api = {
@@ -13,7 +13,7 @@ const api = {
   async grade(link: string, work: Omit<StudentWork, 'task'>, onProgress: (now: Grade) => unknown): Promise<Grade> {
     const task = requireTask(link);
     await prepareGrading();
-    const grades = grade({ ...work, task });
+    const grades = gradeAcrossSeeds({ ...work, task });
     for (let step = grades.next(); ; step = grades.next()) {
       if (step.done) return step.value;
       await onProgress(step.value);

@@ -6,7 +6,7 @@ import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { commandToJson, loggedCommandSchema } from '../../lab/runs/command-schema';
 import { forbiddenReason } from '../exercises/allowed-actions';
-import { type StudentWork, setupRunOf } from './attempt';
+import { buildSetupRun, type StudentWork } from './attempt';
 import type { Grade } from './grading';
 import { parseTaskLink } from './task';
 
@@ -43,7 +43,7 @@ const resultSchema = exactObject('field', {
 });
 
 /** Serialises a result as JSON with one command per line. */
-export function resultText(
+export function resultFileText(
   student: string,
   { task, choice, variant, until, commands }: StudentWork,
   { held, tried }: Grade,
@@ -74,18 +74,18 @@ export function parseResultFile(text: string): Result {
     throw new LabError('bad-result', 'Invalid result file: its "task" field does not name an exercise.');
   const claimed = { task, choice, variant, until, commands };
   // Extend the run to at least the end of the setup, because some goals are trivially true before the setup has run.
-  const work = { ...claimed, until: labTime(Math.max(until, setupRunOf(claimed).until)) };
-  checkWork(work);
+  const work = { ...claimed, until: labTime(Math.max(until, buildSetupRun(claimed).until)) };
+  validateStudentWork(work);
   return { student, work, held, tried };
 }
 
 /** Rejects choices and commands that the UI would not have allowed. */
-function checkWork(work: StudentWork): void {
+function validateStudentWork(work: StudentWork): void {
   const { task, choice, commands, until } = work;
   const { actions, choices = [] } = task.exercise;
   if (choice > 0 && choice >= choices.length)
     throw new LabError('bad-result', `Invalid result file: the exercise has no choice ${choice}.`);
-  let last = setupRunOf(work).until;
+  let last = buildSetupRun(work).until;
   for (const { at, command } of commands) {
     if (at < last || at > until)
       throw new LabError(

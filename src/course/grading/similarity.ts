@@ -33,5 +33,5 @@ export function timingFingerprint({ task, commands, until }: StudentWork): strin
 export const commandsFingerprint = ({ task, commands }: StudentWork): string | undefined =>
   commands.length === 0 ? undefined : digest([task.exercise.name, commands]);
 
-export const shortList = (names: readonly string[]): string =>
+export const truncatedNameList = (names: readonly string[]): string =>
   names.slice(0, MAX_LISTED).join(', ') + (names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '');

@@ -3,16 +3,16 @@ import { addTime, usFromMs } from '../../base/ids';
 import { FIND_THE_LIAR } from '../content/exercises/clock-skew';
 import { type ReferenceSolution, SOLUTIONS } from '../content/exercises/solutions';
 import { forbiddenReason } from '../exercises/allowed-actions';
-import { kill, schedule } from '../exercises/commands';
-import { checkGoalWithSeed, exceededLimit, type StudentWork, setupRunOf } from './attempt';
-import { canPass, grade } from './grading';
+import { kill, scheduleSteps } from '../exercises/commands';
+import { buildSetupRun, checkAttemptLimits, checkGoalWithSeed, type StudentWork } from './attempt';
+import { canStillPass, gradeAcrossSeeds } from './grading';
 import type { Task } from './task';
 
 /** Schedules the steps after the task's setup, translated to the student's variant. */
 export function workFromSteps(task: Task, { solution, choice = 0, waitMs = 1000 }: ReferenceSolution): StudentWork {
   const started = { task, choice, variant: 1 };
-  const { commands: setup, until: begins } = setupRunOf(started);
-  const commands = schedule(solution, begins, setup.filter(({ command }) => command.kind === 'Request').length);
+  const { commands: setup, until: begins } = buildSetupRun(started);
+  const commands = scheduleSteps(solution, begins, setup.filter(({ command }) => command.kind === 'Request').length);
   return {
     ...started,
     commands: task.personal?.translate(commands) ?? commands,
@@ -21,11 +21,11 @@ export function workFromSteps(task: Task, { solution, choice = 0, waitMs = 1000 
 }
 
 /** REQUIRES: the task is a built-in exercise. */
-export function referenceWork(task: Task): StudentWork {
+export function referenceAttempt(task: Task): StudentWork {
   const { name } = task.exercise;
   if (name !== FIND_THE_LIAR.name) return workFromSteps(task, SOLUTIONS[name] ?? { solution: [] });
   // This exercise has no fixed solution: kill the nodes whose clocks its setup skewed.
-  const solution = setupRunOf({ task, choice: 0, variant: 1 }).commands.flatMap(({ command }) =>
+  const solution = buildSetupRun({ task, choice: 0, variant: 1 }).commands.flatMap(({ command }) =>
     command.kind === 'SetClock' && command.offsetMs !== 0 ? [[1000, kill(command.node)] as const] : [],
   );
   return workFromSteps(task, { solution });
@@ -40,10 +40,11 @@ export function solvabilityProblem(solution: StudentWork, seeds: number): string
     ({ command }) => forbiddenReason(solution.task.exercise.actions, command) ?? [],
   );
   if (forbidden !== undefined) return `Its solution needs an action that is not allowed. ${forbidden}`;
-  const limit = exceededLimit(solution);
+  const limit = checkAttemptLimits(solution);
   if (limit !== undefined) return limit.says;
-  for (const now of grade(solution)) {
-    if (!canPass(now)) return `Its solution does not reach the goal with these settings. ${now.miss?.finding.says}`;
+  for (const now of gradeAcrossSeeds(solution)) {
+    if (!canStillPass(now))
+      return `Its solution does not reach the goal with these settings. ${now.miss?.finding.says}`;
     if (now.held === seeds && now.tried === seeds) break;
   }
   return checkGoalWithSeed({ ...solution, choice: 0, commands: [] }, 1).holds

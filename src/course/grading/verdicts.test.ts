@@ -6,7 +6,7 @@ import { CODING_EXERCISES } from '../content/coding/index';
 import { getExercise } from '../content/exercises/index';
 import type { Exercise } from '../exercises/exercise';
 import { prepareGrading } from './grading';
-import { resultText } from './result-file';
+import { resultFileText } from './result-file';
 import { runInThread } from './testing/run-in-thread';
 import { REFERENCE_ATTEMPTS, workOf } from './testing/solutions';
 import { gradeSubmissions } from './verdicts';
@@ -16,7 +16,7 @@ beforeAll(prepareGrading);
 const PERFECT = { held: 40, tried: 40, miss: undefined };
 
 const submission = ({ name }: Exercise, student: string, steps: 'solution' | 'nearMiss') =>
-  resultText(student, workOf(getExercise(name), REFERENCE_ATTEMPTS[name]?.[steps] ?? []), PERFECT);
+  resultFileText(student, workOf(getExercise(name), REFERENCE_ATTEMPTS[name]?.[steps] ?? []), PERFECT);
 
 it('grading replays each submission, rejects forged scores and flags identical submissions', async () => {
   const past = getExercise('read-the-past');
@@ -58,7 +58,7 @@ it('grading replays each submission, rejects forged scores and flags identical s
 
 it('grading rejects a merge function that loses data, even if the submission claims a perfect score', async () => {
   const exercise = getExercise('save-the-cart');
-  const resultWithChoice = (choice: number) => resultText('Eve', workOf(exercise, [], choice), PERFECT);
+  const resultWithChoice = (choice: number) => resultFileText('Eve', workOf(exercise, [], choice), PERFECT);
   const files = [
     { file: 'saved.json', text: resultWithChoice(3) },
     { file: 'forged.json', text: resultWithChoice(2) },
@@ -71,7 +71,7 @@ it('grading rejects a merge function that loses data, even if the submission cla
 it('grading does not flag identical multiple-choice answers or identical code as copied', {
   tags: 'long',
 }, async () => {
-  const choice = resultText('Ann', workOf(getExercise('even-load'), [], 0), PERFECT);
+  const choice = resultFileText('Ann', workOf(getExercise('even-load'), [], 0), PERFECT);
   const code = codeResultText({ student: 'Ann', exercise: CODING_EXERCISES[0]?.name ?? '', source: '() => 1' });
   const files = [choice, choice, code, code].map((text, i) => ({ file: `${i}.json`, text }));
   const verdicts = await gradeSubmissions(files, runInThread);

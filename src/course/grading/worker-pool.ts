@@ -18,7 +18,7 @@ interface PoolOptions {
   readonly onProgress: (done: number, total: number) => void;
 }
 
-export const workerPool =
+export const createPooledJobRunner =
   ({ start, size, timeoutSeconds, onProgress }: PoolOptions): JobRunner =>
   async (jobs) => {
     const outcomes: Outcome[] = [];

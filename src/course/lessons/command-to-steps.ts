@@ -5,7 +5,7 @@ import { omitUndefined } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Command, GivenContext, Link, RequestCommand } from '../../cluster/conductor/commands/command';
-import { linksAcross, linksOf } from '../../lab/api/arguments';
+import { linksAcrossGroups, selectLinks } from '../../lab/api/arguments';
 import type { Json } from '../../protocol/value';
 
 const FILES = { wal: 'log', manifest: 'manifest', sst: 'table' } as const;
@@ -67,7 +67,7 @@ export function commandToSteps(command: Command): readonly object[] {
 function requestStep({ request, via }: RequestCommand): object {
   const options = omitUndefined({ via, client: request.client, ...request.quorum, as: request.request });
   if (request.op === 'get') return { get: escapeBraces(request.key), ...options };
-  const replaced = contextStep(request.request, request.client, request.context);
+  const replaced = contextOptions(request.request, request.client, request.context);
   if (request.op === 'delete') return { delete: escapeBraces(request.key), ...options, ...replaced };
   const { value } = request;
   if (value.type === 'bytes')
@@ -82,7 +82,7 @@ function requestStep({ request, via }: RequestCommand): object {
   };
 }
 
-function contextStep(request: string, client: string | undefined, context: GivenContext): object {
+function contextOptions(request: string, client: string | undefined, context: GivenContext): object {
   if (context === undefined) return client === undefined ? {} : { blind: true };
   if (context === 'known') return {};
   if ('answer' in context) return { context: context.answer };
@@ -108,7 +108,7 @@ function cutSteps(links: readonly Link[]): readonly object[] {
     if (group === undefined) groups.push([node]);
     else group.push(node);
   }
-  if (groups.length > 1 && nodes.length > 2 && areSameLinks(links, linksAcross(nodes, groups)))
+  if (groups.length > 1 && nodes.length > 2 && areSameLinks(links, linksAcrossGroups(nodes, groups)))
     return [{ partition: groups.slice(0, -1) }];
   return combineDirections(links).map(({ from, to, isBoth }) =>
     isBoth ? { cut: [from, to] } : { cut: [from, to], oneWay: true },
@@ -117,8 +117,8 @@ function cutSteps(links: readonly Link[]): readonly object[] {
 
 function healSteps(links: readonly Link[]): readonly object[] {
   const nodes = [...new Set(links.map(({ from }) => from))];
-  if (areSameLinks(links, linksOf(nodes))) return [{ heal: nodes.length === 2 ? nodes : [] }];
-  const node = nodes.find((one) => areSameLinks(links, linksOf(nodes, one)));
+  if (areSameLinks(links, selectLinks(nodes))) return [{ heal: nodes.length === 2 ? nodes : [] }];
+  const node = nodes.find((one) => areSameLinks(links, selectLinks(nodes, one)));
   return node === undefined
     ? combineDirections(links).map(({ from, to }) => ({ heal: [from, to] }))
     : [{ heal: [node] }];

@@ -15,7 +15,7 @@ const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers'] a
 export type LessonPanel = (typeof PANELS)[number];
 const VIEWS = ['ring', 'placement'] as const;
 
-const boundedText = (maxLength: number) => z.string().min(1, 'must not be empty').max(maxLength);
+const boundedTextSchema = (maxLength: number) => z.string().min(1, 'must not be empty').max(maxLength);
 const name = z
   .string()
   .regex(
@@ -29,27 +29,27 @@ const showSchema = exactObject('field', {
   /** Secondary panels beside the stage. */
   panels: z.array(z.enum(PANELS)).max(PANELS.length).optional(),
   /** The parts of the view to highlight, by their `data-part` attribute, such as `node:n1` or `hint`. */
-  highlight: z.array(boundedText(200)).max(8).optional(),
+  highlight: z.array(boundedTextSchema(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
-  hide: z.array(boundedText(60)).max(12).optional(),
+  hide: z.array(boundedTextSchema(60)).max(12).optional(),
   tab: z.enum(TABS).optional(),
-  key: boundedText(1024).optional(),
-  node: boundedText(200).optional(),
+  key: boundedTextSchema(1024).optional(),
+  node: boundedTextSchema(200).optional(),
   /** The name given to a request with `as`. */
-  request: boundedText(60).optional(),
+  request: boundedTextSchema(60).optional(),
   view: z.enum(VIEWS).optional(),
 });
 
 const askSchema = exactObject('field', {
-  question: boundedText(300),
+  question: boundedTextSchema(300),
   /** The possible answers. After the step, exactly one `if` formula must hold, and its answer is the correct one. */
   answers: z
-    .array(exactObject('field', { answer: boundedText(100), if: boundedText(300) }))
+    .array(exactObject('field', { answer: boundedTextSchema(100), if: boundedTextSchema(300) }))
     .min(2)
     .max(5),
-  because: boundedText(400),
+  because: boundedTextSchema(400),
   /** Label of the button that plays the step. */
-  go: boundedText(40).optional(),
+  go: boundedTextSchema(40).optional(),
   /** Replaces the step's `show` until the question is answered. */
   show: showSchema.optional(),
 });
@@ -57,39 +57,39 @@ const askSchema = exactObject('field', {
 const stepSchema = exactObject('field', {
   ask: askSchema.optional(),
   do: z.array(z.unknown()).default([]),
-  say: boundedText(400),
-  more: boundedText(600).optional(),
+  say: boundedTextSchema(400),
+  more: boundedTextSchema(600).optional(),
   show: showSchema.optional(),
-  confirm: z.array(boundedText(300)).default([]),
+  confirm: z.array(boundedTextSchema(300)).default([]),
 });
 
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
   version: z.literal([1, 2, 3], 'must be the number 1, 2 or 3: this Ringside reads no other version'),
   name,
-  title: boundedText(80),
-  about: boundedText(200),
+  title: boundedTextSchema(80),
+  about: boundedTextSchema(200),
   /** Names of the glossary entries that the lesson introduces. */
-  terms: z.array(boundedText(60)).max(12).default([]),
+  terms: z.array(boundedTextSchema(60)).max(12).default([]),
   /** Extra search terms; never displayed. */
-  keywords: z.array(boundedText(60)).max(30).default([]),
-  takeaway: boundedText(400).optional(),
+  keywords: z.array(boundedTextSchema(60)).max(30).default([]),
+  takeaway: boundedTextSchema(400).optional(),
   /** How Dynamo, Riak or Cassandra differ from what the lesson shows. */
-  differences: boundedText(600).optional(),
-  reading: boundedText(300).optional(),
-  part: boundedText(60),
+  differences: boundedTextSchema(600).optional(),
+  reading: boundedTextSchema(300).optional(),
+  part: boundedTextSchema(60),
   minutes: z.number().positive().max(60),
   after: z.array(name).default([]),
   config: z.unknown().optional(),
   seed: z.int('must be a whole number of at most 15 digits').default(1),
   /** Title of the lesson's main cluster when comparison clusters are shown. */
-  here: boundedText(60).optional(),
+  here: boundedTextSchema(60).optional(),
   beside: z
-    .array(exactObject('field', { title: boundedText(60), config: z.unknown() }))
+    .array(exactObject('field', { title: boundedTextSchema(60), config: z.unknown() }))
     .max(2)
     .default([]),
   steps: z.array(stepSchema).min(1).max(MAX_STEPS),
-  try: boundedText(400),
+  try: boundedTextSchema(400),
 });
 
 /** A lesson as written in its file, before defaults are applied. */

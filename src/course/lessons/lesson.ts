@@ -2,7 +2,7 @@
 
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { createRejecter, validate } from '../../base/text/parse-file';
+import { createErrorThrower, validate } from '../../base/text/parse-file';
 import { settingsFrom } from '../../protocol/settings';
 import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
@@ -24,7 +24,7 @@ export function parseLesson(text: string): { readonly lesson: Lesson; readonly w
 
 /** Validates a parsed lesson. Throws LabError `bad-lesson` or `bad-config`. */
 export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
-  const reject = createRejecter('bad-lesson', 'Invalid lesson', where);
+  const reject = createErrorThrower('bad-lesson', 'Invalid lesson', where);
   const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) =>
     reject(path, field === undefined ? message : `${field} ${message}`),
   );

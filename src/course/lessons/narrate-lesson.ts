@@ -79,7 +79,7 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
       beside: await Promise.all(
         lesson.beside.map(async ({ title }, i) => ({ title, run: await captureRun(others[i] ?? lab, title) })),
       ),
-      steps: lesson.steps.map((step, i) => narrateStep(step, scopeOfStep(i), hasTermLinks(lesson))),
+      steps: lesson.steps.map((step, i) => narrateStep(step, scopeOfStep(i), hasExplicitTermLinks(lesson))),
       try: interpolate(lesson.try, scopeOfStep(lesson.steps.length - 1)),
     };
   } finally {
@@ -91,7 +91,7 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
  * Whether the lesson marks its glossary links explicitly: always in format version 2, never in version 1, and in
  * version 3 only if its text contains link markup. Otherwise terms are linked automatically.
  */
-const hasTermLinks = ({ version, steps }: Lesson): boolean =>
+const hasExplicitTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
   (version === 3 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));
 
@@ -101,7 +101,7 @@ async function playSteps(
   player: Player,
   where: PathLocator,
 ): Promise<readonly LabTime[]> {
-  const ends = [await player.settle()];
+  const ends = [await player.processCurrentEvents()];
   for (const [i, step] of steps.entries()) {
     try {
       ends.push(await player.play(step.do, ends[i] ?? labTime(0)));

@@ -30,7 +30,7 @@ export class Player {
   }
 
   /** Processes all events at the current lab time and returns that time. */
-  async settle(): Promise<LabTime> {
+  async processCurrentEvents(): Promise<LabTime> {
     await this.#lab.runFor(0.001);
     return labTime(this.#lab.now() - 1);
   }
@@ -41,7 +41,7 @@ export class Player {
     for (const action of actions) await this.#playAction(action);
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
     for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
-    return actions.length === 0 ? from : this.settle();
+    return actions.length === 0 ? from : this.processCurrentEvents();
   }
 
   async #recordResult(as: string | undefined, answer: Promise<OperationResult>): Promise<void> {
@@ -55,7 +55,7 @@ export class Player {
         const step = readStep(interpolateDeep(action.step, this.#currentScope()), (_path, message) => {
           throw new LabError('bad-lesson', `${message}.`);
         });
-        this.#nameResult(step);
+        this.#bindResultName(step);
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
         if (shown?.as !== undefined) await this.#recordResult(shown.as, shown.answer);
         if (action.begin) this.#beginRequest(step);
@@ -69,7 +69,12 @@ export class Player {
         return this.#runUntil(action.formula, action.withinMs);
       case 'let': {
         const expression = parseExpression(action.formula, new Set(this.names.keys()));
-        this.names.set(action.name, { kind: 'let', expression, from: this.#from, to: await this.settle() });
+        this.names.set(action.name, {
+          kind: 'let',
+          expression,
+          from: this.#from,
+          to: await this.processCurrentEvents(),
+        });
         return;
       }
       case 'repeat':
@@ -81,7 +86,7 @@ export class Player {
     }
   }
 
-  #nameResult(step: ScriptStep): void {
+  #bindResultName(step: ScriptStep): void {
     if (!('put' in step || 'get' in step || 'delete' in step)) return;
     this.#requestCount += 1;
     if (step.as !== undefined)

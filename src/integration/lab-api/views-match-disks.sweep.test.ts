@@ -10,7 +10,7 @@ import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-imag
 import { NodeStorage } from '../../cluster/node/node-storage';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
-import { decodeHint, decodeSet, recordNameOf } from '../../protocol/records';
+import { decodeHint, decodeSet, parseRecordKey } from '../../protocol/records';
 import type { VersionSet } from '../../protocol/versions/version-set';
 import { versionId } from '../../trace/events/causality';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
@@ -22,9 +22,9 @@ async function onDisk(lab: ObservableLab, node: NodeId): Promise<readonly string
   const engine = openEngineSync(diskFromFiles(Object.entries(unzipSync(await lab.exportDisk(node)))));
   const random = randomStream(1, 'disk');
   const storage = new NodeStorage(engine, { minMs: 1, maxMs: 1 }, random, labTime(0), () => new Uint8Array(0));
-  const records = expectSync(runSteps(storage.records()));
+  const records = expectSync(runSteps(storage.readStartupRecords()));
   return records.flatMap(({ key: name, value }) => {
-    const record = recordNameOf(name);
+    const record = parseRecordKey(name);
     if (record.kind === 'data') return `${record.key}: ${idsOf(decodeSet(value))}`;
     return record.kind === 'hint' ? `${record.key} for ${record.owner}: ${idsOf(decodeHint(value).set)}` : [];
   });

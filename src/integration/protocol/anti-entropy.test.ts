@@ -150,7 +150,7 @@ describe('to bound message size, anti-entropy (rule 30)', () => {
   });
 });
 
-describe('anti-entropy (rule 30)', () => {
+describe('anti-entropy under faults (rule 30)', () => {
   it('converges despite message loss and duplication', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, link: { loss: 0.2, duplicate: 0.2 } }, { seed: 33 });
     await fill(lab, 60, (i) => `value ${i}`);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import { isPromise } from '../../base/maybe-promise';
 import { runLog } from '../../cluster/conductor/replay/run-log';
-import { newCluster } from '../../cluster/conductor/run/cluster-state';
+import { newClusterOptions } from '../../cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, type Run, runText, validateRun } from '../../lab/runs/run-file';
@@ -15,7 +15,7 @@ import { Sessions } from '../testing/sessions';
 /** Replays the run and returns its trace hash. */
 function replayed({ settings, seed, commands, until }: Run): string {
   const executor = new InProcessExecutor({ boot: prepareBoot });
-  const run = runLog(newCluster(settings, seed, true), executor, commands, until ?? labTime(0));
+  const run = runLog(newClusterOptions(settings, seed, true), executor, commands, until ?? labTime(0));
   if (isPromise(run)) throw new Error('on memory disks a run needs no promise');
   return run.hash();
 }

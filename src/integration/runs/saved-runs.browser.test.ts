@@ -8,7 +8,7 @@ import { buildThumbnail, type ThumbnailData } from '../../lab/runs/run-thumbnail
 import {
   deleteSavedRun,
   listSavedRuns,
-  openSaved,
+  loadSavedRun,
   renameSavedRun,
   savedRunText,
   saveRun,
@@ -37,7 +37,7 @@ describe('saved runs', () => {
     await saveRun(run, sketch);
     const [saved] = await listSavedRuns();
     expect(saved?.about).toEqual({ name: 'whole', savedAt: expect.any(Number), until: run.until, sketch });
-    expect(await openSaved(saved?.id ?? 0)).toEqual(run);
+    expect(await loadSavedRun(saved?.id ?? 0)).toEqual(run);
     await lab.close();
   });
 
@@ -50,7 +50,7 @@ describe('saved runs', () => {
     const [newest, , oldest] = await listSavedRuns();
     await renameSavedRun(oldest?.id ?? 0, 'renamed');
     expect(await names()).toEqual([odd, 'same', 'renamed']);
-    expect((await openSaved(newest?.id ?? 0)).name).toBe(odd);
+    expect((await loadSavedRun(newest?.id ?? 0)).name).toBe(odd);
   });
 
   it('can be restored after deletion', async () => {
@@ -62,7 +62,7 @@ describe('saved runs', () => {
     await expect(savedRunText(one?.id ?? 0)).rejects.toMatchObject({ code: 'gone' });
     await undo();
     expect(await names()).toEqual(['two', 'one']);
-    expect((await openSaved(one?.id ?? 0)).seed).toBe(1);
+    expect((await loadSavedRun(one?.id ?? 0)).seed).toBe(1);
   });
 
   it('stay usable when one entry is corrupt, and only that entry reports an error', async () => {
@@ -81,7 +81,7 @@ describe('saved runs', () => {
       ['no thumbnail', undefined],
       ['whole', SKETCH],
     ]);
-    await expect(openSaved(damaged?.id ?? 0)).rejects.toMatchObject({ code: 'bad-run' });
+    await expect(loadSavedRun(damaged?.id ?? 0)).rejects.toMatchObject({ code: 'bad-run' });
     expect(await savedRunText(damaged?.id ?? 0)).toBe('{"format": "ringside-run", "vers');
   });
 

@@ -3,7 +3,7 @@ import {
   type DataFile,
   type Entry,
   MAX_ENTRIES,
-  rejectTooMany,
+  rejectTooManyEntries,
   type SkippedEntry,
   type StoredConflict,
 } from './data-file';
@@ -37,13 +37,13 @@ function unwrapDocuments(value: unknown): readonly unknown[] {
 }
 
 /** Returns undefined unless the JSON contains documents with `_id` and `_rev`. Throws LabError `bad-data`. */
-export function couchDbData({ documents, notes }: Omit<JsonDocuments, 'isLines'>): DataFile | undefined {
+export function parseCouchDbExport({ documents, notes }: Omit<JsonDocuments, 'isLines'>): DataFile | undefined {
   const items = documents
     .flatMap(({ value }) => unwrapDocuments(value))
     .map((value, i) => ({ location: `item ${i + 1}`, value }));
   const revisions = items.filter((item): item is Located<Revision> => isRevision(item.value));
   if (revisions.length === 0) return undefined;
-  if (items.length > MAX_ENTRIES) return rejectTooMany('documents');
+  if (items.length > MAX_ENTRIES) return rejectTooManyEntries('documents');
   const others = items
     .filter(({ value }) => !isRevision(value))
     .map(({ location }) => ({ location, reason: 'it is not a document with _id and _rev' }));
@@ -61,7 +61,9 @@ export function couchDbData({ documents, notes }: Omit<JsonDocuments, 'isLines'>
     read: ({ key = id }) => {
       // Revisions conflict only if `_id` is the key. If the user picks another key, they are ordinary records.
       const parsed =
-        key === id ? { columns, key, keySource: '“_id”', ...readLeaves(revisions) } : readRecords(revisions, { key });
+        key === id
+          ? { columns, key, keySource: '“_id”', ...leafRevisionEntries(revisions) }
+          : readRecords(revisions, { key });
       return { ...parsed, skipped: [...others, ...parsed.skipped], notes: [...notes, ...parsed.notes] };
     },
   };
@@ -110,7 +112,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
   return leaves.length > 1 ? [{ key, siblings: leaves.map(documentBody), base: documentBody(base), notes }] : [];
 }
 
-function readLeaves(revisions: readonly Located<Revision>[]) {
+function leafRevisionEntries(revisions: readonly Located<Revision>[]) {
   const entries: Entry[] = [];
   const skipped: SkippedEntry[] = [];
   const notes: { missing?: string; ancestry?: string } = {};

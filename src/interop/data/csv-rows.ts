@@ -1,7 +1,7 @@
 // Parses CSV text into rows, detecting the separator and line endings.
 import Papa from 'papaparse';
 import { mostCommon } from './columns';
-import { MAX_ENTRIES, rejectData, rejectTooMany } from './data-file';
+import { MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 
 interface CsvRows {
   /** Includes empty rows, so that row numbers match a spreadsheet's. */
@@ -20,7 +20,7 @@ const SAMPLE_CHARACTERS = 10_000;
 const SPARE_ROWS = 100;
 
 /** Splits CSV text into rows of cells. Throws LabError `bad-data`. */
-export function csvRows(text: string): CsvRows {
+export function parseCsvRows(text: string): CsvRows {
   const standard = parseRows(text);
   if (!('error' in standard)) return standard;
   // Try RFC 4180 first, because a backslash is an ordinary character there: "C:\temp\".
@@ -59,7 +59,7 @@ function parseRows(text: string): CsvRows | { readonly error: string } {
           : `row ${row} has text after a closing quote: write quotes inside a quoted cell as ""`,
     };
   }
-  if (data.length >= MAX_ENTRIES + SPARE_ROWS) return rejectTooMany('rows');
+  if (data.length >= MAX_ENTRIES + SPARE_ROWS) return rejectTooManyEntries('rows');
   return { rows: [...Array.from({ length: above }, () => []), ...data], dialect: SEPARATORS[separator] };
 }
 

@@ -71,7 +71,7 @@ export const rejectData = (reason: string): never => {
   throw new LabError('bad-data', reason);
 };
 
-export const rejectTooMany = (what: string): never =>
+export const rejectTooManyEntries = (what: string): never =>
   rejectData(`it has more than ${MAX_ENTRIES.toLocaleString('en')} ${what}: split it`);
 
 /** Rejects an oversized file before it is parsed. */

@@ -1,9 +1,9 @@
 // Recognises the output of other databases: CouchDB, PouchDB, Riak and DynamoDB.
-import { couchDbData } from './couchdb';
+import { parseCouchDbExport } from './couchdb';
 import type { DataFile } from './data-file';
-import { dynamoDbData } from './dynamodb';
+import { parseDynamoDbExport } from './dynamodb';
 import { parseJsonDocuments } from './json-documents';
-import { multipartData, startsLikeHttpResponse } from './multipart';
+import { parseMultipartResponse, startsLikeHttpResponse } from './multipart';
 
 /** A quick test that avoids parsing JSON with neither a CouchDB revision nor a typed DynamoDB attribute. */
 const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
@@ -13,8 +13,8 @@ const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
  * the fallback key. Throws LabError `bad-data`.
  */
 export function detectDatabaseExport(text: string, fileName = 'siblings'): DataFile | undefined {
-  if (startsLikeHttpResponse(text)) return multipartData(text, fileName);
+  if (startsLikeHttpResponse(text)) return parseMultipartResponse(text, fileName);
   if (!/^\s*[[{]/.test(text) || !MARKER.test(text)) return undefined;
   const json = parseJsonDocuments(text);
-  return couchDbData(json) ?? dynamoDbData(json);
+  return parseCouchDbExport(json) ?? parseDynamoDbExport(json);
 }

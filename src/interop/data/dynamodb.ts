@@ -1,7 +1,7 @@
 // Imports DynamoDB JSON, in which every attribute carries its type: {"qty": {"N": "1"}}.
 import { parsesLosslessly } from '../../base/text/json-number';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { type DataFile, MAX_ENTRIES, rejectTooMany } from './data-file';
+import { type DataFile, MAX_ENTRIES, rejectTooManyEntries } from './data-file';
 import { validateEntries } from './entries';
 import { type JsonDocuments, longNumberNote } from './json-documents';
 import { type Fields, fieldNames, findKeyField, isObject, type Located, omitFields, toKeyText } from './records';
@@ -12,7 +12,7 @@ const ENVELOPES = ['Item', 'Items', 'PutRequest'];
 const KEY_NAMES = [/^(pk|(partition|hash)_?key)$/i, /^(sk|(sort|range)_?key)$/i];
 
 /** Returns undefined unless the JSON contains DynamoDB items. Throws LabError `bad-data`. */
-export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined {
+export function parseDynamoDbExport({ documents }: JsonDocuments): DataFile | undefined {
   const longNumbers: string[] = [];
   const items = documents
     .flatMap(({ value }) => unwrapItems(value))
@@ -20,7 +20,7 @@ export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined
   const records = items.filter((item): item is Located<Fields> => item.value !== undefined);
   const names = fieldNames(records);
   if (names.length === 0) return undefined;
-  if (items.length > MAX_ENTRIES) return rejectTooMany('items');
+  if (items.length > MAX_ENTRIES) return rejectTooManyEntries('items');
   const invalid = items.flatMap(({ location, value }) =>
     value === undefined ? { location, reason: 'it is not a valid DynamoDB item' } : [],
   );
@@ -28,7 +28,7 @@ export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined
   const cursor = isObject(last) && isObject(last.LastEvaluatedKey) ? Object.keys(last.LastEvaluatedKey) : [];
   const notes = longNumbers.slice(0, 1).map(longNumberNote);
   if (cursor.length > 0) notes.push('This is one page of a longer result: it has a LastEvaluatedKey.');
-  const primary = primaryKey(records, names, cursor);
+  const primary = guessPrimaryKey(records, names, cursor);
   const candidates = [primary, ...names.filter((name) => name !== primary.join(' + ')).map((name) => [name])];
   const columns = candidates.map((parts) => parts.join(' + '));
   return {
@@ -50,7 +50,7 @@ export function dynamoDbData({ documents }: JsonDocuments): DataFile | undefined
  * Guesses the primary key, which exports do not declare. Tries conventional names, the pagination cursor's attributes
  * and finally a unique attribute.
  */
-function primaryKey(
+function guessPrimaryKey(
   records: readonly Located<Fields>[],
   names: readonly string[],
   cursor: readonly string[],

@@ -3,7 +3,14 @@
 import { thrownMessage } from '../../base/lab-error';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { checkKey, valueFrom } from '../../protocol/value';
-import { type DataFile, type Entry, MAX_ENTRIES, type ParsedData, rejectTooMany, type SkippedEntry } from './data-file';
+import {
+  type DataFile,
+  type Entry,
+  MAX_ENTRIES,
+  type ParsedData,
+  rejectTooManyEntries,
+  type SkippedEntry,
+} from './data-file';
 
 export interface Row {
   readonly location: string;
@@ -33,7 +40,7 @@ export function fixedLayoutFile(
   keySource: string,
   { entries, skipped = [], notes = [] }: Pick<ParsedData, 'entries'> & Partial<Pick<ParsedData, 'skipped' | 'notes'>>,
 ): DataFile {
-  if (entries.length > MAX_ENTRIES) return rejectTooMany('keys');
+  if (entries.length > MAX_ENTRIES) return rejectTooManyEntries('keys');
   const valid = validateEntries(entries);
   const parsed = { columns: [], keySource, notes, entries: valid.entries, skipped: [...skipped, ...valid.skipped] };
   return { format, read: () => parsed };

@@ -1,16 +1,16 @@
 // Imports generic JSON and JSON Lines. An array of objects is read as a table and an object as a key-value map.
 import type { PlainValue } from '../../lab/api/lab-api';
-import { type DataFile, MAX_ENTRIES, rejectData, rejectTooMany } from './data-file';
+import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
 import type { JsonDocuments } from './json-documents';
 import { isObject, type Located, readRecords } from './records';
 
 /** Interprets JSON documents as a data file. Throws LabError `bad-data`. */
-export function jsonData({ isLines, documents, notes }: JsonDocuments): DataFile {
-  if (isLines) return listFile('JSON Lines', documents, notes);
+export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): DataFile {
+  if (isLines) return listToDataFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
   const items = findList(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
-  if (items !== undefined) return listFile('JSON', items, notes);
+  if (items !== undefined) return listToDataFile('JSON', items, notes);
   if (!isObject(root)) return rejectData('it contains a single value, but an import needs an object or an array');
   const entries = Object.entries(root).map(([key, value], i) => ({
     location: `key ${i + 1}`,
@@ -32,9 +32,9 @@ function findList(value: unknown): readonly unknown[] | undefined {
   return inner.length === 1 && Array.isArray(list) && list.length > 0 && list.every(isObject) ? list : undefined;
 }
 
-function listFile(format: string, items: readonly Located[], notes: readonly string[]): DataFile {
+function listToDataFile(format: string, items: readonly Located[], notes: readonly string[]): DataFile {
   if (items.length === 0) return rejectData('it is empty');
-  if (items.length > MAX_ENTRIES) return rejectTooMany('items');
+  if (items.length > MAX_ENTRIES) return rejectTooManyEntries('items');
   if (items.every(isPair)) {
     const entries = items.map(({ location, value: [key, value] }) => ({ location, key, values: [value] as const }));
     return fixedLayoutFile(format, 'the first element of each pair', { entries, notes });

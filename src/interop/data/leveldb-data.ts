@@ -7,13 +7,13 @@ import { IDENTITY_KEY } from '../../protocol/records';
 import { settingsFrom } from '../../protocol/settings';
 import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { KeyValue } from '../../storage/iterators/engine-iterator';
-import { type DataFile, type Entry, MAX_DATA_MIB, MAX_ENTRIES, rejectData, rejectTooMany } from './data-file';
+import { type DataFile, type Entry, MAX_DATA_MIB, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
 import { tryParseExactJson } from './json-documents';
 import { readLiveRecords, storedKeysInRecords } from './stored-keys';
 
 /** Reads a zipped LevelDB directory. Throws LabError `bad-data`. */
-export const zippedLevelData = (zip: Uint8Array): DataFile => {
+export const readZippedLevelDb = (zip: Uint8Array): DataFile => {
   const files = unzipFiles(zip, MAX_DATA_MIB, rejectData);
   const names = files.map(([path]) => path);
   if (
@@ -22,13 +22,13 @@ export const zippedLevelData = (zip: Uint8Array): DataFile => {
     names.some((name) => name.endsWith('.iwa'))
   )
     return rejectData('it is a spreadsheet or office document: export it as CSV');
-  return levelData(files);
+  return readLevelDbFiles(files);
 };
 
 /** Reads a directory given as (path, bytes) pairs. Throws LabError `bad-data`. */
-export function levelData(files: readonly ExportedFile[]): DataFile {
+export function readLevelDbFiles(files: readonly ExportedFile[]): DataFile {
   const records = readLiveRecords(findLevelDbDirectory(files, rejectData));
-  if (records.length > MAX_ENTRIES) return rejectTooMany('keys');
+  if (records.length > MAX_ENTRIES) return rejectTooManyEntries('keys');
   const isNode = records.some(([key]) => hexOf(key) === NODE);
   const entries = isNode
     ? storedKeysInRecords(records, settingsFrom({})).map(({ key, values }, i) => ({

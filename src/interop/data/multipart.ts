@@ -1,8 +1,8 @@
 // Imports a multipart/mixed HTTP response as siblings. Riak and CouchDB's open_revs both respond in this format. MIME
 // libraries need CRLF and the response's boundary parameter, and a body pasted from a terminal has neither.
 import type { PlainValue } from '../../lab/api/lab-api';
-import { couchDbData } from './couchdb';
-import { type DataFile, MAX_ENTRIES, rejectData, rejectTooMany } from './data-file';
+import { parseCouchDbExport } from './couchdb';
+import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
 import { tryParseExactJson } from './json-documents';
 
@@ -14,7 +14,7 @@ const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?con
 export const startsLikeHttpResponse = (text: string): boolean => RESPONSE_START.test(text);
 
 /** Parses a multipart response; returns undefined if the text is not one. Throws LabError `bad-data`. */
-export function multipartData(text: string, fileName: string): DataFile | undefined {
+export function parseMultipartResponse(text: string, fileName: string): DataFile | undefined {
   const sample = text.slice(0, SAMPLE_CHARACTERS);
   const boundary = FIRST_PART.exec(sample)?.[1];
   if (boundary === undefined) {
@@ -27,9 +27,9 @@ export function multipartData(text: string, fileName: string): DataFile | undefi
   if (!end.startsWith('--')) return rejectData(`the multipart response is truncated: “${boundary}--” is missing`);
   if (FIRST_PART.test(end.slice(0, SAMPLE_CHARACTERS)) || sections.some((section) => section.startsWith('--')))
     return rejectData('it contains several multipart responses: import one at a time');
-  if (sections.length > MAX_ENTRIES) return rejectTooMany('parts');
+  if (sections.length > MAX_ENTRIES) return rejectTooManyEntries('parts');
   const parts = sections.map((section, i) => parsePart(section, `part ${i + 1}`));
-  return couchDbData({ documents: parts, notes: [] }) ?? riakSiblings(parts, preamble, fileName);
+  return parseCouchDbExport({ documents: parts, notes: [] }) ?? riakSiblings(parts, preamble, fileName);
 }
 
 interface Part {

@@ -31,7 +31,7 @@ interface Guess {
 }
 
 /** Infers the number format from the cells that are valid in only one format. */
-export function guessNumbers(columns: readonly (readonly string[])[]): Guess {
+export function guessNumberFormat(columns: readonly (readonly string[])[]): Guess {
   const only: { point?: string; comma?: string } = {};
   let ambiguous: string | undefined;
   for (const cells of columns) {

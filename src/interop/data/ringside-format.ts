@@ -85,7 +85,7 @@ const headerRowIndex = (rows: readonly Cells[]): number =>
  * Recognises Ringside's CSV export. It also checks the `type` values, because other tables may have the same column
  * names.
  */
-export function isKeysTable(rows: readonly Cells[]): boolean {
+export function isRingsideCsv(rows: readonly Cells[]): boolean {
   const header = headerRowIndex(rows);
   const body = header === -1 ? [] : rows.slice(header + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));
   return header !== -1 && body.filter((cells) => TYPES.includes(typeCellOf(cells))).length >= body.length / 2;

@@ -5,9 +5,9 @@ import { expectSync } from '../../base/maybe-promise';
 import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { unzipFiles } from '../../cluster/conductor/disk-images/zip-files';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { decodeHint, decodePurged, decodeSet, recordNameOf } from '../../protocol/records';
+import { decodeHint, decodePurged, decodeSet, parseRecordKey } from '../../protocol/records';
 import type { Settings } from '../../protocol/settings';
-import { plainOf } from '../../protocol/value';
+import { unwrapValue } from '../../protocol/value';
 import type { VersionSet } from '../../protocol/versions/version-set';
 import { versioningOf } from '../../protocol/versions/versioning';
 import type { ExportedFile } from '../../storage/import-export/export-files';
@@ -54,7 +54,7 @@ export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyVal
 function addVersionSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], settings: Settings): void {
   const { merge } = versioningOf(settings);
   for (const [name, bytes] of records) {
-    const record = recordNameOf(textOf(name));
+    const record = parseRecordKey(textOf(name));
     if (record.kind !== 'data' && record.kind !== 'hint' && record.kind !== 'reaped') continue;
     const set =
       record.kind === 'data'
@@ -73,7 +73,7 @@ function toStoredKeys(sets: ReadonlyMap<string, VersionSet>, settings: Settings)
     .flatMap(([key, set]): StoredKey[] => {
       const merged = mergeSiblings(set);
       const values = merged?.outcome === 'merged' ? [merged.value] : set.siblings.map(({ value }) => value);
-      const [first, ...others] = values.flatMap((value) => (value === undefined ? [] : [plainOf(value)]));
+      const [first, ...others] = values.flatMap((value) => (value === undefined ? [] : [unwrapValue(value)]));
       return first === undefined ? [] : [{ key, values: [first, ...others] }];
     })
     .sort((a, b) => (a.key < b.key ? -1 : 1));

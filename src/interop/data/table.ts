@@ -8,13 +8,13 @@ import {
   MAX_ENTRIES,
   type ParsedData,
   rejectData,
-  rejectTooMany,
+  rejectTooManyEntries,
   type SkippedEntry,
 } from './data-file';
 import { entriesOf, type Row } from './entries';
 import { tryParseExactJson } from './json-documents';
 import { findKeyColumn, isKeyName } from './key-column';
-import { guessNumbers, parseNumberCells } from './numbers';
+import { guessNumberFormat, parseNumberCells } from './numbers';
 
 const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
 /** Matches the text that a units row may contain. */
@@ -28,7 +28,7 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
   const names = all.find(({ number }) => number === header)?.cells ?? [];
   const body = all.filter(({ number }) => number > header);
   if (body.length === 0) return rejectData(all.length === 0 ? 'it is empty' : 'it has no rows below the header');
-  if (body.length > MAX_ENTRIES) return rejectTooMany('rows');
+  if (body.length > MAX_ENTRIES) return rejectTooManyEntries('rows');
   const { columns, width, notes } = columnsOf(names, body);
   if (columns.length < 2) return rejectData('it has only one column, but an import needs a key and a value');
   const excluded = new Map(findAnnotationRows(body, names));
@@ -71,7 +71,7 @@ function readCells(columns: readonly Column[], body: readonly NumberedRow[], opt
   const key = options.key ?? findKeyColumn(columns.map(({ name }, i) => ({ name, cells: all[i] ?? [] })));
   const values = columns.flatMap(({ name }, i) => (i === key ? [] : { name, cells: all[i] ?? [] }));
   const trimmed = raw.filter((_, i) => i !== key).map((cells) => cells.map((cell) => cell.trim()));
-  const guess = guessNumbers(trimmed);
+  const guess = guessNumberFormat(trimmed);
   const numbers = options.numbers ?? guess.numbers;
   const found = trimmed.map((cells) => parseNumberCells(cells, numbers));
   const keys = all[key] ?? [];

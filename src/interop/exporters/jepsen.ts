@@ -76,7 +76,7 @@ export function exportElle(events: readonly LabEvent[]): string {
 
 function registerOperation(traced: TracedRequest, absent: EDNVal): ReturnType<Encoder> {
   const { op, value } = traced.received;
-  if (op === 'get') return ['read', null, traced.answered?.outcome === 'ok' ? (readResult(traced) ?? absent) : null];
+  if (op === 'get') return ['read', null, traced.answered?.outcome === 'ok' ? (readResultEdn(traced) ?? absent) : null];
   const written = value === undefined ? absent : valueText(value);
   return ['write', written, written];
 }
@@ -116,7 +116,7 @@ const valueText = ({ preview, digest }: ValueSummary): string =>
   preview.length < PREVIEW_CHARACTERS ? preview : `${preview} ${digest}`;
 
 /** Returns a read's single value, or its siblings as a set. */
-function readResult(traced: TracedRequest): EDNVal {
+function readResultEdn(traced: TracedRequest): EDNVal {
   const values = responseValues(traced).map(valueText);
   return values.length > 1 ? { set: [...values] } : (values[0] ?? null);
 }

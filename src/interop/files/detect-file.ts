@@ -4,20 +4,20 @@ import { beginsWith } from '../../base/bytes';
 import { decodeText } from '../../base/text/decode-text';
 import { tryParseJson } from '../../base/text/json-text';
 import { isLessonText } from '../../course/lessons/lesson';
-import { couchDbData } from '../data/couchdb';
-import { csvRows } from '../data/csv-rows';
+import { parseCouchDbExport } from '../data/couchdb';
+import { parseCsvRows } from '../data/csv-rows';
 import { checkSize, type DataFile, rejectData } from '../data/data-file';
 import { detectDatabaseExport } from '../data/database-export';
-import { dynamoDbData } from '../data/dynamodb';
+import { parseDynamoDbExport } from '../data/dynamodb';
 import { fixedLayoutFile } from '../data/entries';
-import { jsonData } from '../data/json-data';
+import { jsonToDataFile } from '../data/json-data';
 import { parseJsonDocuments } from '../data/json-documents';
-import { levelData, zippedLevelData } from '../data/leveldb-data';
-import { multipartData } from '../data/multipart';
+import { readLevelDbFiles, readZippedLevelDb } from '../data/leveldb-data';
+import { parseMultipartResponse } from '../data/multipart';
 import { isObject } from '../data/records';
-import { isKeysTable, keysFromJson, keysFromTable } from '../data/ringside-format';
+import { isRingsideCsv, keysFromJson, keysFromTable } from '../data/ringside-format';
 import { readTable } from '../data/table';
-import { detectHistory, type HistorySource } from '../histories/history-file';
+import { detectHistoryFormat, type HistorySource } from '../histories/history-file';
 import { decodeJepsenLog } from '../histories/jepsen-events';
 import type { InputFormat, OpenOptions } from './input-formats';
 
@@ -47,24 +47,24 @@ export type FileContent = Uint8Array | readonly [path: string, bytes: Uint8Array
 
 /** Throws LabError `bad-encoding` or `bad-data`. The message is a clause, such as “it is empty”. */
 export function detectFile(name: string, bytes: FileContent, options: DetectOptions = {}): DetectedFile {
-  if (!(bytes instanceof Uint8Array)) return { is: 'data', data: levelData(bytes) };
-  if (beginsWith(bytes, ZIP)) return { is: 'data', data: zippedLevelData(bytes) };
+  if (!(bytes instanceof Uint8Array)) return { is: 'data', data: readLevelDbFiles(bytes) };
+  if (beginsWith(bytes, ZIP)) return { is: 'data', data: readZippedLevelDb(bytes) };
   if (beginsWith(bytes, OLD_OFFICE)) return rejectData('it is a spreadsheet or office document: export it as CSV');
   if (beginsWith(bytes, GZIP)) return rejectData('it is compressed with gzip: decompress it first');
   const text = stripCodeFence(decodeFile(bytes, options));
-  const own = options.format === undefined || options.expectsScript ? ringsideFormat(text) : undefined;
+  const own = options.format === undefined || options.expectsScript ? detectRingsideFileKind(text) : undefined;
   if (own !== undefined) return { is: own, text };
   checkSize(bytes.length);
   if (text.trim() === '') return rejectData('it is empty');
-  if (options.format === undefined && detectFormat(text) === 'data')
+  if (options.format === undefined && readFormatField(text) === 'data')
     return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', { entries: keysFromJson(text) }) };
-  const format = options.format ?? detectHistory(text);
+  const format = options.format ?? detectHistoryFormat(text);
   if (format === 'jepsen' || format === 'shiviz') return { is: 'history', format, text };
   const data = format === undefined ? detectDatabaseExport(text, name) : READERS[format](text, name);
   if (data !== undefined) return { is: 'data', data };
   const isJsonLines = /^\s*\{.*\}\s*[\r\n]\s*\{/.test(text);
   if (options.expectsScript && startsLikeJsonObject(text) && !isJsonLines) return { is: 'script', text };
-  return { is: 'data', data: READERS[genericFormat(name, text)](text, name) };
+  return { is: 'data', data: READERS[guessGenericFormat(name, text)](text, name) };
 }
 
 function decodeFile(bytes: Uint8Array, options: DetectOptions): string {
@@ -80,22 +80,22 @@ function decodeFile(bytes: Uint8Array, options: DetectOptions): string {
 const READERS: Readonly<
   Record<Exclude<InputFormat, HistorySource['format']>, (text: string, name: string) => DataFile>
 > = {
-  csv: csvData,
-  json: (text) => jsonData(parseJsonDocuments(text)),
-  jsonl: (text) => jsonData(parseJsonDocuments(text, true)),
+  csv: csvToDataFile,
+  json: (text) => jsonToDataFile(parseJsonDocuments(text)),
+  jsonl: (text) => jsonToDataFile(parseJsonDocuments(text, true)),
   couchdb: (text, name) =>
-    multipartData(text, name) ??
-    couchDbData(parseJsonDocuments(text)) ??
+    parseMultipartResponse(text, name) ??
+    parseCouchDbExport(parseJsonDocuments(text)) ??
     rejectData('it has no CouchDB documents with _id and _rev'),
-  riak: (text, name) => multipartData(text, name) ?? rejectData('it is not a multipart/mixed response'),
+  riak: (text, name) => parseMultipartResponse(text, name) ?? rejectData('it is not a multipart/mixed response'),
   dynamodb: (text) =>
-    dynamoDbData(parseJsonDocuments(text)) ?? rejectData('it has no DynamoDB items such as {"id": {"S": "a"}}'),
+    parseDynamoDbExport(parseJsonDocuments(text)) ?? rejectData('it has no DynamoDB items such as {"id": {"S": "a"}}'),
 };
 
 const startsLikeJsonObject = (text: string): boolean => /^\s*\{\s*[^:\s]/.test(text);
 
-function ringsideFormat(text: string): RingsideFile['is'] | undefined {
-  const format = detectFormat(text);
+function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
+  const format = readFormatField(text);
   if (format === 'run' || format === 'result' || format === 'progress' || format === 'lesson') return format;
   if (format === 'assignment' || format === 'submission')
     return rejectData(
@@ -120,14 +120,14 @@ function hasSteps(text: string): boolean {
 const isCommandList = (text: string): boolean =>
   /^\s*\[\s*(?:\]|\{\s*"at"\s*:\s*\d+\s*,\s*"command"\s*:\s*\{|\{\s*"(?:put|partition)"\s*:\s*\[)/.test(text);
 
-function genericFormat(name: string, text: string): 'csv' | 'json' | 'jsonl' {
+function guessGenericFormat(name: string, text: string): 'csv' | 'json' | 'jsonl' {
   if (/\.(jsonl|ndjson)$/i.test(name)) return 'jsonl';
   return /^\s*[[{]/.test(text) || /\.json$/i.test(name) ? 'json' : 'csv';
 }
 
-function csvData(text: string): DataFile {
-  const { rows, dialect } = csvRows(text);
-  if (isKeysTable(rows)) return fixedLayoutFile('Ringside CSV', '“key”', keysFromTable(rows));
+function csvToDataFile(text: string): DataFile {
+  const { rows, dialect } = parseCsvRows(text);
+  if (isRingsideCsv(rows)) return fixedLayoutFile('Ringside CSV', '“key”', keysFromTable(rows));
   return { format: `CSV with ${dialect}`, read: (options) => readTable(rows, options) };
 }
 
@@ -159,7 +159,7 @@ function stripCodeFence(text: string): string {
  * Identifies Ringside's own file types by their `format` field. Returns `run`, `data` and so on, or undefined for
  * other text. Falls back to a full parse because tools that sort JSON keys can move `format` away from the start.
  */
-function detectFormat(text: string): string | undefined {
+function readFormatField(text: string): string | undefined {
   const first = FIRST.exec(text)?.[1];
   if (first !== undefined || !/^\s*\{/.test(text) || !/"format"\s*:\s*"ringside-/.test(text)) return first;
   const file = tryParseJson(text);

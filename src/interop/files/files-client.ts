@@ -13,7 +13,7 @@ import type { OpenOptions } from './input-formats';
 let reader: WorkerClient<FilesService> | undefined;
 let pendingOpens = 0;
 
-function runningReader(): WorkerClient<FilesService> {
+function getFileWorker(): WorkerClient<FilesService> {
   if (reader === undefined || reader.isStopped()) {
     const worker = new Worker(new URL('./files.worker.ts', import.meta.url), { type: 'module', name: 'files' });
     reader = connectWorker(worker, { label: 'file', code: 'reading-failed' });
@@ -24,28 +24,28 @@ function runningReader(): WorkerClient<FilesService> {
 /** Rejects with LabError `bad-encoding` or `bad-data`. The message is a clause, such as “it is empty”. */
 export function openFileInWorker(name: string, content: FileContent, options: OpenOptions): Promise<OpenedFile> {
   // Restart the worker if it is still parsing a file: a ShiViz log's own regular expression may never finish.
-  if (pendingOpens++ > 0) closeFiles();
-  return runningReader()
+  if (pendingOpens++ > 0) terminateFileWorker();
+  return getFileWorker()
     .call('open', name, content, options)
     .finally(() => pendingOpens--);
 }
 
 /** Checks the open history. Rejects with LabError `bad-data` if the initial value is not valid EDN. */
 export const checkHistoryInWorker = (initial: string | undefined): Promise<HistoryVerdict | undefined> =>
-  runningReader().call('check', initial);
+  getFileWorker().call('check', initial);
 
 /** Runs one minimisation step for the latest check. Resolves to undefined when there are no more. */
-export const minimiseInWorker = (): Promise<Counterexample | undefined> => runningReader().call('minimise');
+export const minimiseInWorker = (): Promise<Counterexample | undefined> => getFileWorker().call('minimise');
 
 /** REQUIRES: the most recently opened file is a data file. Rejects with LabError `bad-data`. */
-export const readDataInWorker = (options: ImportOptions): Promise<ParsedData> => runningReader().call('read', options);
+export const readDataInWorker = (options: ImportOptions): Promise<ParsedData> => getFileWorker().call('read', options);
 
 export async function exportKeysInWorker(format: KeyExportFormat, lab: Lab): Promise<string> {
   const disks = await exportAllDisks(lab);
-  return runningReader().call('keys', format, disks, lab.config);
+  return getFileWorker().call('keys', format, disks, lab.config);
 }
 
 /** Terminates the worker and discards the open file. */
-export function closeFiles(): void {
+export function terminateFileWorker(): void {
   reader?.terminate();
 }

@@ -1,6 +1,6 @@
 // Worker that parses user files and exports stored keys, so that large files do not block the UI.
 
-import { runOfWork } from '../../course/grading/attempt';
+import { buildAttemptRun } from '../../course/grading/attempt';
 import { parseResultFile } from '../../course/grading/result-file';
 import type { Run } from '../../lab/runs/run-file';
 import { serveWorker } from '../../lab/workers/worker-rpc';
@@ -59,7 +59,7 @@ export type FilesService = typeof service;
 
 function runOfResult(text: string): Run {
   const { student, work } = parseResultFile(text);
-  const run = runOfWork(work, 1);
+  const run = buildAttemptRun(work, 1);
   return { ...run, name: student === '' ? run.name : `${run.name}: ${student}` };
 }
 

@@ -1,7 +1,7 @@
 // Writes points into the teacher's grade sheet. No student text is written.
 
 import { groupBy } from '../../base/collections';
-import { normalizeId, roundPoints, sumPoints } from '../../course/assignments/assignment';
+import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignments/assignment';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { rowMatcher } from './match-rows';
 import { scoreText } from './reports';
@@ -22,10 +22,12 @@ export interface FilledSheet {
 }
 
 /** Finds the column called `chosen`, or else the column for this assignment. Throws LabError `bad-sheet`. */
-export function gradeColumn({ headings, lms }: Sheet, title: string, chosen?: string): number {
+export function findGradeColumn({ headings, lms }: Sheet, title: string, chosen?: string): number {
   const wanted = chosen ?? (lms === 'Moodle' ? 'Grade' : title);
   const matches = headings.flatMap((heading, i) =>
-    [heading, heading.replace(/^Assignment: |\((\d+|Real)\)$/gi, '')].map(normalizeId).includes(normalizeId(wanted))
+    [heading, heading.replace(/^Assignment: |\((\d+|Real)\)$/gi, '')]
+      .map(normalizeStudentId)
+      .includes(normalizeStudentId(wanted))
       ? i
       : [],
   );

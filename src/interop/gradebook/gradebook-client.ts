@@ -1,6 +1,6 @@
 // Verifies and grades assignments in Web Workers. Aborting `signal` stops them and rejects with LabError `closed`.
 import type { Assignment } from '../../course/assignments/assignment';
-import { DEFAULT_TIMEOUT_SECONDS, type PoolWorker, workerPool } from '../../course/grading/worker-pool';
+import { createPooledJobRunner, DEFAULT_TIMEOUT_SECONDS, type PoolWorker } from '../../course/grading/worker-pool';
 import { connectWorker } from '../../lab/workers/worker-rpc';
 import { type Gradebook, gradeClass } from './gradebook';
 import type { GradebookWorker, NamedBlobs } from './gradebook.worker';
@@ -35,7 +35,7 @@ export async function gradeInWorkers(
     await call('ready');
     return { grade: (job) => call('gradeJob', job), terminate };
   };
-  const pool = workerPool({
+  const pool = createPooledJobRunner({
     start,
     size: navigator.hardwareConcurrency || 2,
     timeoutSeconds: DEFAULT_TIMEOUT_SECONDS,

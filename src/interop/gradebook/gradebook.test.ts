@@ -8,7 +8,7 @@ import { assignmentOf, exerciseItem, solvedSubmission } from '../../course/assig
 import { CODING_EXERCISES } from '../../course/content/coding/index';
 import { runInThread } from '../../course/grading/testing/run-in-thread';
 import { collectFiles } from './collect-files';
-import { fillSheet, gradeColumn } from './fill-sheet';
+import { fillSheet, findGradeColumn } from './fill-sheet';
 import { type Gradebook, gradeClass } from './gradebook';
 import { participantOf } from './participant';
 import { classSummary, gradesCsv } from './reports';
@@ -33,7 +33,7 @@ const solvedBy = (name: string, id: string, timing?: string) => solvedSubmission
 
 function fill(text: string, gradebook: Gradebook, column?: string) {
   const sheet = parseSheet(utf8(text));
-  return fillSheet(sheet, gradeColumn(sheet, 'Quorums', column), gradebook);
+  return fillSheet(sheet, findGradeColumn(sheet, 'Quorums', column), gradebook);
 }
 
 it.each([

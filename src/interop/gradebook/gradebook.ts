@@ -7,15 +7,15 @@ import {
   type Item,
   itemKey,
   itemTitle,
-  normalizeId,
+  normalizeStudentId,
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
-import { resultOfAnswer, workOnItem } from '../../course/assignments/submission';
+import { resultFileFromAnswer, workOnItem } from '../../course/assignments/submission';
 import type { JobRunner, Outcome } from '../../course/grading/grading-job';
-import { shortList } from '../../course/grading/similarity';
+import { truncatedNameList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
-import { isOtherName, type Participant, participantKey } from './participant';
+import { type Participant, participantKey, sharesNoNameWord } from './participant';
 import { type Roster, supersededFile, type Upload } from './roster';
 
 export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 'timingHash'> {
@@ -109,7 +109,7 @@ function prepareItem(assignment: Assignment, item: Item, { submission }: Upload)
   const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '', result: undefined };
   if (answer === undefined) return { ...base, status: 'missing', reason: 'Not done.' };
   if (item.kind === 'lesson') return { ...base, status: 'solved' };
-  return { ...base, status: 'ungraded', result: resultOfAnswer(assignment, item, submission.student.id, answer) };
+  return { ...base, status: 'ungraded', result: resultFileFromAnswer(assignment, item, submission.student.id, answer) };
 }
 
 function studentGrade(
@@ -134,8 +134,8 @@ function studentGrade(
 export const studentLabel = ({ name, id, participant }: StudentGrade): string =>
   participant === undefined ? `${name} (${id})` : `${participant.name || name} (${participantKey(participant)})`;
 
-export const uploaderFlag = ({ name, participant }: StudentGrade): string | undefined =>
-  isOtherName(name, participant?.name ?? '')
+export const uploaderMismatchFlag = ({ name, participant }: StudentGrade): string | undefined =>
+  sharesNoNameWord(name, participant?.name ?? '')
     ? `The file names ${name}, but ${participant?.name} uploaded it.`
     : undefined;
 
@@ -144,10 +144,10 @@ function withFlags(assignment: Assignment, students: readonly StudentGrade[]): r
     const groups = groupBy(students, keyOf);
     return (student: StudentGrade) => (groups.get(keyOf(student)) ?? []).filter((other) => other !== student);
   };
-  const sameId = findMatchesBy(({ id }) => normalizeId(id) || undefined);
+  const sameId = findMatchesBy(({ id }) => normalizeStudentId(id) || undefined);
   const sameTiming = assignment.items.map((_, i) => findMatchesBy(({ items }) => items[i]?.timingHash));
   const flagWithNames = (text: string, others: readonly StudentGrade[]) =>
-    others.length === 0 ? [] : [`${text} ${shortList(others.map(studentLabel))}.`];
+    others.length === 0 ? [] : [`${text} ${truncatedNameList(others.map(studentLabel))}.`];
   return students.map((student) => {
     const { items } = student;
     const flags = [
@@ -156,7 +156,7 @@ function withFlags(assignment: Assignment, students: readonly StudentGrade[]): r
       ...sameTiming.flatMap((others, i) =>
         flagWithNames(`“${items[i]?.title}” has the same command timing as`, others(student)),
       ),
-      ...[uploaderFlag(student) ?? []].flat(),
+      ...[uploaderMismatchFlag(student) ?? []].flat(),
     ];
     return { ...student, flags };
   });

@@ -7,7 +7,7 @@ import { CATALOGUE, itemKey } from '../../course/assignments/assignment';
 import { submissionText } from '../../course/assignments/submission';
 import { assignmentOf } from '../../course/assignments/testing/simulated-students';
 import { collectFiles } from './collect-files';
-import { fillSheet, gradeColumn } from './fill-sheet';
+import { fillSheet, findGradeColumn } from './fill-sheet';
 import { gradeClass } from './gradebook';
 import { buildRoster } from './roster';
 import { parseSheet } from './sheet';
@@ -127,7 +127,7 @@ async function checkClass(seed: number): Promise<void> {
   const entries = course.files.map(({ path, text }) => ({ path, sizeBytes: text.length, read: () => utf8(text) }));
   const gradebook = await gradeClass(ASSIGNMENT, buildRoster(ASSIGNMENT, await collectFiles(entries)), async () => []);
   const sheet = parseSheet(bytes);
-  const { text, notes } = fillSheet(sheet, gradeColumn(sheet, ASSIGNMENT.title), gradebook);
+  const { text, notes } = fillSheet(sheet, findGradeColumn(sheet, ASSIGNMENT.title), gradebook);
   const after = Papa.parse<string[]>(text, { delimiter }).data;
   expect(after).toHaveLength(head.length + rows.length);
   expect(after.slice(0, head.length)).toEqual(head);

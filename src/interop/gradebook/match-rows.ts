@@ -2,10 +2,10 @@
 // file's path agrees with the id and name that the student typed.
 
 import { groupBy } from '../../base/collections';
-import { normalizeId } from '../../course/assignments/assignment';
-import { shortList } from '../../course/grading/similarity';
-import { type Gradebook, type StudentGrade, uploaderFlag } from './gradebook';
-import { isSameName, joinedForms, joinedName, type Participant, wordsOf } from './participant';
+import { normalizeStudentId } from '../../course/assignments/assignment';
+import { truncatedNameList } from '../../course/grading/similarity';
+import { type Gradebook, type StudentGrade, uploaderMismatchFlag } from './gradebook';
+import { isSameName, joinedName, joinedNameVariants, type Participant, wordsOf } from './participant';
 import type { Sheet, SheetStudent } from './sheet';
 
 type Rows = readonly SheetStudent[];
@@ -28,7 +28,7 @@ interface Typed {
   readonly withName: Rows;
 }
 
-const rowLabels = (rows: Rows): string => shortList(rows.map(({ label }) => label));
+const rowLabels = (rows: Rows): string => truncatedNameList(rows.map(({ label }) => label));
 const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
 /** Lets ids match even after Excel has removed their leading zeros. */
 const withoutLeadingZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
@@ -42,7 +42,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   const byAccount = indexRowsBy(({ account }) => [account]);
   const byGroup = indexRowsBy(({ group }) => [joinedName(group)]);
   const byId = indexRowsBy(({ ids }) => ids.map(withoutLeadingZeros));
-  const byName = indexRowsBy(({ name }) => joinedForms(name));
+  const byName = indexRowsBy(({ name }) => joinedNameVariants(name));
   const byWord = indexRowsBy(({ name }) => wordsOf(name));
   const bestNameMatches = (name: string): Rows => {
     const exact = byName(joinedName(name));
@@ -53,7 +53,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   };
 
   return ({ participant, id, name }) => {
-    const typed = { name, withId: byId(withoutLeadingZeros(normalizeId(id))), withName: bestNameMatches(name) };
+    const typed = { name, withId: byId(withoutLeadingZeros(normalizeStudentId(id))), withName: bestNameMatches(name) };
     const accounts = participant?.readings ?? (participant === undefined ? [] : [participant]);
     for (const account of accounts) {
       const members = byGroup(joinedName(account.name));
@@ -69,7 +69,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
         typed,
       );
     const uploaders = accounts.flatMap((account) => byName(joinedName(account.name)));
-    return matchTypedId(normalizeId(id), uploaders, typed);
+    return matchTypedId(normalizeStudentId(id), uploaders, typed);
   };
 }
 
@@ -140,12 +140,12 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
 }
 
 /** Uses the sheet's group memberships and student ids to correct each submission's uploader and flags. */
-export function withSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
+export function reconcileWithSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
   const match = rowMatcher(sheet);
   const students = gradebook.students.map((student) => {
     const { rows, problem, isSuspect, account } = match(student);
     const isGroup = account !== undefined && problem === undefined && !isSameName(account.name, rows[0]?.name ?? '');
-    const flags = student.flags.filter((flag) => !isGroup || flag !== uploaderFlag(student));
+    const flags = student.flags.filter((flag) => !isGroup || flag !== uploaderMismatchFlag(student));
     return {
       ...student,
       participant: account ?? student.participant,

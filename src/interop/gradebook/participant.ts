@@ -60,15 +60,16 @@ export const wordsOf = (name: string): readonly string[] =>
 export const joinedName = (name: string): string => wordsOf(name).join('');
 
 /** The ways to join a name, with or without the family name first. */
-export function joinedForms(name: string): readonly string[] {
+export function joinedNameVariants(name: string): readonly string[] {
   const words = wordsOf(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
 }
 
-export const isSameName = (account: string, name: string): boolean => joinedForms(name).includes(joinedName(account));
+export const isSameName = (account: string, name: string): boolean =>
+  joinedNameVariants(name).includes(joinedName(account));
 
 /** True if no word of the typed name occurs in the account's name. */
-export function isOtherName(typed: string, account: string): boolean {
+export function sharesNoNameWord(typed: string, account: string): boolean {
   const joined = joinedName(account);
   return joined !== '' && joined !== 'participant' && !wordsOf(typed).some((word) => joined.includes(word));
 }

@@ -3,10 +3,10 @@
 import { groupBy } from '../../base/collections';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { formatOf } from '../../base/text/parse-file';
-import { type Assignment, normalizeId } from '../../course/assignments/assignment';
+import { type Assignment, normalizeStudentId } from '../../course/assignments/assignment';
 import { type AssignmentSubmission, parseSubmission } from '../../course/assignments/submission';
 import type { CollectedFile } from './collect-files';
-import { isOtherName, isSameName, type Participant, participantKey } from './participant';
+import { isSameName, type Participant, participantKey, sharesNoNameWord } from './participant';
 
 const MAX_LISTED_PROBLEMS = 5;
 
@@ -29,7 +29,7 @@ export interface Roster {
 
 /** Throws LabError `bad-result` if no file is a submission for this assignment. */
 export function buildRoster(assignment: Assignment, collected: readonly CollectedFile[]): Roster {
-  const uploads = resolveReadings(collected.map((file) => readUpload(assignment, file)));
+  const uploads = resolveAmbiguousPaths(collected.map((file) => readUpload(assignment, file)));
   if (!uploads.some(({ submission }) => submission !== undefined)) {
     const problems = uploads.slice(0, MAX_LISTED_PROBLEMS).map(({ path, note }) => `\n${path}: ${note}`);
     throw new LabError('bad-result', `No readable submission for “${assignment.title}” was found.${problems.join('')}`);
@@ -43,7 +43,10 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
     const account = participant && accountKey(participant);
     if (submission === undefined) return account === undefined || readable.has(account) ? undefined : account;
     // Without an account, key by name too: two names under one id may be a correction or a copy, so grade both.
-    return JSON.stringify([account ?? normalizeId(submission.student.name), normalizeId(submission.student.id)]);
+    return JSON.stringify([
+      account ?? normalizeStudentId(submission.student.name),
+      normalizeStudentId(submission.student.id),
+    ]);
   };
   const newest = [...groupBy(uploads, studentKey).values()].map((own) =>
     own.reduce((best, next) => (uploadRank(next) >= uploadRank(best) ? next : best)),
@@ -54,7 +57,7 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
     const graded = chosen.get(studentKey(upload)) ?? upload;
     return status === 'graded' && graded !== upload ? supersededFile(path, graded.path) : { path, status, note };
   });
-  const students = [...groupBy(newest, (upload) => ownerOf(upload) ?? studentKey(upload)).values()];
+  const students = [...groupBy(newest, (upload) => uploadOwnerKey(upload) ?? studentKey(upload)).values()];
   return { students: students.map((own) => own.toSorted((a, b) => uploadRank(b) - uploadRank(a))), files };
 }
 
@@ -75,15 +78,15 @@ export const supersededFile = (path: string, by: string): Roster['files'][number
  * Returns a key that is the same for all of a student's uploads, whichever id they typed. Undefined if the file name
  * only resembles a Canvas upload (hw_3_1001_ann.json).
  */
-function ownerOf({ participant, submission }: Upload): string | undefined {
+function uploadOwnerKey({ participant, submission }: Upload): string | undefined {
   if (participant === undefined || submission === undefined) return undefined;
   const { name } = submission.student;
-  if (participant.lms === 'Canvas' && isOtherName(name, participant.name)) return undefined;
-  return `${participantKey(participant)} ${normalizeId(name)}`;
+  if (participant.lms === 'Canvas' && sharesNoNameWord(name, participant.name)) return undefined;
+  return `${participantKey(participant)} ${normalizeStudentId(name)}`;
 }
 
 /** Chooses the interpretation of an ambiguous path that a typed name or an unambiguous path confirms. */
-function resolveReadings(uploads: readonly Upload[]): readonly Upload[] {
+function resolveAmbiguousPaths(uploads: readonly Upload[]): readonly Upload[] {
   const keyOf = (account: Participant): string => `${participantKey(account)} ${account.name}`;
   const confirmed = new Set(
     uploads.flatMap(({ participant, submission }) => {

@@ -3,7 +3,7 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { locateInvalidUtf8 } from '../../base/text/invalid-utf8';
-import { normalizeId } from '../../course/assignments/assignment';
+import { normalizeStudentId } from '../../course/assignments/assignment';
 import type { Participant } from './participant';
 import { isZip } from './zip-entries';
 
@@ -105,7 +105,7 @@ function studentOf(
     account: stripZeroDecimals(identifier).replace(MOODLE_IDENTIFIER, '$1'),
     name,
     group: cellsUnder(GROUP_HEADING)[0] ?? '',
-    ids: ids.flatMap((id) => [stripZeroDecimals(id), id.replace(/@.*/, '')].map(normalizeId)),
+    ids: ids.flatMap((id) => [stripZeroDecimals(id), id.replace(/@.*/, '')].map(normalizeStudentId)),
     label: `${name} (${identifier || (ids[0] ?? 'no id')})`.trim(),
   };
 }

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
-import { type Call, isPair, splitTuple } from './calls';
+import { type Call, isPair, splitKeyFromValues } from './calls';
 import { ednText } from './edn';
 
 export interface WorkloadResult {
@@ -21,12 +21,12 @@ const isRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'o
 const endTimeOf = ({ to }: Call): number => to ?? Infinity;
 
 /** Checks a set or counter history. Returns undefined for any other workload. */
-export function checkAdds(paired: readonly Call[]): WorkloadResult | undefined {
+export function checkSetOrCounterHistory(paired: readonly Call[]): WorkloadResult | undefined {
   if (!paired.some(({ f }) => f === 'add') || paired.some(({ f }) => f !== 'add' && f !== 'read')) return undefined;
   const hasTuples = paired.every(
     (call) => call.key === undefined && isPair(call.argument) && (!isRead(call) || isPair(call.result)),
   );
-  const calls = hasTuples ? paired.map(splitTuple) : paired;
+  const calls = hasTuples ? paired.map(splitKeyFromValues) : paired;
   if (!calls.some(isRead))
     return { valid: undefined, message: 'Inconclusive: no read succeeded.', model: 'set or counter', evidence: [] };
   const values = calls.filter(isRead).flatMap(({ result }) => (result === null ? [] : [result]));

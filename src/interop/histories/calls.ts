@@ -36,12 +36,12 @@ export function pairCalls(events: readonly JepsenEvent[], spans: readonly Span[]
 }
 
 /** Separates the key from an operation's values, which jepsen.independent wraps as [key value]. */
-export function splitTuple(call: Call): Call {
+export function splitKeyFromValues(call: Call): Call {
   const [key, argument] = call.argument as readonly unknown[];
   return { ...call, key, argument, result: isPair(call.result) ? call.result[1] : call.result };
 }
 
-export function unpairedCompletion(events: readonly JepsenEvent[], spans: readonly Span[]): string | undefined {
+export function describeUnpairedCompletion(events: readonly JepsenEvent[], spans: readonly Span[]): string | undefined {
   const paired = new Set(spans.map(({ to }) => to));
   const row = events.findIndex(({ type, process }, i) => type === 'ok' && process !== 'nemesis' && !paired.has(i));
   return row === -1

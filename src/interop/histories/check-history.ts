@@ -5,12 +5,12 @@ import { shrinkCounterexample } from '../../checks/linearization/counterexample'
 import type { Operation } from '../../checks/linearization/history';
 import { searchWithWindows } from '../../checks/linearization/windowed-search';
 import { rejectData } from '../data/data-file';
-import { checkAdds, type WorkloadResult } from './add-workloads';
-import { pairCalls, unpairedCompletion } from './calls';
+import { checkSetOrCounterHistory, type WorkloadResult } from './add-workloads';
+import { describeUnpairedCompletion, pairCalls } from './calls';
 import { ednText, parseEdn } from './edn';
 import type { JepsenEvent } from './jepsen-events';
 import type { Counterexample } from './minimisation';
-import { registerWorkload } from './register-workload';
+import { toRegisterWorkload } from './register-workload';
 import type { Span } from './space-time';
 
 export interface HistoryVerdict {
@@ -51,10 +51,10 @@ export function checkHistory(
   if (parsed?.length !== 1) return rejectData('the initial value must be one EDN value, such as nil, 0 or "text"');
   const initial = ednText(parsed[0]);
   const calls = pairCalls(events, spans);
-  const unpaired = unpairedCompletion(events, spans);
-  const added = unpaired === undefined ? checkAdds(calls) : undefined;
-  if (added !== undefined) return workloadCheck(added);
-  const workload = unpaired ?? registerWorkload(calls, initial);
+  const unpaired = describeUnpairedCompletion(events, spans);
+  const added = unpaired === undefined ? checkSetOrCounterHistory(calls) : undefined;
+  if (added !== undefined) return toHistoryCheck(added);
+  const workload = unpaired ?? toRegisterWorkload(calls, initial);
   if (typeof workload === 'string')
     return {
       verdict: { valid: undefined, linearizable: undefined, message: `Not checked: ${workload}.`, assumptions: [] },
@@ -86,7 +86,7 @@ export function checkHistory(
     : checkResult(true, `Linearizable: checked ${countOf(registers.flat().length, 'operation')} on ${total}.`);
 }
 
-function workloadCheck({ valid, message, model, evidence }: WorkloadResult): HistoryCheck {
+function toHistoryCheck({ valid, message, model, evidence }: WorkloadResult): HistoryCheck {
   const marked = [...new Set(evidence)];
   const rows = marked.flatMap(({ from, to }) => (to === undefined ? from : [from, to])).sort((a, b) => a - b);
   return {

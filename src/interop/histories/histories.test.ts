@@ -6,11 +6,11 @@ import type { Lab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { exportTrace } from '../exporters/exporters';
 import { filterRows } from './filter-rows';
-import { detectHistory, parseHistory } from './history-file';
+import { detectHistoryFormat, parseHistory } from './history-file';
 import { runMinimisation } from './minimisation';
 
 const parse = (text: string) =>
-  parseHistory({ format: detectHistory(text) ?? expect.unreachable('not a history'), text });
+  parseHistory({ format: detectHistoryFormat(text) ?? expect.unreachable('not a history'), text });
 const check = (text: string, initial?: string) => parse(text).check?.(initial) ?? expect.unreachable('not checkable');
 const diagramOf = (text: string) => parse(text).file.executions[0]?.diagram ?? expect.unreachable('no execution');
 
@@ -139,7 +139,7 @@ it.each([
   ['the clock first, grouped by host', 'bob {"alice":1, "bob":1}\nanswer\nalice {"alice":1}\nask\n'],
   ['one line each', 'alice {"alice":1} ask\nbob {"alice":1,"bob":1} answer\n'],
 ])('a ShiViz log with %s is parsed', (_form, text) => {
-  expect(detectHistory(text)).toBe('shiviz');
+  expect(detectHistoryFormat(text)).toBe('shiviz');
   const { hosts, rows, arrows } = diagramOf(text);
   expect(rows.map((row) => `${hosts[row.host]} ${row.text}`.replace(/^(\w+) \1/, '$1'))).toEqual([
     'alice ask',
@@ -149,7 +149,7 @@ it.each([
 });
 
 it.each(['{"a":1}\n{"a":2}\n', 'id,n\na,1\n', '[{"type":"invoke"}]'])('%j is not detected as a history', (text) => {
-  expect(detectHistory(text)).toBeUndefined();
+  expect(detectHistoryFormat(text)).toBeUndefined();
 });
 
 const MARKUP = '<script>alert(1)</script> "=1+1\\';

@@ -26,7 +26,7 @@ export interface ParsedHistory {
   readonly check?: (initial?: string) => HistoryCheck;
 }
 
-export function detectHistory(text: string): HistorySource['format'] | undefined {
+export function detectHistoryFormat(text: string): HistorySource['format'] | undefined {
   if (isJepsen(text)) return 'jepsen';
   return isShiviz(text) ? 'shiviz' : undefined;
 }

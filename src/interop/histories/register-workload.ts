@@ -2,7 +2,7 @@
 
 import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from '../../checks/linearization/history';
-import { type Call, isPair, splitTuple } from './calls';
+import { type Call, isPair, splitKeyFromValues } from './calls';
 import { ednText } from './edn';
 
 export interface RegisterWorkload {
@@ -17,13 +17,13 @@ const isCollection = (value: unknown): boolean => typeof value === 'object' && v
  * Groups the calls by register. If the register model does not apply, returns the reason as a clause. `initial` is in
  * `ednText` form.
  */
-export function registerWorkload(paired: readonly Call[], initial: string): RegisterWorkload | string {
+export function toRegisterWorkload(paired: readonly Call[], initial: string): RegisterWorkload | string {
   const hasKeyField = paired.some(({ key }) => key !== undefined);
   const hasTuples =
     !hasKeyField && paired.every(({ f, argument }) => isPair(argument) && (f !== 'cas' || isPair(argument[1])));
-  const calls = hasTuples ? paired.map(splitTuple) : paired;
+  const calls = hasTuples ? paired.map(splitKeyFromValues) : paired;
   const writesSets = calls.some((call) => writtenValue(call) instanceof Set);
-  const reason = unsupportedOperation(calls) ?? unsupportedValues(calls, initial);
+  const reason = describeUnsupportedOperation(calls) ?? describeUnsupportedValues(calls, initial);
   if (reason !== undefined) return reason;
   const registers = new Map<string, Operation[]>();
   for (const call of calls) {
@@ -48,7 +48,7 @@ function writtenValue({ f, argument, result }: Call): unknown {
   return f === 'cas' && isPair(argument) ? argument[1] : undefined;
 }
 
-function unsupportedOperation(calls: readonly Call[]): string | undefined {
+function describeUnsupportedOperation(calls: readonly Call[]): string | undefined {
   const other = calls.find(({ f }) => f !== 'read' && f !== 'write' && f !== 'cas');
   if (other !== undefined)
     return `${other.f === undefined ? `event ${other.from + 1} has no :f field` : `the history contains “${other.f}” operations`}, and only registers (read, write, cas), sets and counters (add, read) are supported`;
@@ -61,7 +61,7 @@ function unsupportedOperation(calls: readonly Call[]): string | undefined {
 }
 
 /** Detects bank, set and versioned-register workloads by their values, because they also use read and write. */
-function unsupportedValues(calls: readonly Call[], initial: string): string | undefined {
+function describeUnsupportedValues(calls: readonly Call[], initial: string): string | undefined {
   const writes = calls.filter(({ f }) => f !== 'read');
   const results = calls.flatMap(({ f, outcome, result }) =>
     f === 'read' && outcome === 'ok' && result !== null && ednText(result) !== initial ? [result] : [],

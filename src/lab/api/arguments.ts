@@ -43,7 +43,7 @@ export function linksBetween(nodes: readonly NodeId[], a: unknown, b: unknown, o
       ];
 }
 
-export function linksOf(nodes: readonly NodeId[], a?: unknown, b?: unknown): Link[] {
+export function selectLinks(nodes: readonly NodeId[], a?: unknown, b?: unknown): Link[] {
   if (a !== undefined && b !== undefined) return linksBetween(nodes, a, b, false);
   const all = nodes.flatMap((from) => nodes.map((to) => ({ from, to })));
   const one = a ?? b;
@@ -52,7 +52,7 @@ export function linksOf(nodes: readonly NodeId[], a?: unknown, b?: unknown): Lin
 }
 
 /** Returns every link between different groups. Nodes not listed in any group form one extra group. */
-export function linksAcross(nodes: readonly NodeId[], groups: unknown): Link[] {
+export function linksAcrossGroups(nodes: readonly NodeId[], groups: unknown): Link[] {
   const parsed = z.array(z.array(z.unknown())).min(1).safeParse(groups);
   if (!parsed.success)
     throw new LabError(
@@ -68,7 +68,7 @@ export function linksAcross(nodes: readonly NodeId[], groups: unknown): Link[] {
       groupOf.set(node, i);
     }
   });
-  return linksOf(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
+  return selectLinks(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
 }
 
 /** Throws LabError `bad-seed` if the seed is invalid. */
@@ -153,7 +153,7 @@ function patchedLink(current: LinkSettings, { latency, loss, duplicate }: LinkPa
 
 const MAX_RUN_MS = 365 * 86_400_000;
 
-export function runLengthMs(ms: unknown): number {
+export function parseDurationMs(ms: unknown): number {
   if (typeof ms === 'number' && ms >= 0 && ms <= MAX_RUN_MS) return ms;
   throw new LabError(
     'bad-time',

@@ -41,7 +41,9 @@ export function parseLegacyRecord(text: string): LegacyCluster {
   const settings = settingsFrom(record.settings, executor);
   const at = labTime(record.at);
   const added = record.added.map((host) => joiningHost(host as AddedHost));
-  const hosts = [...settings.nodes.map(({ id }) => newHost(id)), ...added].map((host) => hostOf(record, host, at));
+  const hosts = [...settings.nodes.map(({ id }) => newHost(id)), ...added].map((host) =>
+    restoreHostSnapshot(record, host, at),
+  );
   const ring = record.ring as KnownRing | undefined;
   const standing = {
     session,
@@ -71,7 +73,7 @@ function joiningHost({ member, seed, replaces }: AddedHost): HostSnapshot {
   return newHost(member.id, { seed, change });
 }
 
-function hostOf(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnapshot {
+function restoreHostSnapshot(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnapshot {
   const { node } = host;
   const entryForNode = <T>(list: readonly (readonly [string, T])[]): T | undefined =>
     list.find(([name]) => name === node)?.[1];

@@ -7,10 +7,10 @@ import { realClock } from '../../cluster/wall-clock';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { parseExecutor, parseSeed } from '../api/arguments';
 import type { CreateOptions, ExecutorName, Lab, ObservableLab } from '../api/lab-api';
-import { prepareConductor } from '../conductor-client/preload-conductor';
+import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
-import { isFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
+import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
 import { relayLab, watchLab } from '../tabs/watched-lab';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
@@ -62,7 +62,7 @@ export function onLabReplaced(listener: (lab: ObservableLab) => void): () => voi
 }
 
 /** Points `window.ringside` at the displayed run, or back at the page's own cluster. */
-export function showOnPage(run: ObservableLab | undefined): void {
+export function exposeDisplayedRun(run: ObservableLab | undefined): void {
   displayedRun = run;
   exposeGlobally(run ?? owned?.lab);
 }
@@ -95,12 +95,12 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
         takeOver: async () => {
           await watched?.close();
           await takeLock(name, true);
-          return (await reopen(name)).lab;
+          return (await resumeSavedCluster(name)).lab;
         },
         freed: (signal) => waitUntilFree(name, signal),
       };
     }
-    const reopening = reopen(name);
+    const reopening = resumeSavedCluster(name);
     onOpening?.();
     return { state: 'open', ...(await reopening) };
   } catch (thrown) {
@@ -155,7 +155,7 @@ async function replaceLab(config: SettingsInput, options: CreateOptions): Promis
       `The cluster '${name}' is open in another tab: close it there, or choose another name.`,
     );
   }
-  prepareConductor(); // load the new worker while the old cluster shuts down
+  preloadConductorWorker(); // load the new worker while the old cluster shuts down
   await closeOwnedLab('The cluster was closed so that another could replace it.');
   displayedRun = undefined;
   const lab = await openOwnedLab({ name, cluster: { settings, seed, executor } });
@@ -180,7 +180,7 @@ async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean
     await sleep(RELOAD_GRACE_MS);
     await whenVisible();
     if (signal.aborted) return false;
-    if (await isFree(name)) return true;
+    if (await isTabLockFree(name)) return true;
   }
 }
 
@@ -193,7 +193,7 @@ async function handleLockLost(name: string): Promise<void> {
   await closeOwnedLab('Another tab has taken over this cluster. Reload this page to watch it, or to take it back.');
   await whenVisible();
   if (owned !== undefined || !(await takeLock(name, false))) return;
-  const { lab } = await reopen(name);
+  const { lab } = await resumeSavedCluster(name);
   for (const listener of replacedListeners) listener(lab);
 }
 
@@ -208,7 +208,7 @@ async function playDefaultCluster(name: string, executor: ExecutorName, saved?: 
   return lab;
 }
 
-async function reopen(name: string): Promise<{ lab: ObservableLab; notice: string | undefined }> {
+async function resumeSavedCluster(name: string): Promise<{ lab: ObservableLab; notice: string | undefined }> {
   const lab = await playDefaultCluster(name, 'workers', { resume: loadResumeState(name) });
   const { unreadable } = lab.opened;
   const notice =

@@ -61,11 +61,11 @@ export async function openPageRun(
     if (refusalOf !== undefined) lab.restrictCommands(refusalOf);
     const isSame = matchesTraceHash(run, await lab.traceHash());
     const cancelRestore = (run.sessions?.length ?? 0) > 1 ? restoreHistory(lab) : () => undefined;
-    const leave = (): Promise<void> => {
+    const closeRun = (): Promise<void> => {
       cancelRestore();
       return close();
     };
-    return { lab, isSame, mismatch: isSame ? undefined : mismatchText(run), close: leave };
+    return { lab, isSame, mismatch: isSame ? undefined : mismatchText(run), close: closeRun };
   } catch (thrown) {
     await close();
     throw signal?.aborted === true

@@ -1,7 +1,7 @@
 // Allocates temporary disks for a replayed run, under a reserved cluster name that this tab locks. The disks are
 // deleted when the run closes. If no tab holds a name's lock, its disks are orphans.
 import { realClock } from '../../cluster/wall-clock';
-import { nodeResource } from '../../cluster/wire/worker-messages';
+import { nodeResourceName } from '../../cluster/wire/worker-messages';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import { listDatabases } from '../../storage/indexeddb/list-databases';
 import { canLock, lockTab, type TabLock } from '../tabs/tab-lock';
@@ -26,7 +26,7 @@ export async function allocateRunDisks(): Promise<RunDisks> {
 /** Removes the disks of runs whose tab is gone. */
 export async function removeOrphanedRunDisks(): Promise<void> {
   if (!canLock()) return; // a sandboxed frame has no databases and may not list them
-  const [start = ''] = nodeResource(PREFIX, '').split(PREFIX);
+  const [start = ''] = nodeResourceName(PREFIX, '').split(PREFIX);
   const databases = await listDatabases(`${start}${PREFIX}`);
   const names = new Set(databases.map((database) => database.slice(start.length).split('/')[0] ?? ''));
   for (const name of names) {
@@ -40,7 +40,7 @@ const tryLock = (name: string): Promise<TabLock | undefined> =>
 
 // Deletes a run's disks and releases its lock. The next cleanup retries any disk that could not be deleted.
 async function deleteRunDisks(name: string, lock: TabLock): Promise<void> {
-  const databases = await listDatabases(nodeResource(name, ''));
+  const databases = await listDatabases(nodeResourceName(name, ''));
   const disks = databases.map((database) =>
     indexedDbDisk({ name: database, startTimer: realClock.after, onError: () => undefined }),
   );

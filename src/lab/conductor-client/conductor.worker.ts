@@ -21,7 +21,7 @@ const conductorWorker = {
       service = await openInWorker(options, feed, spares);
       return service.opening;
     } finally {
-      spares.end();
+      spares.terminateUnused();
     }
   },
   call: (name: CallName, args: CallArguments<CallName>): Promise<CallResult<CallName>> =>

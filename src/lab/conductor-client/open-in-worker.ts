@@ -3,7 +3,7 @@ import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { SpareWorkers } from '../../cluster/executors/spare-workers';
 import { WorkersExecutor } from '../../cluster/executors/workers-executor';
 import { realClock } from '../../cluster/wall-clock';
-import { journalResource } from '../../cluster/wire/worker-messages';
+import { journalDatabaseName } from '../../cluster/wire/worker-messages';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import type { Feed } from './conductor-port';
 import { ConductorService } from './conductor-service';
@@ -20,7 +20,7 @@ export const openInWorker = (
       return inProcess(diskOf);
     },
     journalDisk: (lab) =>
-      indexedDbDisk({ name: journalResource(lab), startTimer: realClock.after, onError: () => undefined }),
+      indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),
     freeBytes,
     clock: realClock,
   });

@@ -9,7 +9,7 @@ type StartedConductor = WorkerClient<ConductorWorker>;
 let ready: StartedConductor | undefined;
 
 /** Starts a worker for the next lab to use. If the worker fails to start, opening that lab reports the error. */
-export function prepareConductor(): void {
+export function preloadConductorWorker(): void {
   try {
     ready ??= startConductor();
   } catch {
@@ -17,7 +17,7 @@ export function prepareConductor(): void {
   }
 }
 
-export function takeConductor(): StartedConductor {
+export function takeConductorWorker(): StartedConductor {
   const taken = ready === undefined || ready.isStopped() ? startConductor() : ready;
   ready = undefined;
   return taken;

@@ -1,11 +1,11 @@
 // Opens a conductor in a Web Worker and calls it through Comlink.
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { CallResult, ConductorPort, Feed } from './conductor-port';
-import { takeConductor } from './preload-conductor';
+import { takeConductorWorker } from './preload-conductor';
 
 /** If a node's storage cannot be opened, terminates the worker and rejects with a LabError. */
 export async function openWorkerConductor(options: OpenOptions, feed: (part: Feed) => void): Promise<ConductorPort> {
-  const { call, terminate } = takeConductor();
+  const { call, terminate } = takeConductorWorker();
   try {
     return {
       opening: await call('open', options, feed),

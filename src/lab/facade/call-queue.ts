@@ -127,16 +127,16 @@ export class CallQueue {
   }
 
   /** Submits a named client's request. If the clock is running, it goes out at the next stop, not after the run. */
-  submitFor(command: RequestCommand): Promise<void> {
+  submitForNamedClient(command: RequestCommand): Promise<void> {
     if (this.#runs === 0) return this.submit(command);
     this.#ports.programs.enqueue(command);
     return Promise.resolve();
   }
 
   /** Advances lab time. Unnamed callers receive their responses at each whole lab second and at the end. */
-  advance<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
+  advanceClock<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
     const { hasHeldCallers, now, programs, clock } = this.#ports;
-    return this.#run(async (port, moments) => {
+    return this.#enqueueClockRun(async (port, moments) => {
       if (moments !== undefined || !hasHeldCallers()) return run(port, moments);
       const result = await run(port, { answered: [], at: labTime((Math.floor(now() / SECOND_US) + 1) * SECOND_US) });
       await this.progress.waitForPosition(result.part);
@@ -146,17 +146,17 @@ export class CallQueue {
     });
   }
 
-  async #run<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
+  async #enqueueClockRun<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
     this.#runs++;
     const value = await this.query(async (port) => {
       try {
-        return await this.#runOn(port, run);
+        return await this.#advanceWithPrograms(port, run);
       } catch (thrown) {
-        await this.#catchUp().catch(() => undefined); // this rejects if the lab has been closed
+        await this.#deliverArrivedResponses().catch(() => undefined); // this rejects if the lab has been closed
         throw thrown;
       } finally {
         this.#runs--;
-        if (this.#runs === 0) this.#submitRemaining();
+        if (this.#runs === 0) this.#submitQueuedRequests();
       }
     });
     return value as RunResult<Name>;
@@ -166,13 +166,13 @@ export class CallQueue {
    * In on-demand mode, runs the clock until this request or load, and all others awaited in the same tick, have
    * completed.
    */
-  runUntilClosed(request: RequestId): void {
+  runUntilCompleted(request: RequestId): void {
     if (this.#awaited !== undefined) {
       this.#awaited.add(request);
       return;
     }
     const awaited = new Set([request]);
-    const ran = this.#run((port, moments) => {
+    const ran = this.#enqueueClockRun((port, moments) => {
       if (this.#awaited === awaited) this.#awaited = undefined;
       return port.call('runUntilDone', [...awaited], 'closed', moments);
     });
@@ -184,7 +184,7 @@ export class CallQueue {
    * In on-demand mode, advances from one wake-up to the next while a client program is waiting and no other call drives
    * the clock.
    */
-  async runForPrograms(): Promise<void> {
+  async advanceWhileProgramsWait(): Promise<void> {
     const { programs, isOnDemand, operations } = this.#ports;
     if (this.#runsForPrograms) return;
     this.#runsForPrograms = true;
@@ -203,7 +203,7 @@ export class CallQueue {
     }
   }
 
-  async #runOn<Name extends RunName>(port: ConductorPort, run: Run<Name>): Promise<CallResult<Name>> {
+  async #advanceWithPrograms<Name extends RunName>(port: ConductorPort, run: Run<Name>): Promise<CallResult<Name>> {
     const { programs, now } = this.#ports;
     for (;;) {
       if (programs.active) await this.#runPrograms(port);
@@ -217,7 +217,7 @@ export class CallQueue {
   }
 
   /** After a failed run, delivers the responses that arrived before the failure. */
-  async #catchUp(): Promise<void> {
+  async #deliverArrivedResponses(): Promise<void> {
     const { port, programs, now } = this.#ports;
     try {
       await this.progress.waitForPosition((await port().call('state')).part);
@@ -252,7 +252,7 @@ export class CallQueue {
   }
 
   // Submits the requests that a listener queued after the clock's last stop, which would otherwise stay unsent.
-  #submitRemaining(): void {
+  #submitQueuedRequests(): void {
     for (const command of this.#ports.programs.takeQueued()) {
       const { request } = command.request;
       this.submit(command).catch((thrown: unknown) => this.#ports.operations.abandon(thrown, [request]));

@@ -52,7 +52,7 @@ export class ClientPrograms {
     return this.#queued.splice(0);
   }
 
-  hold(deliver: () => void): void {
+  holdResponse(deliver: () => void): void {
     this.#held.push(deliver);
   }
 

@@ -49,7 +49,7 @@ export class LabNodes {
   applyEvents(events: readonly LabEvent[]): void {
     for (const event of events) {
       if (event.kind === 'NodeLeft') this.#present.delete(event.subject);
-      else if (event.kind === 'RingAdopted') for (const name of namesOf(event.changes)) this.#used.add(name);
+      else if (event.kind === 'RingAdopted') for (const name of joiningNodeNames(event.changes)) this.#used.add(name);
       else if (event.kind === 'NodeAdded') {
         const { subject: id, capacity, rack, dc } = event;
         this.add({ member: { id, capacity, rack, ...dcField(dc) } });
@@ -117,7 +117,7 @@ export class LabNodes {
   }
 }
 
-const namesOf = (changes: readonly RingChange[]): string[] =>
+const joiningNodeNames = (changes: readonly RingChange[]): string[] =>
   changes.flatMap((change) => joiningNodeOf(change)?.id ?? []);
 
 const badNodeError = (why: string): LabError =>

@@ -43,7 +43,7 @@ export class Loads {
     const load = requestId(`load${session === 1 ? '' : `${session}.`}${this.#count + 1}`);
     const plan = loadPlanFrom(options, load, nodeNamed);
     checkQuorum(this.ports.settings, plan.quorum);
-    const ended = this.#expect(load);
+    const ended = this.#registerLoad(load);
     const begun = submit({ kind: 'Load', plan });
     begun.catch((thrown: unknown) => this.abandon(thrown, [load]));
     const result = ended.then(() => loadResultOf(view(), load, now()) as LoadResult);
@@ -90,7 +90,7 @@ export class Loads {
     }
   }
 
-  #expect(load: RequestId): Promise<void> {
+  #registerLoad(load: RequestId): Promise<void> {
     this.#count++;
     return new Promise((resolve, reject) => {
       this.#open.set(load, { resolve, reject });

@@ -5,7 +5,7 @@ import { describeReason } from '../../base/reasons';
 import type { TimedReply } from '../../cluster/wire/grant';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
-import { plainOf, type Value } from '../../protocol/value';
+import { unwrapValue, type Value } from '../../protocol/value';
 import { encodeContext } from '../api/context-token';
 import type { OperationResult, PlainValue } from '../api/lab-api';
 
@@ -31,7 +31,7 @@ export class PendingOperations {
    * Registers a request. A get or a named client's request resolves when the response arrives. Other writes resolve
    * only once every replica's outcome is known, but still report the response's outcome and time.
    */
-  expect({ request, op, key, client }: ClientRequest<unknown>): Promise<OperationResult> {
+  register({ request, op, key, client }: ClientRequest<unknown>): Promise<OperationResult> {
     return new Promise((resolve, reject) => {
       this.open.set(request, { op, key, byName: client !== undefined, resolve, reject, answeredAt: undefined });
     });
@@ -90,7 +90,7 @@ export class PendingOperations {
  * Clones the value. In-process nodes and the command log share the original, so callers must not be able to mutate it.
  */
 const cloneValue = (value: Value): PlainValue =>
-  value.type === 'string' ? value.text : structuredClone(plainOf(value));
+  value.type === 'string' ? value.text : structuredClone(unwrapValue(value));
 
 /** Returns the values for the client, or undefined if the request failed. */
 const plainSiblings = ({ siblings, merged }: ClientReply): PlainValue[] | undefined =>

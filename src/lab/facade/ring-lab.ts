@@ -19,17 +19,17 @@ import type { LoadResult } from '../../trace/projections/load-metrics';
 import type { ClusterView, ViewName } from '../../trace/views/views';
 import {
   applyLinkPatch,
-  linksAcross,
+  linksAcrossGroups,
   linksBetween,
-  linksOf,
   parseClockPatch,
   parseDiskPatch,
+  parseDurationMs,
   parseFileStore,
   parseMessageFate,
   parseSpeed,
   requireNode,
   requireZipBytes,
-  runLengthMs,
+  selectLinks,
 } from '../api/arguments';
 import { buildDelete, buildGet, buildPut, parseClientName, type RequestBuilder } from '../api/client-requests';
 import type { ClockPatch, DiskPatch, LinkPatch } from '../api/fault-options';
@@ -55,7 +55,7 @@ import { warnInConsole } from '../warnings/console';
 import {
   RingChangeWarnings,
   Warnings,
-  warnOnMerges,
+  warnOnMergeProblems,
   warnOnUnknownEvent,
   warnOnUnknownOptions,
 } from '../warnings/warnings';
@@ -185,15 +185,15 @@ export class RingLab implements ObservableLab {
   }
 
   put(key: string, value: unknown, options: PutOptions = {}): Promise<OperationResult> {
-    return this.send('put', options, buildPut(key, value, options));
+    return this.sendClientCall('put', options, buildPut(key, value, options));
   }
 
   get(key: string, options: GetOptions = {}): Promise<OperationResult> {
-    return this.send('get', options, buildGet(key, options));
+    return this.sendClientCall('get', options, buildGet(key, options));
   }
 
   delete(key: string, options: PutOptions = {}): Promise<OperationResult> {
-    return this.send('delete', options, buildDelete(key, options));
+    return this.sendClientCall('delete', options, buildDelete(key, options));
   }
 
   client(name: string): LabClient {
@@ -201,9 +201,10 @@ export class RingLab implements ObservableLab {
     this.programs.active = true;
     return {
       name: named,
-      get: (key, options = {}) => this.send('client.get', options, buildGet(key, options, named)),
-      put: (key, value, options = {}) => this.send('client.put', options, buildPut(key, value, options, named)),
-      delete: (key, options = {}) => this.send('client.delete', options, buildDelete(key, options, named)),
+      get: (key, options = {}) => this.sendClientCall('client.get', options, buildGet(key, options, named)),
+      put: (key, value, options = {}) =>
+        this.sendClientCall('client.put', options, buildPut(key, value, options, named)),
+      delete: (key, options = {}) => this.sendClientCall('client.delete', options, buildDelete(key, options, named)),
       wait: (labMs) => this.wait(labMs),
     };
   }
@@ -213,7 +214,7 @@ export class RingLab implements ObservableLab {
       const { load, result } = this.loads.begin(options);
       return AwaitedPromise.of(result, () => {
         if (!this.loads.isOpen(load)) return;
-        if (this.current.transport === 'on-demand') this.queue.runUntilClosed(load);
+        if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(load);
         this.warnIfPaused(() => this.loads.isOpen(load));
       });
     });
@@ -227,9 +228,9 @@ export class RingLab implements ObservableLab {
 
   stopLoad = (name?: string): Promise<void> => this.loads.stop(name);
 
-  kill = (node: string): Promise<void> => this.nodeCommand('Kill', node);
-  start = (node: string): Promise<void> => this.nodeCommand('Start', node);
-  wipe = (node: string): Promise<void> => this.nodeCommand('Wipe', node);
+  kill = (node: string): Promise<void> => this.submitNodeCommand('Kill', node);
+  start = (node: string): Promise<void> => this.submitNodeCommand('Start', node);
+  wipe = (node: string): Promise<void> => this.submitNodeCommand('Wipe', node);
   flipBit = (node: string, file: DamagedFile): Promise<void> =>
     this.submitCommand(() => ({ kind: 'FlipBit', node: this.requireNode(node), store: parseFileStore(file) }));
   importDisk = (node: string, zip: Uint8Array): Promise<void> =>
@@ -240,9 +241,9 @@ export class RingLab implements ObservableLab {
     }));
   addNode = (options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, undefined);
   replaceNode = (node: string, options: AddNodeOptions = {}): Promise<NodeId> => this.joinNode(options, node);
-  removeNode = (node: string): Promise<void> => this.nodeCommand('RemoveNode', node);
-  pauseNode = (node: string): Promise<void> => this.nodeCommand('PauseNode', node);
-  resumeNode = (node: string): Promise<void> => this.nodeCommand('ResumeNode', node);
+  removeNode = (node: string): Promise<void> => this.submitNodeCommand('RemoveNode', node);
+  pauseNode = (node: string): Promise<void> => this.submitNodeCommand('PauseNode', node);
+  resumeNode = (node: string): Promise<void> => this.submitNodeCommand('ResumeNode', node);
   setDisk = (node: string, disk: DiskPatch): Promise<void> =>
     this.submitCommand(() => ({ kind: 'SetDisk', node: this.requireNode(node), latency: parseDiskPatch(disk) }));
 
@@ -256,19 +257,25 @@ export class RingLab implements ObservableLab {
   }
 
   heal(a?: string, b?: string): Promise<void> {
-    return this.submitCommand(() => ({ kind: 'Heal', links: linksOf(this.nodes.names, a, b) }));
+    return this.submitCommand(() => ({ kind: 'Heal', links: selectLinks(this.nodes.names, a, b) }));
   }
 
   partition(groups: readonly (readonly string[])[]): Promise<void> {
-    return this.submitCommand(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, groups) }));
+    return this.submitCommand(() => ({ kind: 'Cut', links: linksAcrossGroups(this.nodes.names, groups) }));
   }
 
   killDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.kill);
   startDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.start);
   isolateDatacenter = (dc: string): Promise<void> =>
-    this.submitCommand(() => ({ kind: 'Cut', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
+    this.submitCommand(() => ({
+      kind: 'Cut',
+      links: linksAcrossGroups(this.nodes.names, [this.nodes.inDatacenter(dc)]),
+    }));
   healDatacenter = (dc: string): Promise<void> =>
-    this.submitCommand(() => ({ kind: 'Heal', links: linksAcross(this.nodes.names, [this.nodes.inDatacenter(dc)]) }));
+    this.submitCommand(() => ({
+      kind: 'Heal',
+      links: linksAcrossGroups(this.nodes.names, [this.nodes.inDatacenter(dc)]),
+    }));
 
   setLink(a: string, b: string, link: LinkPatch, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'setLink', options);
@@ -303,9 +310,9 @@ export class RingLab implements ObservableLab {
   }
 
   async runFor(labMs: number): Promise<void> {
-    const us = usFromMs(runLengthMs(labMs));
+    const us = usFromMs(parseDurationMs(labMs));
     let end: LabTime | undefined;
-    await this.queue.advance((port, moments) => {
+    await this.queue.advanceClock((port, moments) => {
       end ??= addTime(this.current.now, us);
       return port.call('runUntil', end, moments);
     });
@@ -318,7 +325,7 @@ export class RingLab implements ObservableLab {
       return port.call('runUntilIdle', limit, moments);
     };
     const isPlaying = this.current.transport === 'playing';
-    const left = isPlaying ? await this.queue.queryNonBlocking(untilIdle) : await this.queue.advance(untilIdle);
+    const left = isPlaying ? await this.queue.queryNonBlocking(untilIdle) : await this.queue.advanceClock(untilIdle);
     if (left === false || left.length === 0) return;
     const more = left.length > MAX_LISTED ? `; and ${left.length - MAX_LISTED} more` : '';
     this.warnings.emit(
@@ -380,29 +387,33 @@ export class RingLab implements ObservableLab {
     return requireNode(this.nodes.names, name);
   }
 
-  private send(call: CallName, options: GetOptions | PutOptions, build: RequestBuilder): Promise<OperationResult> {
+  private sendClientCall(
+    call: CallName,
+    options: GetOptions | PutOptions,
+    build: RequestBuilder,
+  ): Promise<OperationResult> {
     warnOnUnknownOptions(this.warnings, call, options);
     const { via } = options;
-    return rejectOnThrow(() => this.request(via, build));
+    return rejectOnThrow(() => this.submitRequest(via, build));
   }
 
-  private request(via: string | undefined, build: RequestBuilder): Promise<OperationResult> {
+  private submitRequest(via: string | undefined, build: RequestBuilder): Promise<OperationResult> {
     const { session } = this.opened;
     const request = requestId(`r${session === 1 ? '' : `${session}.`}${this.requests + 1}`);
     const node = via === undefined ? undefined : this.requireNode(via);
     const command: RequestCommand = { kind: 'Request', request: build(request), via: node };
     checkQuorum(this.config, command.request.quorum);
     this.requests += 1;
-    const result = this.operations.expect(command.request);
+    const result = this.operations.register(command.request);
     result.catch(() => undefined); // the result is never awaited if the command is rejected
     const isNamed = command.request.client !== undefined;
-    const submitted = isNamed ? this.queue.submitFor(command) : this.queue.submit(command);
+    const submitted = isNamed ? this.queue.submitForNamedClient(command) : this.queue.submit(command);
     submitted.catch(() => this.operations.forget(request));
     const sent = submitted.then(() => result);
     return AwaitedPromise.of(sent, () => {
       if (!this.operations.isOpen(request)) return;
       if (isNamed) this.runPrograms();
-      else if (this.current.transport === 'on-demand') this.queue.runUntilClosed(request);
+      else if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(request);
       this.warnIfPaused(() => this.operations.isOpen(request));
     });
   }
@@ -411,7 +422,7 @@ export class RingLab implements ObservableLab {
   private wait(labMs: number): Promise<void> {
     return rejectOnThrow(() => {
       this.requireOpenPort();
-      const at = addTime(this.current.now, usFromMs(runLengthMs(labMs)));
+      const at = addTime(this.current.now, usFromMs(parseDurationMs(labMs)));
       return AwaitedPromise.of(this.programs.sleepUntil(at), () => {
         this.runPrograms();
         this.warnIfPaused(() => this.current.now < at);
@@ -420,7 +431,7 @@ export class RingLab implements ObservableLab {
   }
 
   private runPrograms(): void {
-    if (this.current.transport === 'on-demand') void this.queue.runForPrograms();
+    if (this.current.transport === 'on-demand') void this.queue.advanceWhileProgramsWait();
   }
 
   // Warns only after queued calls have settled, since the caller may be about to step or run the paused lab.
@@ -452,7 +463,7 @@ export class RingLab implements ObservableLab {
     return rejectOnThrow(() => this.queue.submit(build()));
   }
 
-  private nodeCommand(kind: 'Kill' | 'Start' | 'Wipe' | 'RemoveNode' | 'PauseNode' | 'ResumeNode', node: string) {
+  private submitNodeCommand(kind: 'Kill' | 'Start' | 'Wipe' | 'RemoveNode' | 'PauseNode' | 'ResumeNode', node: string) {
     return this.submitCommand(() => ({ kind, node: this.requireNode(node) }));
   }
 
@@ -466,12 +477,13 @@ export class RingLab implements ObservableLab {
     this.trace.append(events);
     this.nodes.applyEvents(events);
     this.ringWarnings.applyEvents(events);
-    if (this.config.mergeFunction !== undefined) warnOnMerges(this.warnings, this.config.mergeFunction, events);
+    if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config.mergeFunction, events);
     const changed = JSON.stringify(status) !== JSON.stringify(this.current);
     if (this.current.phase !== 'closed') this.current = status;
-    for (const event of events) if (event.kind === 'LoadEnded') this.programs.hold(() => this.loads.end(event.load));
-    for (const reply of replies) this.programs.hold(() => this.operations.handleReply(reply));
-    if (!this.buffersResponses(status)) this.programs.wake(status.now);
+    for (const event of events)
+      if (event.kind === 'LoadEnded') this.programs.holdResponse(() => this.loads.end(event.load));
+    for (const reply of replies) this.programs.holdResponse(() => this.operations.handleReply(reply));
+    if (!this.shouldHoldResponses(status)) this.programs.wake(status.now);
     if (events.length > 0) this.listeners.emit('events', events);
     if (changed) this.listeners.emit('status', this.current);
     this.queue.progress.advance(part);
@@ -479,7 +491,7 @@ export class RingLab implements ObservableLab {
 
   // True if responses must be held until the clock stops, so that their delivery does not depend on how fast the
   // machine batches events. A playing lab never stops, so it normally delivers them immediately.
-  private buffersResponses({ transport }: LabStatus): boolean {
+  private shouldHoldResponses({ transport }: LabStatus): boolean {
     if (this.programs.active) return transport !== 'playing' || this.queue.isRunning;
     return transport !== 'playing' && this.queue.isRunning;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labTime, nodeId } from '../../base/ids';
 import { realClock } from '../../cluster/wall-clock';
-import { plainOf } from '../../protocol/value';
+import { unwrapValue } from '../../protocol/value';
 import type { VersionSet } from '../../protocol/versions/version-set';
 import { create } from '../node-lab';
 import { branchOf } from '../runs/branch';
@@ -9,7 +9,7 @@ import { ReplayInspector } from './replay-inspector';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
 const RECORDS = { kind: 'Records', key: 'cart', nodes: NODES } as const;
-const valuesOf = (set: VersionSet | undefined) => set?.siblings.map(({ value }) => value && plainOf(value));
+const valuesOf = (set: VersionSet | undefined) => set?.siblings.map(({ value }) => value && unwrapValue(value));
 
 describe('lab inspection', () => {
   it('returns full values and hints, from running and from stopped nodes', async () => {

@@ -26,10 +26,10 @@ export function withStoredRecords(
   for (const { node, replica, hints, problem } of records) {
     if (problem !== undefined || (holders.get(node)?.since ?? 0) > at) continue;
     if (replica === undefined) holders.delete(node);
-    else holders.set(node, holderOf(replica, addSet(replica), holders.get(node), at));
+    else holders.set(node, buildHolderView(replica, addSet(replica), holders.get(node), at));
     for (const [id, hint] of held) if (hint.holder === node && hint.storedAt <= at) held.delete(id);
     for (const { owner, storedAtMs, set } of hints)
-      held.set(hintKey(node, owner, name), hintOf(node, owner, name, addSet(set), storedAtMs));
+      held.set(hintKey(node, owner, name), buildHintView(node, owner, name, addSet(set), storedAtMs));
   }
   const key: KeyView = { key: name, seen: 0, notes: [], ...traced, versions, holders };
   return { ...view, versions: new Map(versions.size === 0 ? [] : [[name, key]]), hints: { ...view.hints, held } };
@@ -47,13 +47,18 @@ function addVersions(versions: Map<string, VersionNode>, { clock, siblings }: Ve
   });
 }
 
-function holderOf(set: VersionSet, holds: readonly string[], traced: HolderView | undefined, at: LabTime): HolderView {
+function buildHolderView(
+  set: VersionSet,
+  holds: readonly string[],
+  traced: HolderView | undefined,
+  at: LabTime,
+): HolderView {
   if (traced !== undefined && traced.holds.join() === holds.join()) return traced;
   const hasValue = set.siblings.some(({ value }) => value !== undefined);
   return { clock: set.clock, holds, falseSiblings: [], hasValue, cause: 'replicated', since: at };
 }
 
-const hintOf = (
+const buildHintView = (
   holder: NodeId,
   owner: NodeId,
   key: string,

@@ -1,7 +1,7 @@
 // Paces the playback of a lesson step by its events instead of by lab time. Closely spaced events are spread out, long
 // waits are shortened and the total duration is capped.
 import type { LabTime } from '../../base/ids';
-import { isFollowed } from '../../cluster/wire/envelope';
+import { slowsPlayback } from '../../cluster/wire/envelope';
 import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
 
@@ -31,7 +31,7 @@ export function lessonTempo(events: readonly LabEvent[], from: LabTime, to: LabT
 
 function isNotable(event: LabEvent): boolean {
   if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered' || event.kind === 'MessageLost')
-    return isFollowed(event.type);
+    return slowsPlayback(event.type);
   return !['storage', 'gossip', 'network'].includes(classOf(event)) && severityOf(event) !== 'noise';
 }
 

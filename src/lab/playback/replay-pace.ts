@@ -3,7 +3,7 @@
 
 import { defaultLink } from '../../base/default-link';
 import { autoPace, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';
-import { isFollowed, isWorkMessage } from '../../cluster/wire/envelope';
+import { isWorkMessage, slowsPlayback } from '../../cluster/wire/envelope';
 import { meanLatencyMs } from '../../cluster/wire/link';
 import type { ClusterView, MessageView } from '../../trace/views/views';
 import type { Speed } from '../api/lab-api';
@@ -18,7 +18,7 @@ export function replayPace(speed: Speed, view: ClusterView): number {
   const hasActiveReceiver = ({ to }: MessageView): boolean => nodes.get(to)?.paused !== true;
   const flying = [...messages.inFlight.values()].filter(hasActiveReceiver);
   const latencies = flying
-    .filter(({ type }) => isFollowed(type))
+    .filter(({ type }) => slowsPlayback(type))
     .map(
       ({ from, to }) =>
         links.changed.get(`${from}>${to}`)?.link ??

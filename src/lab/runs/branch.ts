@@ -9,7 +9,7 @@ import { describeEvent } from '../../trace/text/describe-event';
 import type { Lab, ObservableLab } from '../api/lab-api';
 import { WatchedLab } from '../tabs/watched-lab';
 import { checkJournal } from './command-schema';
-import { beginsWithData, incompleteJournalError, type Run, withoutLastCommands } from './run-file';
+import { hasInitialDiskData, incompleteJournalError, type Run, withoutLastCommands } from './run-file';
 
 /** A larger journal would take too long to replay. */
 const MAX_JOURNAL_BYTES = 64 * 1024 * 1024;
@@ -34,7 +34,7 @@ export async function branchOf(lab: ObservableLab, at: LabTime, changes: Setting
     until: addTime(at, 1),
     trace: undefined,
     shown: undefined,
-    ...(begun.length > 1 || beginsWithData({ sessions }) ? { sessions: begun.map(withoutLastCommands) } : {}),
+    ...(begun.length > 1 || hasInitialDiskData({ sessions }) ? { sessions: begun.map(withoutLastCommands) } : {}),
   };
 }
 
@@ -67,18 +67,18 @@ export function matchesParent(parent: Lab, branch: Lab): boolean {
 
 /** Describes the ring changes that started in the parent but could not start under the branch's settings. */
 export function describeUnappliedChanges(branch: Lab, parent: Lab): readonly string[] {
-  const begun = new Set(branch.events({ kind: 'RingChangeBegun' }).map(changeIn));
+  const begun = new Set(branch.events({ kind: 'RingChangeBegun' }).map(ringChangeKeyOf));
   const refusals = new Map(
     [...branch.events({ kind: 'RingChangeWaits' }), ...branch.events({ kind: 'RingChangeRefused' })].map((event) => [
-      changeIn(event),
+      ringChangeKeyOf(event),
       describeEvent(event),
     ]),
   );
   return parent.events({ kind: 'RingChangeBegun' }).flatMap((event) => {
-    const change = changeIn(event);
+    const change = ringChangeKeyOf(event);
     return begun.has(change) ? [] : (refusals.get(change) ?? []);
   });
 }
 
-const changeIn = (event: LabEvent): string | undefined =>
+const ringChangeKeyOf = (event: LabEvent): string | undefined =>
   'change' in event ? JSON.stringify(event.change) : undefined;

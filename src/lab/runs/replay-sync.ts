@@ -3,7 +3,7 @@ import { append } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import { isPromise } from '../../base/maybe-promise';
 import { runLog } from '../../cluster/conductor/replay/run-log';
-import { newCluster } from '../../cluster/conductor/run/cluster-state';
+import { newClusterOptions } from '../../cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
 import { loadMergeCompiler, loadOverrides } from '../../cluster/node/custom-function/load';
 import { prepareBoot } from '../../protocol/boot';
@@ -24,7 +24,7 @@ export function replaySync({ settings, seed, commands, until }: PlayedRun): read
   const events: LabEvent[] = [];
   const executor = new InProcessExecutor({ boot: prepareBoot });
   const collectEvents = (some: readonly LabEvent[]): void => append(events, some);
-  const run = runLog(newCluster(settings, seed, false), executor, commands, until, { events: collectEvents });
+  const run = runLog(newClusterOptions(settings, seed, false), executor, commands, until, { events: collectEvents });
   if (isPromise(run)) throw new Error('broken invariant: memory disks must be synchronous');
   return events;
 }

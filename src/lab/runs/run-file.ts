@@ -7,7 +7,7 @@ import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { createRejecter, validate } from '../../base/text/parse-file';
+import { createErrorThrower, validate } from '../../base/text/parse-file';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
@@ -122,7 +122,7 @@ export function validateRun(given: unknown, where: PathLocator = pathText): Run 
   if (isStepList(given))
     throw new LabError('bad-run', 'This is a list of steps, not a run: wrap it in {"steps": […]} to make it a script.');
   const file = Array.isArray(given) ? { format: RUN_FORMAT, version: NEWEST_VERSION, commands: given } : given;
-  const valid = validate(runSchema, file, createRejecter('bad-run', 'Invalid run', where));
+  const valid = validate(runSchema, file, createErrorThrower('bad-run', 'Invalid run', where));
   const { name, seed, commands, until, trace, protocol, shown, sessions } = valid;
   const named = valid.settings ?? {};
   const derived = isRecord(named) && 'replicasPerDc' in named ? { n: undefined } : {};
@@ -208,14 +208,14 @@ export const withoutLastCommands = (
 ): ReplaySession => (i < length - 1 ? session : { ...session, commands: [] });
 
 /** True if the run includes snapshots of non-empty initial disks. */
-export const beginsWithData = ({ sessions: [first] = [] }: Pick<Run, 'sessions'>): boolean =>
+export const hasInitialDiskData = ({ sessions: [first] = [] }: Pick<Run, 'sessions'>): boolean =>
   first?.disks.some(({ copy }) => copy !== undefined) ?? false;
 
 /** Converts a run to JSON-safe form, omitting default settings. */
 export const runToJson = (run: Run): Record<string, unknown> => ({
   format: RUN_FORMAT,
   version: formatVersionOf(run),
-  ...plainFields(run),
+  ...runJsonFields(run),
 });
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
@@ -223,7 +223,7 @@ function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }:
   if (protocol !== undefined || shown?.stage !== undefined) return REVISION_VERSION;
   const logs = [commands, ...sessions.map((session) => session.commands)];
   if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum))) return QUORUMS_VERSION;
-  if (beginsWithData({ sessions })) return SNAPSHOT_VERSION;
+  if (hasInitialDiskData({ sessions })) return SNAPSHOT_VERSION;
   if (logs.some((log) => log.some(({ command }) => command.kind === 'Load'))) return LOAD_VERSION;
   if (logs.some((log) => log.some(isGetAll))) return GET_ALL_VERSION;
   return sessions.length === 0 ? FIRST_VERSION : SESSIONS_VERSION;
@@ -236,7 +236,7 @@ const hasQuorum = ({ command }: LoggedCommand): boolean =>
 const isGetAll = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;
 
-const plainFields = ({ name, settings, seed, commands, until, trace, protocol, shown, sessions }: Run) => ({
+const runJsonFields = ({ name, settings, seed, commands, until, trace, protocol, shown, sessions }: Run) => ({
   ...(name === undefined ? {} : { name }),
   settings: nonDefaultSettings(settings),
   seed,

@@ -8,7 +8,7 @@ import { compareBytes, concatBytes, textOf, utf8 } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
 import { parseExactJson } from '../../base/text/json-text';
 import { LINK_DICTIONARY } from './link-dictionary';
-import { beginsWithData, NEWEST_VERSION, RUN_FORMAT, type Run, runToJson, validateRun } from './run-file';
+import { hasInitialDiskData, NEWEST_VERSION, RUN_FORMAT, type Run, runToJson, validateRun } from './run-file';
 
 const VERSION = '1';
 /** Hex digits of the trace hash to keep, enough to make accidental collisions negligible. */
@@ -35,7 +35,7 @@ interface PlainCommand {
  * snapshots.
  */
 export function encodeRunLink(run: Run): string {
-  if (beginsWithData(run))
+  if (hasInitialDiskData(run))
     throw new LabError(
       'long-link',
       "This run cannot be shared as a link, because it begins with data on the nodes' disks: share it as a file.",
@@ -81,7 +81,7 @@ export function decodeRunLink(address: string): Run | undefined {
   const text = extractPayload(/(?:^|[#&?])run=(\w?)([\w-]*)/, address);
   if (text === undefined) return undefined;
   try {
-    return validateRun(fieldsOf(text));
+    return validateRun(runFieldsFromPayload(text));
   } catch (thrown) {
     throw linkError('it uses features that this version does not support', UPDATE, thrown);
   }
@@ -135,7 +135,7 @@ function unpackPayload(encoded: string): Uint8Array {
 const spansSchema = z.looseObject({ commands: z.array(z.looseObject({ at: z.number() })) });
 
 /** Converts a link payload to the run file's structure. */
-function fieldsOf(text: Uint8Array): unknown {
+function runFieldsFromPayload(text: Uint8Array): unknown {
   const { commands, ...rest } = spansSchema.parse(parseExactJson(textOf(text)).value);
   let at = 0;
   const timed = commands.map((span) => {

@@ -70,7 +70,7 @@ export const savedRunText = (id: number): Promise<string> =>
   });
 
 /** Loads and parses a saved run. Rejects with LabError `bad-run` if it is corrupt. */
-export const openSaved = async (id: number): Promise<Run> => parseRun(await savedRunText(id));
+export const loadSavedRun = async (id: number): Promise<Run> => parseRun(await savedRunText(id));
 
 /** Returns a function that undoes the deletion. */
 export const deleteSavedRun = (id: number): Promise<() => Promise<void>> =>

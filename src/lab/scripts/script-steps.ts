@@ -6,7 +6,7 @@ import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { type RejectAt, validate } from '../../base/text/parse-file';
 import { checkKey, type Json, valueFrom } from '../../protocol/value';
-import { runLengthMs } from '../api/arguments';
+import { parseDurationMs } from '../api/arguments';
 import { parseClientName } from '../api/client-requests';
 import { clockPatchSchema, diskPatchSchema, fateSchema, linkPatchSchema } from '../api/fault-options';
 import { loadOptionsSchema } from '../api/load-options';
@@ -73,7 +73,7 @@ const STEPS = {
   healDatacenter: exactObject('field', { healDatacenter: z.string() }),
   setLink: exactObject('field', { setLink: z.tuple([node, node, linkPatchSchema]), oneWay }),
   message: exactObject('field', { message: z.tuple([z.string(), fateSchema]) }),
-  runFor: exactObject('field', { runFor: validatedBy(runLengthMs) as z.ZodType<number> }),
+  runFor: exactObject('field', { runFor: validatedBy(parseDurationMs) as z.ZodType<number> }),
   whenIdle: exactObject('field', { whenIdle: z.literal(true) }),
 } as const;
 
@@ -125,7 +125,7 @@ export function readStep(given: unknown, reject: RejectAt): ScriptStep {
   const fields = Object.keys(given);
   const words = KEYWORDS.filter((word) => fields.includes(word));
   const [word, second] = words;
-  if (word === undefined) return rejectUnknown(fields, reject);
+  if (word === undefined) return rejectUnknownStep(fields, reject);
   if (second !== undefined)
     return reject([second], `a step must have one action, but this one has ${words.join(' and ')}`);
   const takes = `${word} takes ${USAGE[word]}`;
@@ -137,7 +137,7 @@ export function readStep(given: unknown, reject: RejectAt): ScriptStep {
 
 const OPTION_FIELDS: readonly string[] = ['via', 'client', 'blind', 'context', 'as', 'oneWay', 'r', 'w', 'pr', 'pw'];
 
-function rejectUnknown(fields: readonly string[], reject: RejectAt): never {
+function rejectUnknownStep(fields: readonly string[], reject: RejectAt): never {
   const word = fields.find((field) => !OPTION_FIELDS.includes(field));
   const all = `a step is one of ${KEYWORDS.join(', ')}`;
   if (word === undefined) return reject([], `this step has no action; ${all}`);

@@ -9,7 +9,7 @@ import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { createRejecter, type RejectAt, validate } from '../../base/text/parse-file';
+import { createErrorThrower, type RejectAt, validate } from '../../base/text/parse-file';
 import { checkQuorum, type QuorumOptions, quorumField } from '../../protocol/quorum-levels';
 import { settingsFrom } from '../../protocol/settings';
 import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
@@ -77,7 +77,7 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
 /** Validates one step. Throws LabError `bad-script`. */
 export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptError(pathText));
 
-const scriptError = (where: PathLocator): RejectAt => createRejecter('bad-script', 'Invalid script', where);
+const scriptError = (where: PathLocator): RejectAt => createErrorThrower('bad-script', 'Invalid script', where);
 
 const unknownResultMessage = (name: string, names: readonly string[]): string =>
   `the context refers to '${name}', but no earlier step has that name${didYouMean(name, names) || `: give it "as": ${JSON.stringify(name)}`}`;

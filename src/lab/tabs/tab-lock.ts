@@ -59,7 +59,7 @@ export function whenLockReleased(name: string, signal: AbortSignal): Promise<'go
 }
 
 /** False while any tab holds the cluster. */
-export const isFree = (name: string): Promise<boolean> =>
+export const isTabLockFree = (name: string): Promise<boolean> =>
   navigator.locks.request(lockName(name), { ifAvailable: true }, (lock) => lock !== null);
 
 /** Resolves once the page is visible, including after a return from the back/forward cache. */

@@ -82,7 +82,7 @@ export function relayLab(name: string, lab: ObservableLab): () => void {
 /** Requests the trace from the owning tab. Rejects with LabError `nobody-answers` on timeout, or `other-version`. */
 export async function watchLab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
   const lab = await connect(name, timeout);
-  void whenLockReleased(name, lab.signal).then((how) => how === 'gone' && lab.end());
+  void whenLockReleased(name, lab.signal).then((how) => how === 'gone' && lab.markClosed());
   return lab;
 }
 
@@ -104,10 +104,10 @@ function connect(name: string, timeout: Promise<void>): Promise<WatchedLab> {
         );
       } else if (relay.kind === 'snapshot' && lab === undefined) {
         lab = new WatchedLab(channel, settingsFrom(relay.settings), relay.seed, relay.executor, relay.status);
-        lab.receive(relay.first, relay.events, relay.status);
+        lab.appendRelayedEvents(relay.first, relay.events, relay.status);
         resolve(lab);
-      } else if (relay.kind === 'more') lab?.receive(relay.first, relay.events, relay.status);
-      else if (relay.kind === 'gone') lab?.end();
+      } else if (relay.kind === 'more') lab?.appendRelayedEvents(relay.first, relay.events, relay.status);
+      else if (relay.kind === 'gone') lab?.markClosed();
     };
     channel.postMessage({ kind: 'hello' } satisfies Relay);
     void timeout.then(() => {
@@ -146,7 +146,7 @@ export class WatchedLab implements ObservableLab {
   }
 
   /** Appends relayed events, skipping duplicates. `first` is the index of `events[0]` in the owning tab's trace. */
-  receive(first: number, events: readonly LabEvent[], status: LabStatus): void {
+  appendRelayedEvents(first: number, events: readonly LabEvent[], status: LabStatus): void {
     const known = this.expected ?? first;
     const fresh = events.slice(Math.max(0, known - first));
     this.expected = Math.max(known, first + events.length);
@@ -157,7 +157,7 @@ export class WatchedLab implements ObservableLab {
   }
 
   /** Marks the watched lab as closed and stops listening, since a new lab may reuse the channel. */
-  end(): void {
+  markClosed(): void {
     if (this.over.signal.aborted) return;
     void this.close();
     this.current = {

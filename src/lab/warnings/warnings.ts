@@ -41,7 +41,7 @@ export class Warnings {
 }
 
 /** Warns when a custom merge function fails, or seems to expect other arguments. */
-export function warnOnMerges(warnings: Warnings, source: string, events: readonly LabEvent[]): void {
+export function warnOnMergeProblems(warnings: Warnings, source: string, events: readonly LabEvent[]): void {
   const signature = events.some(({ kind }) => kind === 'SiblingsMerged') ? signatureWarning(source) : undefined;
   if (signature !== undefined) warnings.warnOnce('merge signature', signature);
   for (const event of events)

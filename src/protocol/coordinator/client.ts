@@ -7,17 +7,17 @@ import { type Reason, reasonFor } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { ClientRequest } from '../inputs';
-import { datacenterOf, isLocal, isMember } from '../membership/current-ring';
+import { datacenterOf, isInLocalDatacenter, isMember } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import { isStrict } from '../quorum-kind';
 import { quorumField, quorumSizeFor, type RequestQuorum, resolveQuorum } from '../quorum-levels';
-import { isAmnesiac } from '../repair/amnesia';
+import { isAwaitingRebuild } from '../repair/amnesia';
 import type { RequestPlan } from '../ring/preference';
 import { summarise } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
 import type { ClientWrite } from './client-write';
 import { forwardWrite } from './forward';
-import { mayCoordinate, planFor, planForAll, unreachableQuorumReason } from './plan';
+import { mayCoordinate, planReadAll, planRequest, unreachableQuorumReason } from './plan';
 import { coordinateRead } from './read';
 import { rejectRequest, rejectUnavailable } from './rejection';
 import { overloadReason } from './request-limit';
@@ -54,10 +54,10 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
   }
   const quorum = given && resolveQuorum(core.settings, op, given.quorum, datacenterOf(core, core.self));
   if (request.op === 'get') {
-    coordinateRead(core, request.request, key, all ? planForAll(core, key) : planFor(core, key), quorum);
+    coordinateRead(core, request.request, key, all ? planReadAll(core, key) : planRequest(core, key), quorum);
     return;
   }
-  const plan = planFor(core, key);
+  const plan = planRequest(core, key);
   const clientWrite: ClientWrite = {
     request: request.request,
     op: request.op,
@@ -68,7 +68,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     mayBeAt: [],
     origin: undefined,
   };
-  const coordinator = coordinatorOf(core, plan, quorum);
+  const coordinator = chooseCoordinator(core, plan, quorum);
   if (coordinator === undefined)
     rejectUnavailable(
       core,
@@ -86,18 +86,18 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
  * replication the order of preference is: this node, if it is a home replica that can store the write; a healthy home
  * replica, preferably in this datacenter; a healthy fallback.
  */
-function coordinatorOf(core: Core, plan: RequestPlan, quorum: RequestQuorum | undefined): NodeId | undefined {
+function chooseCoordinator(core: Core, plan: RequestPlan, quorum: RequestQuorum | undefined): NodeId | undefined {
   const [first] = plan.preference;
   if (core.settings.replication === 'primary-secondary') {
     return first !== undefined && isHealthy(core, first) ? first : undefined;
   }
   // In `ca` mode a full disk is no reason to forward the write: it needs every replica, including this one.
-  const canCoordinate = !isAmnesiac(core) && (!isDiskFull(core) || core.settings.consistency === 'ca');
+  const canCoordinate = !isAwaitingRebuild(core) && (!isDiskFull(core) || core.settings.consistency === 'ca');
   if (plan.preference.includes(core.self) && canCoordinate) return core.self;
   const candidates = plan.targets.filter(({ node }) => mayCoordinate(core, node, quorum));
   const others = candidates.filter(({ node }) => node !== core.self);
   const homeReplicas = others.filter(({ standsInFor }) => standsInFor === undefined);
-  const homeReplica = homeReplicas.find(({ node }) => isLocal(core, node)) ?? homeReplicas[0];
+  const homeReplica = homeReplicas.find(({ node }) => isInLocalDatacenter(core, node)) ?? homeReplicas[0];
   const fallback = isDiskFull(core) ? others[0] : undefined;
   return (homeReplica ?? fallback ?? candidates[0])?.node;
 }

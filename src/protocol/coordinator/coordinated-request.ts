@@ -8,7 +8,7 @@ import type { Settings } from '../settings';
 import type { Clock } from '../versions/clock';
 import type { VersionSet } from '../versions/version-set';
 import type { MergedResponse, Operation, ReplicaState } from './outcome';
-import { type KeyCondition, missingResponses, unmetConditions } from './quorum-conditions';
+import { countMissingResponses, type KeyCondition, unmetConditions } from './quorum-conditions';
 
 /** The state of one contacted replica. A timed-out slot stays in the list when a fallback replaces it. */
 export interface ReplicaSlot {
@@ -92,7 +92,7 @@ export function countTowardsQuorum(
   { quorums, slots, needed, conditions }: CoordinatedRequest,
   counts: (slot: ReplicaSlot) => boolean = isAcknowledged,
 ): number {
-  const missing = conditions === undefined ? 0 : missingResponses(conditions, slots.filter(counts));
+  const missing = conditions === undefined ? 0 : countMissingResponses(conditions, slots.filter(counts));
   if (missing > 0) return needed - missing;
   let fewest = Number.POSITIVE_INFINITY;
   for (const list of quorums) {
@@ -131,12 +131,12 @@ export const isPastTimeout = (
 ): boolean => now - openedAt > usFromMs(settings.requestTimeoutMs);
 
 /** True if the node stores the key as a replica, not as a hint. */
-export const isOwner = (request: CoordinatedRequest, slot: ReplicaSlot): boolean =>
+export const storesAsReplica = (request: CoordinatedRequest, slot: ReplicaSlot): boolean =>
   isNewOwner(request, slot) || (slot.standsInFor === undefined && request.preference.includes(slot.node));
 
 function roleOf(request: CoordinatedRequest, slot: ReplicaSlot): ReplicaState['role'] {
   if (isNewOwner(request, slot)) return 'gainer';
-  return isOwner(request, slot) ? 'primary' : 'fallback';
+  return storesAsReplica(request, slot) ? 'primary' : 'fallback';
 }
 
 /** Explains why the request cannot reach its quorum, naming the replicas involved. */

@@ -9,7 +9,7 @@ import { probe } from '../../base/probe';
 import { reasonFor } from '../../base/reasons';
 import { type Core, reply, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
-import { isLocal } from '../membership/current-ring';
+import { isInLocalDatacenter } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import type { ClientReply } from '../outputs';
 import { isSloppy } from '../quorum-kind';
@@ -18,8 +18,8 @@ import { emptyReply, responseEvent } from './client-response';
 import type { ClientWrite } from './client-write';
 import { homeReplicaOfTarget } from './coordinated-request';
 import type { ForwardedWrite } from './forwarded-write';
-import { mayCoordinate, planFor } from './plan';
-import { qualifyFailure, rejectRequest } from './rejection';
+import { mayCoordinate, planRequest } from './plan';
+import { markUnknownIfMaybeStored, rejectRequest } from './rejection';
 import { overloadReason } from './request-limit';
 import type { AcceptWrite, CoordinateWrite, ReportWrite } from './request-messages';
 import { coordinateWrite } from './write';
@@ -81,7 +81,7 @@ export function onCoordinateWrite(
   };
   const overload = overloadReason(core);
   if (overload !== undefined) rejectRequest(core, clientWrite, 0, overload);
-  else coordinateWrite(core, clientWrite, planFor(core, key));
+  else coordinateWrite(core, clientWrite, planRequest(core, key));
 }
 
 function rememberForward(core: Core, request: RequestId): void {
@@ -122,7 +122,7 @@ function nextCoordinator(
     mayCoordinate(core, node, quorum);
   const walk = core.ring.walk(core.ring.tokenOf(key));
   const homeReplicas = walk.slice(0, core.settings.n);
-  const local = homeReplicas.find((node) => isLocal(core, node) && isCandidate(node));
+  const local = homeReplicas.find((node) => isInLocalDatacenter(core, node) && isCandidate(node));
   return local ?? (isSloppy(core.settings) ? walk : homeReplicas).find(isCandidate);
 }
 
@@ -131,7 +131,7 @@ function reforward(core: Core, write: ForwardedWrite, to: NodeId): void {
     const { request, key } = write.clientWrite;
     probe('coordinated-after-forward-failed');
     core.forwarded.delete(request);
-    coordinateWrite(core, { ...write.clientWrite, mayBeAt: nodesThatMayHaveStored(write) }, planFor(core, key));
+    coordinateWrite(core, { ...write.clientWrite, mayBeAt: nodesThatMayHaveStored(write) }, planRequest(core, key));
     return;
   }
   probe('forward-retried');
@@ -162,7 +162,11 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
   }
   probe('all-disks-full');
   const because = reasonFor('coordinators-disk-full', [...write.rejectedBy]);
-  respond(core, write, emptyReply(request, from, qualifyFailure({ outcome: 'failed', reason: because }, mayBeAt)));
+  respondToClient(
+    core,
+    write,
+    emptyReply(request, from, markUnknownIfMaybeStored({ outcome: 'failed', reason: because }, mayBeAt)),
+  );
 }
 
 /**
@@ -181,11 +185,11 @@ export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): vo
     if (report.outcome !== 'ok') return;
   }
   const { request, replicas, siblings, merged, context, closed } = report;
-  const { outcome, reason } = qualifyFailure(
+  const { outcome, reason } = markUnknownIfMaybeStored(
     report,
     nodesThatMayHaveStored(write).filter((node) => node !== from),
   );
-  respond(
+  respondToClient(
     core,
     write,
     { request, outcome, reason, coordinator: from, replicas, siblings, merged, context, closed },
@@ -200,10 +204,10 @@ export function onForwardTimeout(core: Core, write: ForwardedWrite): void {
     outcome: 'unknown',
     reason: reasonFor('coordinator-timeout', [...write.forwardedTo]),
   });
-  respond(core, write, { ...(write.response ?? unknown), closed: true });
+  respondToClient(core, write, { ...(write.response ?? unknown), closed: true });
 }
 
-function respond(core: Core, write: ForwardedWrite, report: ClientReply, counted?: number): void {
+function respondToClient(core: Core, write: ForwardedWrite, report: ClientReply, counted?: number): void {
   const { request } = write.clientWrite;
   const { replicas } = report;
   const isTraced = !isMetricsOnly(request);

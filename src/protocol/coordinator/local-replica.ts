@@ -10,7 +10,7 @@ import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Reason, reasonFor } from '../../base/reasons';
 import { trace } from '../core';
-import { hintToStore, isAtHintLimit, traceHintRejected } from '../handoff/hint-store';
+import { isAtHintLimit, prepareHintWrite, traceHintRejected } from '../handoff/hint-store';
 import type { LockedKey } from '../key-lock';
 import {
   actorKey,
@@ -25,10 +25,10 @@ import {
   hintKey,
 } from '../records';
 import { discardUnreadable } from '../repair/unreadable-records';
-import { traceOverruled, truncateForStorage } from '../replica/clock-truncation';
+import { traceLwwDiscards, truncateForStorage } from '../replica/clock-truncation';
 import { writeReplica } from '../replica/replica-store';
 import { type Clock, counterOf, mergeClocks } from '../versions/clock';
-import { raiseFloor } from '../versions/counter-floor';
+import { raiseCounterFloor } from '../versions/counter-floor';
 import { EMPTY_SET, summariseSiblings, type VersionCreation, type VersionSet } from '../versions/version-set';
 
 export interface LocalReplica {
@@ -67,10 +67,10 @@ function readAsHomeReplica(lock: LockedKey, then: (replica: LocalReplica) => voi
           const siblings = summariseSiblings(set.siblings);
           trace(core, { kind: 'VersionStored', key, cause: 'coordinated', clock: set.clock, siblings });
         }
-        traceOverruled(core, key, created.overruled);
+        traceLwwDiscards(core, key, created.overruled);
         emitTruncation();
       };
-      writeReplica(lock, set, emitStored, raiseFloor(core, created.set.clock, set.clock));
+      writeReplica(lock, set, emitStored, raiseCounterFloor(core, created.set.clock, set.clock));
     },
   });
   lock.read([dataKey(key)], (result) => {
@@ -88,7 +88,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
   const toLocalReplica = (stored: VersionSet, last: FallbackActor): LocalReplica => {
     const actorNameFor = (epoch: number): string => `${core.identity}+${epoch}`;
     let epoch = last.epoch;
-    const chooseEpoch = (context: Clock): void => {
+    const chooseFallbackActor = (context: Clock): void => {
       const seen = counterOf(mergeClocks(stored.clock, context), actorNameFor(last.epoch));
       if (last.epoch > 0 && seen === last.counter) return;
       if (last.epoch > 0) probe('fallback-actor-renewed');
@@ -104,17 +104,17 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
         return reasonFor('coordinator-hint-limit', core.self, owner);
       },
       actorFor(context) {
-        chooseEpoch(context);
+        chooseFallbackActor(context);
         return actorNameFor(epoch);
       },
       store(created, release) {
         const { set, dot } = created;
-        const { value, event } = hintToStore(core, owner, key, stored, set);
+        const { value, event } = prepareHintWrite(core, owner, key, stored, set);
         const actor = { key: actorKey(key), value: encodeActor({ epoch, counter: dot.counter }) };
         const emitStored = (): void => {
           release();
           trace(core, event());
-          traceOverruled(core, key, created.overruled);
+          traceLwwDiscards(core, key, created.overruled);
         };
         const counted = { key: FALLBACK_ACTORS_KEY, value: encodeNumber(core.fallbackActors) };
         const records = [{ key: hintKey(owner, key), value }, actor, ...(epoch === last.epoch ? [] : [counted])];

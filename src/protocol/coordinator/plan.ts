@@ -3,14 +3,14 @@
 import type { NodeId } from '../../base/ids';
 import { type Reason, reasonFor } from '../../base/reasons';
 import type { Core } from '../core';
-import { datacenterOf, isLocal } from '../membership/current-ring';
+import { datacenterOf, isInLocalDatacenter } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { countsOnlyHomeReplicas, type RequestQuorum } from '../quorum-levels';
 import { newOwnerTargets, planAllHealthy, planTargets, type RequestPlan } from '../ring/preference';
 import { type KeyCondition, unmetConditions } from './quorum-conditions';
 
-export function planFor(core: Core, key: string): RequestPlan {
+export function planRequest(core: Core, key: string): RequestPlan {
   const { ring, nextRing, settings } = core;
   const custom = nextRing === undefined ? core.overrides?.plan?.(key) : undefined;
   if (custom !== undefined) return custom;
@@ -36,7 +36,7 @@ const MAX_READ_ALL_TARGETS = 64;
  * Plans a read of every node that may have the key, healthy or not: the home replicas and the fallbacks that may hold
  * hints. Every response counts towards R.
  */
-export function planForAll({ ring, settings }: Core, key: string): RequestPlan {
+export function planReadAll({ ring, settings }: Core, key: string): RequestPlan {
   const walk = ring.walk(ring.tokenOf(key));
   const contacted = walk.slice(0, isSloppy(settings) ? MAX_READ_ALL_TARGETS : settings.n);
   return {
@@ -73,5 +73,5 @@ export function unreachableQuorumReason(
 /** True unless the request is a `local_quorum` write and the node is in another datacenter (rule 44). */
 export const mayCoordinate = (core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean =>
   quorum === undefined ||
-  isLocal(core, node) ||
+  isInLocalDatacenter(core, node) ||
   !quorum.conditions.some(({ option, level }) => option === 'w' && level === 'local_quorum');

@@ -20,7 +20,7 @@ function countEligibleResponders({ option, eligible }: KeyCondition, responders:
 }
 
 /** Returns the minimum number of further responses needed; 0 if all conditions hold. */
-export function missingResponses(conditions: readonly KeyCondition[], responders: readonly Target[]): number {
+export function countMissingResponses(conditions: readonly KeyCondition[], responders: readonly Target[]): number {
   let any = 0;
   let home = 0;
   for (const condition of conditions) {

@@ -144,7 +144,7 @@ export function recordResponse(
   const slot = request.slots.find((one) => one.node === node);
   if (slot === undefined || slot.state === 'acknowledged') return;
   if (node === core.self && isOutdatedWrite(core, request.ring)) {
-    markOutdated(core, request, node, core.ringState.configuration);
+    markRejectedForOldRing(core, request, node, core.ringState.configuration);
     return;
   }
   if (slot.state === 'timed-out') probe('response-after-timeout');
@@ -166,7 +166,12 @@ export function recordResponse(
 }
 
 /** Marks a replica as having rejected the request because it has a newer ring. Returns true if the slot changed. */
-export function markOutdated(core: Core, request: CoordinatedRequest, replica: NodeId, ring: RingVersion): boolean {
+export function markRejectedForOldRing(
+  core: Core,
+  request: CoordinatedRequest,
+  replica: NodeId,
+  ring: RingVersion,
+): boolean {
   const slot = request.slots.find((one) => one.node === replica);
   if (slot === undefined || slot.state !== 'waiting') return false;
   slot.state = 'refused';
@@ -176,7 +181,7 @@ export function markOutdated(core: Core, request: CoordinatedRequest, replica: N
 }
 
 /** Stops counting a replica towards the quorum because it has lost data. Returns true if the slot changed. */
-export function markAmnesiac(core: Core, request: CoordinatedRequest, replica: NodeId): boolean {
+export function markReplicaRebuilding(core: Core, request: CoordinatedRequest, replica: NodeId): boolean {
   const slot = request.slots.find((one) => one.node === replica);
   if (slot === undefined || (slot.state !== 'waiting' && slot.state !== 'timed-out')) return false;
   probe('amnesiac-rejected-read');
@@ -203,8 +208,8 @@ export function onReplicaTimeout(core: Core, request: CoordinatedRequest, replic
     return false;
   }
   slot.state = 'timed-out';
-  hintForNewOwner(core, request, slot);
-  const replacement = replacementFor(core, request, slot);
+  storeHintForNewOwner(core, request, slot);
+  const replacement = chooseReplacement(core, request, slot);
   trace(core, {
     kind: 'ReplicaTimedOut',
     request: request.request,
@@ -217,7 +222,7 @@ export function onReplicaTimeout(core: Core, request: CoordinatedRequest, replic
 }
 
 // Stores a local hint for a new owner that missed the write.
-function hintForNewOwner(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
+function storeHintForNewOwner(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
   if (!isNewOwner(request, slot) || !isSloppy(core.settings) || request.op === 'get' || request.result === undefined)
     return;
   const noop = (): void => {};
@@ -240,22 +245,22 @@ export function onReplicaRejection(
   const wasWaiting = slot.state === 'waiting';
   slot.state = 'refused';
   slot.diskFull = because === 'disk-full';
-  if (wasWaiting) hintForNewOwner(core, request, slot);
+  if (wasWaiting) storeHintForNewOwner(core, request, slot);
   // A replica that timed out earlier has already been replaced, if a fallback was available.
-  const replacement = wasWaiting ? replacementFor(core, request, slot) : undefined;
+  const replacement = wasWaiting ? chooseReplacement(core, request, slot) : undefined;
   trace(core, { kind: 'ReplicaRefused', request: request.request, replica, because, replacement });
   sendToReplacement(core, request, slot, replacement);
   return true;
 }
 
-function replacementFor(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): NodeId | undefined {
+function chooseReplacement(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): NodeId | undefined {
   const owner = homeReplicaOfTarget(slot);
   const covered = request.slots.some(
     (one) => homeReplicaOfTarget(one) === owner && (one.state === 'waiting' || one.state === 'acknowledged'),
   );
   if (covered) probe('owner-covered');
   if (covered || isNewOwner(request, slot) || (request.op === 'get' && request.answered)) return undefined;
-  const candidate = nextCandidate(core, request, datacenterOf(core, owner));
+  const candidate = nextFallback(core, request, datacenterOf(core, owner));
   if (candidate === undefined && isSloppy(core.settings)) probe('replacement-exhausted');
   return candidate;
 }
@@ -270,7 +275,7 @@ function sendToReplacement(
   sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: homeReplicaOfTarget(slot) }));
 }
 
-function nextCandidate(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
+function nextFallback(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
   if (!isSloppy(core.settings) || isPastTimeout(core, request)) return undefined;
   const used = new Set(request.slots.map((slot) => slot.node));
   return request.extendedPreference

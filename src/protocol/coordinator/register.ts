@@ -7,7 +7,7 @@ import { probe } from '../../base/probe';
 import { type Reason, reasonFor } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import { isDiskFull } from '../full-disk';
-import { isAmnesiac } from '../repair/amnesia';
+import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone } from '../repair/purged-keys';
 import { mergeIntoReplica, readReplicaAndHints } from '../replica/replica';
 import type { Target } from '../ring/preference';
@@ -18,7 +18,7 @@ import { type CoordinatedRequest, countTowardsQuorum, type ReplicaSlot } from '.
 import {
   advanceStorePhase,
   closeRequest,
-  markAmnesiac,
+  markReplicaRebuilding,
   mergeResponses,
   onReplicaRejection,
   openSlot,
@@ -51,7 +51,7 @@ export function beginLearnPhase(
         probe('late-local-read');
         return;
       }
-      if (isAmnesiac(core)) markAmnesiac(core, request, core.self);
+      if (isAwaitingRebuild(core)) markReplicaRebuilding(core, request, core.self);
       else recordResponse(core, request, core.self, { found, purged: purgedTombstone(core, request.key) });
       advanceLearnPhase(core, request);
     });

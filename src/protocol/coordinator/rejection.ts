@@ -10,7 +10,7 @@ import { emptyReply, responseEvent } from './client-response';
 import type { Operation, Outcome } from './outcome';
 
 /** Changes `failed` to `unknown` if another node may have stored the write (rule 16). */
-export function qualifyFailure(
+export function markUnknownIfMaybeStored(
   { outcome, reason }: { readonly outcome: Outcome; readonly reason: Reason | undefined },
   mayBeAt: readonly NodeId[],
 ): { readonly outcome: Outcome; readonly reason: Reason | undefined } {
@@ -37,7 +37,11 @@ export function rejectRequest(
   needed: number,
   because: Reason,
 ): void {
-  const rejection = emptyReply(request, core.self, qualifyFailure({ outcome: 'failed', reason: because }, mayBeAt));
+  const rejection = emptyReply(
+    request,
+    core.self,
+    markUnknownIfMaybeStored({ outcome: 'failed', reason: because }, mayBeAt),
+  );
   if (origin !== undefined) {
     const { coordinator: _, ...report } = rejection;
     send(core, origin, { kind: 'ReportWrite', ...report });

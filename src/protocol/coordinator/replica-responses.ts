@@ -4,14 +4,14 @@ import { type NodeId, type RequestId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
 import { adoptRingIfNewer } from '../membership/ring-adoption';
-import { isUnfilled } from '../repair/amnesia';
+import { isOwnerWithoutData } from '../repair/amnesia';
 import { type CoordinatedRequest, isWaiting } from './coordinated-request';
 import { onAcceptTimeout, onForwardRejected, onForwardTimeout } from './forward';
 import {
   advanceStorePhase,
   isReadPhase,
-  markAmnesiac,
-  markOutdated,
+  markRejectedForOldRing,
+  markReplicaRebuilding,
   onReplicaRejection,
   onReplicaTimeout,
   recordResponse,
@@ -28,7 +28,7 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     probe(request === undefined ? 'late-response' : 'response-of-earlier-phase');
     return;
   }
-  if (kind === 'ReturnReplica' && isUnfilled(core, from)) {
+  if (kind === 'ReturnReplica' && isOwnerWithoutData(core, from)) {
     onRefuseRead(core, from, id); // the replica lacks data for its ranges but does not know it yet
     return;
   }
@@ -52,13 +52,14 @@ export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: R
 /** Handles a read rejected by a replica that has lost data. */
 export function onRefuseRead(core: Core, from: NodeId, id: RequestId): void {
   const request = core.coordinated.get(id);
-  if (request !== undefined && isReadPhase(request) && markAmnesiac(core, request, from)) advanceRequest(core, request);
+  if (request !== undefined && isReadPhase(request) && markReplicaRebuilding(core, request, from))
+    advanceRequest(core, request);
 }
 
 export function onRefuseOutdated(core: Core, from: NodeId, { request: id, ring }: RefuseOutdated): void {
   adoptRingIfNewer(core, ring, from);
   const request = core.coordinated.get(id);
-  if (request !== undefined && markOutdated(core, request, from, ring)) advanceRequest(core, request);
+  if (request !== undefined && markRejectedForOldRing(core, request, from, ring)) advanceRequest(core, request);
 }
 
 export function onPeerTimeout(core: Core, id: RequestId, unresponsive: NodeId): void {

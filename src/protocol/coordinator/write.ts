@@ -7,10 +7,10 @@ import { type Reason, reasonFor } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { type LockedKey, MAX_WAITING, withKeyLock } from '../key-lock';
-import { isLocal } from '../membership/current-ring';
+import { isInLocalDatacenter } from '../membership/current-ring';
 import { isStrict } from '../quorum-kind';
 import { quorumSizeFor } from '../quorum-levels';
-import { isAmnesiac } from '../repair/amnesia';
+import { isAwaitingRebuild } from '../repair/amnesia';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
 import { summarise } from '../value';
@@ -30,7 +30,7 @@ import {
   sendToReplica,
 } from './quorum';
 import { beginLearnPhase, beginStorePhase, compareAndSetConflict } from './register';
-import { qualifyFailure, rejectRequest, rejectUnavailable } from './rejection';
+import { markUnknownIfMaybeStored, rejectRequest, rejectUnavailable } from './rejection';
 
 /** A write that the coordinator has accepted. */
 interface OpenWrite {
@@ -58,7 +58,7 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
     rejectRequest(core, clientWrite, needed, reasonFor('coordinator-disk-full', core.self));
     return;
   }
-  if (isAmnesiac(core)) {
+  if (isAwaitingRebuild(core)) {
     rejectRequest(core, clientWrite, needed, reasonFor('coordinator-rebuilding', core.self));
     return;
   }
@@ -104,8 +104,8 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
   const { clientWrite, open } = write;
   const { request, context, value } = clientWrite;
   const reject = (stored: VersionSet | undefined, because: Reason): void =>
-    lock.whenFree(() => rejectWrite(core, write, stored, because));
-  if (isAmnesiac(core)) {
+    lock.afterRelease(() => rejectWrite(core, write, stored, because));
+  if (isAwaitingRebuild(core)) {
     probe('amnesiac-when-storing');
     reject(undefined, reasonFor('coordinator-rebuilding', core.self));
     return;
@@ -133,7 +133,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     return;
   }
   storeNewVersion(core, clientWrite, replica, created);
-  lock.whenFree(() => replicate(core, write, created.set));
+  lock.afterRelease(() => replicate(core, write, created.set));
 }
 
 /** Step 3: counts the coordinator's own write and sends the version to the other replicas. */
@@ -161,7 +161,7 @@ function rejectWrite(
   open.context = stored?.clock ?? EMPTY_CLOCK;
   open.slots = [];
   if (!core.coordinated.has(open.request)) return;
-  const { outcome, reason } = qualifyFailure({ outcome: 'failed', reason: because }, clientWrite.mayBeAt);
+  const { outcome, reason } = markUnknownIfMaybeStored({ outcome: 'failed', reason: because }, clientWrite.mayBeAt);
   respondToRequest(core, open, outcome, reason);
   closeRequest(core, open);
 }
@@ -170,7 +170,10 @@ function rejectWrite(
 // although, in this node's own view, it is not one of the key's targets.
 function selfAsFallback(core: Core, plan: RequestPlan): Target {
   probe('unexpected-fallback-coordinator');
-  return { node: core.self, standsInFor: plan.preference.find((node) => isLocal(core, node)) ?? plan.preference[0] };
+  return {
+    node: core.self,
+    standsInFor: plan.preference.find((node) => isInLocalDatacenter(core, node)) ?? plan.preference[0],
+  };
 }
 
 function storeNewVersion(core: Core, clientWrite: ClientWrite, replica: LocalReplica, created: VersionCreation): void {

@@ -11,7 +11,7 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { isHealthy } from '../membership/health';
 import { hintKey } from '../records';
 import { descends } from '../versions/clock';
-import { endReplication, expireAgedHints, recordHintReplicated } from './hint-expiry';
+import { endHintReplication, expireAgedHints, recordHintReplicated } from './hint-expiry';
 import type { HeldHint } from './hint-index';
 import type { AcknowledgeHint } from './hint-messages';
 import { decodeHintResult, deleteHint, dropUnreadableHint } from './hint-store';
@@ -33,7 +33,7 @@ export function tickHints(core: Core): void {
 export function deliverHintsTo(core: Core, owner: NodeId): void {
   if (isDiskFull(core)) return;
   for (let free = MAX_CONCURRENT_DELIVERIES - core.hints.inFlightTo(owner); free > 0; free--) {
-    const hint = core.hints.next(owner);
+    const hint = core.hints.nextToDeliver(owner);
     if (hint === undefined) return;
     core.hints.setInFlight(hint, true);
     deliverHint(core, hint);
@@ -61,7 +61,7 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   const hint = core.hints.get(owner, key);
   if (hint === undefined) return;
   core.hints.setInFlight(hint, false);
-  endReplication(core, hint);
+  endHintReplication(core, hint);
 }
 
 /**

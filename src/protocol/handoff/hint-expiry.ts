@@ -91,7 +91,7 @@ function expireHint(core: Core, { owner, key, storedAt }: HeldHint, replication:
 }
 
 /** Ends the attempt to copy an overdue hint to its home replicas, once the replica timeout has passed. */
-export function endReplication(core: Core, hint: HeldHint): void {
+export function endHintReplication(core: Core, hint: HeldHint): void {
   const { replication } = hint;
   if (replication === undefined || core.now - replication.since < usFromMs(core.settings.replicaTimeoutMs)) return;
   hint.replication = undefined;

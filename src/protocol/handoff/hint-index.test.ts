@@ -14,12 +14,16 @@ const indexOf = (...hints: readonly (readonly [string, number])[]): HintIndex =>
 describe('the hint index (rule 26)', () => {
   it('returns hints round-robin, so that undeliverable ones do not block others', () => {
     const index = indexOf(['a', 1], ['b', 2], ['c', 3]);
-    const turns = Array.from({ length: 4 }, () => index.next(n1)?.key);
+    const turns = Array.from({ length: 4 }, () => index.nextToDeliver(n1)?.key);
     expect(turns).toEqual(['a', 'b', 'c', 'a']);
     const b = index.get(n1, 'b');
     if (b !== undefined) index.setInFlight(b, true);
-    expect([index.next(n1)?.key, index.next(n1)?.key, index.next(n1)?.key]).toEqual(['c', 'a', 'c']);
-    expect(index.next(n2)).toBeUndefined();
+    expect([index.nextToDeliver(n1)?.key, index.nextToDeliver(n1)?.key, index.nextToDeliver(n1)?.key]).toEqual([
+      'c',
+      'a',
+      'c',
+    ]);
+    expect(index.nextToDeliver(n2)).toBeUndefined();
   });
 
   it('counts stored and in-flight hints across replacements and deletions', () => {

@@ -127,7 +127,7 @@ export class HintIndex {
    * Returns the owner's next hint and moves it to the back of the queue, so that an undeliverable hint does not block
    * others.
    */
-  next(owner: NodeId): HeldHint | undefined {
+  nextToDeliver(owner: NodeId): HeldHint | undefined {
     const hints = this.#owners.get(owner)?.hints;
     for (const hint of hints?.values() ?? []) {
       if (hint.inFlight) continue;
@@ -144,7 +144,7 @@ export class HintIndex {
    */
   takeOlderThan(time: number, limit: number): readonly HeldHint[] {
     for (let hint = this.#ages[this.#oldest]; hint !== undefined && hint.storedAt < time; ) {
-      if (this.#isValid(hint)) this.#aged.add(hint);
+      if (this.#isCurrentEntry(hint)) this.#aged.add(hint);
       this.#oldest++;
       hint = this.#ages[this.#oldest];
     }
@@ -160,14 +160,14 @@ export class HintIndex {
     return old;
   }
 
-  #isValid(hint: HeldHint): boolean {
+  #isCurrentEntry(hint: HeldHint): boolean {
     return this.get(hint.owner, hint.key) === hint;
   }
 
   // Removes stale entries once they outnumber the valid ones.
   #pruneAgeQueue(): void {
     if (this.#ages.length <= 2 * this.#held + 64) return;
-    this.#ages = this.#ages.slice(this.#oldest).filter((hint) => this.#isValid(hint));
+    this.#ages = this.#ages.slice(this.#oldest).filter((hint) => this.#isCurrentEntry(hint));
     this.#oldest = 0;
   }
 }

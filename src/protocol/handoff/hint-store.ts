@@ -26,7 +26,7 @@ export function traceHintRejected(core: Core, owner: NodeId, key: string): void 
  * Updates the hint index for `set`, which replaces the hint's `held` versions. Returns the encoded record and the trace
  * event, which the caller must write and emit.
  */
-export function hintToStore(
+export function prepareHintWrite(
   core: Core,
   owner: NodeId,
   key: string,

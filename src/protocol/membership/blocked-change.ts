@@ -9,8 +9,8 @@
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
-import { lossBudget } from '../loss-budget';
-import { canFollow, leavingNodeOf, type RingChange, type RingConfiguration } from '../ring/configuration';
+import { toleratedDiskLosses } from '../loss-budget';
+import { isValidAfter, leavingNodeOf, type RingChange, type RingConfiguration } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import type { Ring } from '../ring/ring';
 import { sharedRing } from '../ring/shared-ring';
@@ -20,7 +20,7 @@ import { isDown } from './health';
 const hasLiveMajority = (core: Core, { nodes }: Ring): boolean => hasQuorum(core, nodes, (node) => !isDown(core, node));
 
 /** True if the ring change in progress cannot finish, because the new ring has no majority of live members. */
-export const lacksMajority = (core: Core): boolean =>
+export const nextRingLacksMajority = (core: Core): boolean =>
   core.nextRing !== undefined && !hasLiveMajority(core, core.nextRing);
 
 /**
@@ -36,9 +36,9 @@ export function queueAfterSuspension(
   if (joint === undefined || !joint.since.startsWith(`${term}.`)) return undefined;
   for (const change of queue) {
     const node = leavingNodeOf(change);
-    if (node === undefined || !isDown(core, node) || !(pending.includes(node) || lacksMajority(core))) continue;
+    if (node === undefined || !isDown(core, node) || !(pending.includes(node) || nextRingLacksMajority(core))) continue;
     const reordered = [change, joint.change, ...queue.filter((one) => one !== change)];
-    if (!isValidOrder(core, reordered) || !canFinish(core, change)) continue;
+    if (!isValidOrder(core, reordered) || !canRemovalFinish(core, change)) continue;
     probe('change-suspended');
     return reordered;
   }
@@ -47,16 +47,16 @@ export function queueAfterSuspension(
 
 function isValidOrder({ settings, ringState }: Core, queue: readonly RingChange[]): boolean {
   const { changes } = ringState.configuration;
-  return queue.every((change, i) => canFollow(settings, [...changes, ...queue.slice(0, i)], change));
+  return queue.every((change, i) => isValidAfter(settings, [...changes, ...queue.slice(0, i)], change));
 }
 
-function canFinish(core: Core, change: RingChange): boolean {
+function canRemovalFinish(core: Core, change: RingChange): boolean {
   const { settings, ring, ringState } = core;
   const next = sharedRing(settings, [...ringState.configuration.changes, change]);
   const newOwners = [...movesBetween(ring, next, settings.n).gains.keys()];
   // If the blocked change has no live majority, it must be suspended in any case. Otherwise suspend it only if this
   // removal would not itself wait for a dead new owner.
-  return hasLiveMajority(core, next) && (lacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
+  return hasLiveMajority(core, next) && (nextRingLacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
 }
 
 /**
@@ -74,7 +74,7 @@ export function unfilledNodesAfterSkip(
   if (!pending.every((node) => isDown(core, node) && leaving.includes(node))) return undefined;
   const all = [...new Set([...unfilled, ...pending])];
   const losses = all.filter((node) => members.has(node) && !abandoned.includes(node)).length;
-  if (settings.consistency === 'cp' && losses > lossBudget(settings, false)) return undefined;
+  if (settings.consistency === 'cp' && losses > toleratedDiskLosses(settings, false)) return undefined;
   probe('new-owner-skipped');
   return all;
 }

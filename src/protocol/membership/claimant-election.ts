@@ -16,9 +16,9 @@ import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { isNewerRing, leavingNodeOf, type RingConfiguration } from '../ring/configuration';
 import { hasPendingChanges, isClaimant, writeEpoch } from './claimant';
-import { abandonedTerm, electorates, isMember, otherMembers, saveRing } from './current-ring';
+import { electorates, highestAbandonedTerm, isMember, otherMembers, saveRing } from './current-ring';
 import { recordIncarnation } from './gossip';
-import { canLead, isAbandoned } from './health';
+import { canBeClaimant, isAbandoned } from './health';
 import { adoptRingIfNewer } from './ring-adoption';
 import type { ClaimRing, PromiseRing } from './ring-messages';
 import type { Claim } from './ring-state';
@@ -38,9 +38,9 @@ export function tickElection(core: Core): void {
   if (!shouldBeCandidate(core)) return;
   if (ringState.claim?.isOutbid === true) ringState.claim = undefined;
   const { claim } = ringState;
-  if (claim !== undefined && claim.term <= abandonedTerm(core)) beginClaim(core);
+  if (claim !== undefined && claim.term <= highestAbandonedTerm(core)) startElection(core);
   else if (claim !== undefined) requestPromises(core, claim);
-  else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) beginClaim(core);
+  else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) startElection(core);
 }
 
 // Returns the mean number of gossip intervals to wait before the next election. It grows exponentially, because
@@ -55,17 +55,17 @@ function shouldBeCandidate(core: Core): boolean {
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
   if (!voting) return true; // regain the vote at once, before more disk losses leave too few voters
-  if (isClaimant(core) && configuration.term < abandonedTerm(core)) return true;
+  if (isClaimant(core) && configuration.term < highestAbandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
     if (isBlockedByFailedCandidate(core)) {
       probe('failed-candidate-replaced');
       return true;
     }
-    if (canLead(core, promisedTo)) return false;
-  } else if (!hasPendingChanges(core) || configuration.claimant === self || canLead(core, configuration.claimant))
+    if (canBeClaimant(core, promisedTo)) return false;
+  } else if (!hasPendingChanges(core) || configuration.claimant === self || canBeClaimant(core, configuration.claimant))
     return false;
-  return [...ring.nodes, ...otherMembers(core)].find((node) => canLead(core, node)) === self;
+  return [...ring.nodes, ...otherMembers(core)].find((node) => canBeClaimant(core, node)) === self;
 }
 
 // True if this node cannot adopt a newer ring because it has promised to follow a candidate that is down or not in that
@@ -74,7 +74,9 @@ function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo, stalledMs } = core.ringState;
   if (stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true; // see `isStalledClaimant`
   if (rejectedRing === undefined) return false;
-  return !canLead(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo);
+  return (
+    !canBeClaimant(core, promisedTo) || rejectedRing.changes.some((change) => leavingNodeOf(change) === promisedTo)
+  );
 }
 
 // True if this node is the claimant and has pending changes, but cannot write them because it promised a higher term to
@@ -83,14 +85,14 @@ function isBlockedByFailedCandidate(core: Core): boolean {
 function isStalledClaimant(core: Core): boolean {
   const { configuration, promised, promisedTo } = core.ringState;
   if (configuration.claimant !== core.self || promised <= configuration.term || promisedTo === core.self) return false;
-  return hasPendingChanges(core) && !(core.members.has(promisedTo) && canLead(core, promisedTo));
+  return hasPendingChanges(core) && !(core.members.has(promisedTo) && canBeClaimant(core, promisedTo));
 }
 
-function beginClaim(core: Core): void {
+function startElection(core: Core): void {
   const { ringState, self } = core;
   const { configuration, promised, highestTerm } = ringState;
   const claim: Claim = {
-    term: Math.max(promised, configuration.term, highestTerm, abandonedTerm(core)) + 1,
+    term: Math.max(promised, configuration.term, highestTerm, highestAbandonedTerm(core)) + 1,
     incarnation: core.incarnation,
     promises: new Map(),
     isOutbid: false,
@@ -179,7 +181,7 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
     return;
   }
   if (claim === undefined) {
-    if (!granted && term > ringState.configuration.term && isClaimant(core)) claimHigherTerm(core, term);
+    if (!granted && term > ringState.configuration.term && isClaimant(core)) startHigherTermElection(core, term);
     return;
   }
   if (!granted) {
@@ -212,18 +214,18 @@ function dropStalePromises({ ringState }: Core, { promises }: Claim): void {
 }
 
 // Starts a new election, because a member promised a higher term to a failed candidate and now rejects this claimant.
-function claimHigherTerm(core: Core, term: number): void {
+function startHigherTermElection(core: Core, term: number): void {
   core.ringState.highestTerm = Math.max(core.ringState.highestTerm, term);
-  beginClaim(core);
+  startElection(core);
 }
 
 function becomeClaimantIfElected(core: Core, claim: Claim): void {
   const { self, settings, ringState } = core;
   const { term, promises } = claim;
-  if (ringState.writing !== undefined || term <= abandonedTerm(core)) return;
+  if (ringState.writing !== undefined || term <= highestAbandonedTerm(core)) return;
   const newest = newestRing(core, claim);
   const lists = electorates(settings, newest);
-  if (!lists.every((nodes) => hasMajority(core, nodes, promises))) return;
+  if (!lists.every((nodes) => hasWonElection(core, nodes, promises))) return;
   if (!lists.some((nodes) => nodes.includes(self))) {
     abandonElection(core, newest);
     return;
@@ -234,7 +236,7 @@ function becomeClaimantIfElected(core: Core, claim: Claim): void {
 
 // True if the promises win the election among `nodes`. That takes a majority of votes, not counting this node if it is
 // a non-voter, or a promise from every node that is not abandoned.
-function hasMajority(core: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
+function hasWonElection(core: Core, nodes: readonly NodeId[], promises: Claim['promises']): boolean {
   const { self, ringState } = core;
   if (nodes.every((node) => promises.has(node) || isAbandoned(core, node))) return true;
   const voters = ringState.voting ? nodes : nodes.filter((node) => node !== self);

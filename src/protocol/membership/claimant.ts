@@ -9,12 +9,12 @@ import { type Reason, reasonFields, reasonFor } from '../../base/reasons';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import {
-  canFollow,
+  awaitsAnotherChange,
   includesChange,
   isInitialRing,
   isNewerRing,
-  isPremature,
   isSameRing,
+  isValidAfter,
   joiningNodeOf,
   knownChanges,
   membersAfter,
@@ -30,20 +30,20 @@ import {
 import { movesBetween } from '../ring/moves';
 import { sharedRing } from '../ring/shared-ring';
 import type { ReportRangesReceived } from '../transfer/transfer-messages';
-import { lacksMajority, queueAfterSuspension, unfilledNodesAfterSkip } from './blocked-change';
+import { nextRingLacksMajority, queueAfterSuspension, unfilledNodesAfterSkip } from './blocked-change';
 import {
-  abandonedTerm,
   addProposal,
   deferRingSave,
   electorates,
+  hasNotAcknowledgedRing,
+  highestAbandonedTerm,
   isMember,
   isRingCommitted,
-  isUnacknowledged,
   otherMembers,
   saveRing,
 } from './current-ring';
-import { canLead } from './health';
-import { writeRing } from './ring-adoption';
+import { canBeClaimant } from './health';
+import { persistAndBroadcastRing } from './ring-adoption';
 import type { AcknowledgeRing, Amendment, AmendRing, ProposeRingChange, RefuseRingChange } from './ring-messages';
 import { pendingProposals } from './ring-state';
 
@@ -60,34 +60,34 @@ export const isClaimant = ({ self, ringState: { configuration, promised, voting 
   voting && configuration.claimant === self && promised === configuration.term;
 
 /** Writes the next epoch if the current one is committed and there is work to do. */
-export function advanceRing(core: Core): void {
+export function writeNextEpochIfReady(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < abandonedTerm(core)) return; // an abandoned node may have used a higher term
-  const next = isRingCommitted(core) ? nextConfiguration(core) : withoutStalledChange(core);
+  if (core.ringState.configuration.term < highestAbandonedTerm(core)) return; // an abandoned node may have used a higher term
+  const next = isRingCommitted(core) ? nextConfiguration(core) : suspendStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
 
 export function writeEpoch(core: Core, ring: RingConfiguration): void {
   const begun = ring.joint !== undefined && ring.joint.since === versionText(ring) ? ring.joint.change : undefined;
-  writeRing(core, ring, {
+  persistAndBroadcastRing(core, ring, {
     beforeBroadcast: () => {
-      if (begun !== undefined) traceMoves(core, begun);
+      if (begun !== undefined) traceRingChangeBegun(core, begun);
     },
-    afterBroadcast: () => advanceRing(core),
+    afterBroadcast: () => writeNextEpochIfReady(core),
   });
 }
 
 export function onAcknowledgeRing(core: Core, from: NodeId, { ring, voting }: AcknowledgeRing): void {
   if (!isSameRing(ring, core.ringState.configuration)) return;
   (voting ? core.ringState.followers : core.ringState.voteless).add(from);
-  advanceRing(core);
+  writeNextEpochIfReady(core);
 }
 
 function nextConfiguration(core: Core): RingConfiguration | undefined {
   const { configuration: now, amendment } = core.ringState;
   const epoch = now.epoch + 1;
   const { queue, isUnsure } = queueWithProposals(core);
-  if (amendment !== undefined && !isAmended(now, amendment))
+  if (amendment !== undefined && !includesAmendment(now, amendment))
     return { ...now, epoch, queue, ...amendedFields(now, amendment) };
   if (now.joint !== undefined) {
     const pending = pendingNewOwners(core);
@@ -110,17 +110,17 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
 
 // Returns a configuration that suspends the change in progress if its new ring has no live majority and so can never
 // commit. Suspending it needs only a majority of the old ring.
-function withoutStalledChange(core: Core): RingConfiguration | undefined {
-  if (!lacksMajority(core)) return undefined;
+function suspendStalledChange(core: Core): RingConfiguration | undefined {
+  if (!nextRingLacksMajority(core)) return undefined;
   const { configuration: now } = core.ringState;
   const queue = [...now.queue];
   for (const change of pendingProposals(core.ringState))
-    if (canFollow(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
+    if (isValidAfter(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
   const reordered = queueAfterSuspension(core, queue, []);
   return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered, hasSuspended: true };
 }
 
-const isAmended = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment: Amendment): boolean =>
+const includesAmendment = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment: Amendment): boolean =>
   'abandon' in amendment ? abandoned.includes(amendment.abandon) : expired >= amendment.expire;
 
 const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendment): Partial<RingConfiguration> =>
@@ -132,17 +132,17 @@ const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendme
  */
 export function requestAmendment(core: Core, amendment: Amendment): void {
   const { configuration } = core.ringState;
-  if (isAmended(configuration, amendment)) return;
+  if (includesAmendment(configuration, amendment)) return;
   if (configuration.claimant === core.self) onAmendRing(core, { amendment });
   else send(core, configuration.claimant, { kind: 'AmendRing', amendment });
 }
 
 /** Stores a requested amendment, which the claimant includes in its next epoch. */
 export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 'amendment'>): void {
-  if (!isAmended(ringState.configuration, amendment)) ringState.amendment = amendment;
+  if (!includesAmendment(ringState.configuration, amendment)) ringState.amendment = amendment;
 }
 
-// Returns the queue with the valid proposals appended. An invalid proposal is rejected only once `mayReject` allows it;
+// Returns the queue with the valid proposals appended. An invalid proposal is rejected only once `mayRejectProposal` allows it;
 // until then `isUnsure` is set, which makes the claimant write an epoch even if nothing changed. A proposal also waits
 // if another one, possibly still on its way, could make it valid: a removal that would leave fewer than N nodes waits
 // for a join.
@@ -154,14 +154,14 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
   let isUnsure = false;
   for (const change of pendingProposals(ringState)) {
     const reason = ringChangeError(settings, knownChanges(now), change);
-    if (reason !== undefined && !mayReject(core, change)) {
+    if (reason !== undefined && !mayRejectProposal(core, change)) {
       isUnsure = true;
-    } else if (reason !== undefined && isPremature(settings, knownChanges(now), change)) {
+    } else if (reason !== undefined && awaitsAnotherChange(settings, knownChanges(now), change)) {
       probe('change-out-of-order');
     } else if (reason !== undefined) {
       trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
       ringState.proposals = ringState.proposals.filter((one) => one !== change);
-    } else if (canFollow(settings, known, change) && !queueIsFull({ ...now, queue })) {
+    } else if (isValidAfter(settings, known, change) && !queueIsFull({ ...now, queue })) {
       queue.push(change);
       known.push(change);
     }
@@ -171,7 +171,7 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
 
 // True if the claimant has committed an epoch since it first saw this invalid proposal. Only that proves that its view
 // is current, because a claimant may have been replaced without knowing it.
-function mayReject({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
+function mayRejectProposal({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
   const name = JSON.stringify(change);
   const since = pendingRejections.get(name);
   if (since !== undefined) return isNewerRing(configuration, since);
@@ -194,10 +194,10 @@ function pendingNewOwners(core: Core): NodeId[] {
 function claimantAfter(core: Core, changes: readonly RingChange[]): NodeId {
   const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
   if (members.includes(core.self)) return core.self;
-  return members.find((node) => canLead(core, node)) ?? (members[0] as NodeId);
+  return members.find((node) => canBeClaimant(core, node)) ?? (members[0] as NodeId);
 }
 
-function traceMoves(core: Core, change: RingChange): void {
+function traceRingChangeBegun(core: Core, change: RingChange): void {
   const { settings, ringState } = core;
   const { changes } = ringState.configuration;
   const before = sharedRing(settings, changes);
@@ -215,7 +215,7 @@ export function resendRing(core: Core): void {
   if (isInitialRing(ring)) return;
   // A non-member receives no gossip, so it cannot trust its own view of which nodes are down.
   const mayBeReachable = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
-  const late = otherMembers(core).filter((node) => isUnacknowledged(core, node) && mayBeReachable(node));
+  const late = otherMembers(core).filter((node) => hasNotAcknowledgedRing(core, node) && mayBeReachable(node));
   for (const node of late.slice(0, MAX_RESENDS_PER_ROUND)) send(core, node, { kind: 'AdoptRing', ring });
 }
 
@@ -255,7 +255,7 @@ function reasonForWaiting(core: Core): Reason | undefined {
     const known = knownChanges(configuration);
     return (
       nodeShortageError(settings, known, first) ??
-      (isPremature(settings, known, first) ? ringChangeError(settings, known, first) : undefined)
+      (awaitsAnotherChange(settings, known, first) ? ringChangeError(settings, known, first) : undefined)
     );
   }
   return missing.length === 0 ? undefined : reasonFor('awaiting-transfer', missing);
@@ -283,23 +283,23 @@ export function onProposeRingChange(core: Core, from: NodeId, { change }: Propos
   if (isClaimant(core) && isRingCommitted(core)) {
     const known = knownChanges(configuration);
     const reason = ringChangeError(core.settings, known, change);
-    if (reason !== undefined && mayReject(core, change) && !isPremature(core.settings, known, change)) {
+    if (reason !== undefined && mayRejectProposal(core, change) && !awaitsAnotherChange(core.settings, known, change)) {
       send(core, from, { kind: 'RefuseRingChange', change, reason });
       return;
     }
   }
-  propose(core, change, () => {});
+  storeProposal(core, change, () => {});
 }
 
 /** Stores a proposal for delivery to the claimant. Events from `emit` are held back until it is durable. */
-export function propose(core: Core, change: RingChange, emit: () => void): void {
+export function storeProposal(core: Core, change: RingChange, emit: () => void): void {
   if (!addProposal(core, change)) return;
   if (isDiskFull(core)) {
     deferRingSave(core);
     emit();
     return;
   }
-  saveRing(core, emit, () => advanceRing(core));
+  saveRing(core, emit, () => writeNextEpochIfReady(core));
 }
 
 /** Drops a rejected proposal. A node whose own join is rejected shuts down. */
@@ -335,7 +335,7 @@ export function recordRangesReceived(
   const { configuration, received } = core.ringState;
   if (configuration.joint?.since !== since || (received.get(node) ?? 0) >= incarnation) return;
   received.set(node, incarnation);
-  advanceRing(core);
+  writeNextEpochIfReady(core);
 }
 
 /** True while a ring change is in progress, queued or proposed. */

@@ -6,8 +6,8 @@ import { type Core, write } from '../core';
 import { deferWrite } from '../full-disk';
 import { RING_KEY } from '../records';
 import {
-  isBehind,
   isInitialRing,
+  isOlderThanOutline,
   isSameRing,
   joiningNodeOf,
   knownChanges,
@@ -50,7 +50,7 @@ export const deferRingSave = (core: Core): void =>
   deferWrite(core, { key: RING_KEY, value: encodeRingState(core.ringState) });
 
 /** True if the node has not acknowledged the current configuration. */
-export const isUnacknowledged = ({ ringState: { followers, voteless } }: Core, node: NodeId): boolean =>
+export const hasNotAcknowledgedRing = ({ ringState: { followers, voteless } }: Core, node: NodeId): boolean =>
   !followers.has(node) && !voteless.has(node);
 
 /** True if this node is in the current ring or in the new ring of a pending change. */
@@ -80,7 +80,7 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
  * Returns the highest election term that a node abandoned by the user may have used, or 0 if none is abandoned. A
  * claimant must win a higher term.
  */
-export const abandonedTerm = ({ ringState }: Core): number =>
+export const highestAbandonedTerm = ({ ringState }: Core): number =>
   ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
 
 /** True if `supports` holds for a majority of the nodes, or for all nodes except those that the user has abandoned. */
@@ -101,16 +101,16 @@ export function isRingCommitted(core: Core): boolean {
 }
 
 /** True if a `cp` or `ca` request uses an older ring than this node and must be rejected. */
-export const isOutdated = ({ ringState }: Core, ring: RequestRing | undefined): boolean =>
+export const usesOutdatedRing = ({ ringState }: Core, ring: RequestRing | undefined): boolean =>
   ring !== undefined && supersedesRequestRing(ringState.configuration, ring);
 
 /**
- * Like `isOutdated`, but after data loss it also compares with the cluster's newest ring at start-up (`fence`), which
+ * Like `usesOutdatedRing`, but after data loss it also compares with the cluster's newest ring at start-up (`fence`), which
  * this node may have known and forgotten.
  */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
-  if (isOutdated(core, ring)) return true;
-  if (ring === undefined || !isBehind(ring, core.ringState.fence)) return false;
+  if (usesOutdatedRing(core, ring)) return true;
+  if (ring === undefined || !isOlderThanOutline(ring, core.ringState.fence)) return false;
   probe('behind-after-data-loss');
   return true;
 }
@@ -127,5 +127,5 @@ export function datacenterOf({ ring, ringState }: Core, node: NodeId): string | 
 }
 
 /** True if the node is in this node's datacenter, or if the cluster has no datacenters. */
-export const isLocal = (core: Core, node: NodeId): boolean =>
+export const isInLocalDatacenter = (core: Core, node: NodeId): boolean =>
   datacenterOf(core, node) === datacenterOf(core, core.self);

@@ -29,7 +29,7 @@ function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, 
 export function buildGossip(core: Core, about?: MembershipRow): Gossip {
   const { self, incarnation, heartbeat, members, ringState } = core;
   const table: GossipRow[] = [{ node: self, incarnation, heartbeat, down: false }];
-  const rows = members.isLarge ? core.gossipUpdates.next(core.now, core.random) : members.rows();
+  const rows = members.isLarge ? core.gossipUpdates.rowsForNextMessage(core.now, core.random) : members.rows();
   for (const row of rows) {
     // Omit a node that has never sent a heartbeat, unless it is marked down.
     if (row !== about && (row.incarnation > 0 || row.status === 'down')) table.push(toGossipRow(row));

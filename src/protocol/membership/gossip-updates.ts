@@ -34,7 +34,7 @@ export class GossipUpdates {
   }
 
   /** Returns the rows for the next gossip message. If too many are recent, takes a random slice of them. */
-  next(now: LabTime, random: RandomStream): ReadonlySet<MembershipRow> {
+  rowsForNextMessage(now: LabTime, random: RandomStream): ReadonlySet<MembershipRow> {
     const rows = new Set<MembershipRow>();
     if (this.#all.size === 0) return rows;
     if (this.hasRecent(now)) {

@@ -12,14 +12,14 @@ import { encodeNumber, INCARNATION_KEY } from '../records';
 import type { Gossip, GossipRow } from './gossip-messages';
 import { buildGossip, selectGossipTargets, updateLifetimeUs } from './gossip-selection';
 import { isNewer, type MembershipRow } from './membership-row';
-import { compareRings } from './ring-adoption';
+import { syncRingWithPeer } from './ring-adoption';
 
 export function incrementHeartbeat(core: Core): void {
   core.heartbeat += 1;
   trace(core, { kind: 'HeartbeatRaised', incarnation: core.incarnation, heartbeat: core.heartbeat });
 }
 
-export function gossip(core: Core): void {
+export function sendGossip(core: Core): void {
   const targets = selectGossipTargets(core);
   if (targets.length === 0) return;
   const message = buildGossip(core);
@@ -27,7 +27,7 @@ export function gossip(core: Core): void {
 }
 
 export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): void {
-  compareRings(core, from, ring);
+  syncRingWithPeer(core, from, ring);
   if (!core.members.has(from)) return; // ignore the membership view of a non-member
   const rose: (readonly [NodeId, number, number])[] = [];
   const recovered: NodeId[] = [];
@@ -136,7 +136,7 @@ export function refuteSuspicion(core: Core, suspected: number, heardFrom: NodeId
     core.refuting = false;
     core.incarnation = Math.max(core.incarnation, incarnation);
     incrementHeartbeat(core);
-    gossip(core);
+    sendGossip(core);
     send(core, heardFrom, buildGossip(core));
   };
   if (!isDiskFull(core)) {

@@ -19,4 +19,4 @@ export const isAbandoned = ({ ringState: { configuration, requests } }: Core, no
   configuration.abandoned?.includes(node) === true || requests.some(({ abandons }) => abandons === node);
 
 /** True if the node is healthy and may become claimant. */
-export const canLead = (core: Core, node: NodeId): boolean => isHealthy(core, node) && !isAbandoned(core, node);
+export const canBeClaimant = (core: Core, node: NodeId): boolean => isHealthy(core, node) && !isAbandoned(core, node);

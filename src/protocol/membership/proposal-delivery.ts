@@ -14,9 +14,9 @@ import {
   type RingChange,
   sameChange,
 } from '../ring/configuration';
-import { propose, requestAmendment } from './claimant';
+import { requestAmendment, storeProposal } from './claimant';
 import { hasQuorum, isMember } from './current-ring';
-import { canLead, isDown, isHealthy } from './health';
+import { canBeClaimant, isDown, isHealthy } from './health';
 import { pendingProposals, type RingRequest } from './ring-state';
 
 /** How many `suspectAfterMs` periods to wait before trying other nodes: long enough to elect a new claimant. */
@@ -47,7 +47,7 @@ export function sendProposals(core: Core): void {
 function likelySuccessor(core: Core): NodeId | undefined {
   const { members, ringState } = core;
   return isDown(core, ringState.configuration.claimant)
-    ? members.others().find((node) => canLead(core, node))
+    ? members.others().find((node) => canBeClaimant(core, node))
     : undefined;
 }
 
@@ -100,10 +100,10 @@ export function tickRingRequests(core: Core): void {
   for (const request of ringState.requests) {
     const { change, abandons } = request;
     request.missingMs = includesChange(configuration, change) ? 0 : request.missingMs + settings.gossipIntervalMs;
-    if (backupReceiversFor(core, change)[0] !== core.self) continue;
+    if (backupProposersFor(core, change)[0] !== core.self) continue;
     if (abandons !== undefined) requestAmendment(core, { abandon: abandons });
     if (request.missingMs < fallbackAfterMs(core)) continue;
-    propose(core, change, () => {
+    storeProposal(core, change, () => {
       probe('lost-proposal-repeated');
       trace(core, { kind: 'RingChangeProposed', change });
     });
@@ -112,16 +112,16 @@ export function tickRingRequests(core: Core): void {
 
 // Returns the healthy, remaining members that may propose a lost change again; the first one does. Returns none if this
 // node is not among the first `MAX_BACKUPS` members or sees no healthy quorum.
-function backupReceiversFor(core: Core, change: RingChange): readonly NodeId[] {
+function backupProposersFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];
   if (!hasQuorum(core, nodes, (node) => isHealthy(core, node))) return [];
-  return nodes.filter((node) => canLead(core, node) && node !== leavingNodeOf(change));
+  return nodes.filter((node) => canBeClaimant(core, node) && node !== leavingNodeOf(change));
 }
 
 /** True if a requested change is missing from the ring and this node may have to propose it. */
 export const hasMissingRequests = (core: Core): boolean =>
   core.ringState.requests.some(
     ({ change }) =>
-      !includesChange(core.ringState.configuration, change) && backupReceiversFor(core, change).includes(core.self),
+      !includesChange(core.ringState.configuration, change) && backupProposersFor(core, change).includes(core.self),
   );

@@ -36,7 +36,7 @@ export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: Node
  * cannot lead to two different configurations with one version. `beforeBroadcast` and `afterBroadcast` run only if the
  * configuration is adopted.
  */
-export function writeRing(
+export function persistAndBroadcastRing(
   core: Core,
   ring: RingConfiguration,
   { beforeBroadcast, afterBroadcast }: { readonly beforeBroadcast: () => void; readonly afterBroadcast: () => void },
@@ -140,7 +140,7 @@ export const onAskRing = (core: Core, from: NodeId): void =>
   send(core, from, { kind: 'AdoptRing', ring: core.ringState.configuration });
 
 /** Returns true if the peer has the same ring version. Otherwise sends or requests the newer configuration. */
-export function compareRings(core: Core, from: NodeId, theirs: RingVersion): boolean {
+export function syncRingWithPeer(core: Core, from: NodeId, theirs: RingVersion): boolean {
   const mine = core.ringState.configuration;
   if (isSameRing(mine, theirs)) return true;
   if (isNewerRing(mine, theirs)) send(core, from, { kind: 'AdoptRing', ring: mine });

@@ -7,7 +7,7 @@ import { reasonFields, reasonFor } from '../../base/reasons';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { Message } from '../messages';
-import { isExpired, isInitialRing, leavingNodeOf, type RingChange } from '../ring/configuration';
+import { isExpiredNode, isInitialRing, leavingNodeOf, type RingChange } from '../ring/configuration';
 import {
   handOffUnownedKeys,
   hasNothingToHandOff,
@@ -19,7 +19,6 @@ import { onStreamRange } from '../transfer/range-sender';
 import type { TransferMessage } from '../transfer/transfer-messages';
 import { beginUnownedScan, hasNoUnownedKeys } from '../transfer/unowned-keys';
 import {
-  advanceRing,
   emitLeave,
   hasPendingChanges,
   isClaimant,
@@ -28,12 +27,13 @@ import {
   onProposeRingChange,
   onRefuseRingChange,
   onReportRangesReceived,
-  propose,
   resendRing,
+  storeProposal,
   traceRingChangeBlocked,
+  writeNextEpochIfReady,
 } from './claimant';
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
-import { hasTooManyProposals, isMember, isRingCommitted, isUnacknowledged, otherMembers } from './current-ring';
+import { hasNotAcknowledgedRing, hasTooManyProposals, isMember, isRingCommitted, otherMembers } from './current-ring';
 import { hasMissingRequests, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
 import { onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
@@ -101,13 +101,13 @@ export function beginTransfers(core: Core): void {
 }
 
 /** Handles a ring change that the user requested through this node. */
-export function proposeHere(core: Core, change: RingChange): void {
+export function proposeUserChange(core: Core, change: RingChange): void {
   if (hasTooManyProposals(core)) {
     const reason = reasonFor('too-many-proposals', core.self, MAX_PROPOSALS);
     trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
     return;
   }
-  propose(core, change, () => trace(core, { kind: 'RingChangeProposed', change }));
+  storeProposal(core, change, () => trace(core, { kind: 'RingChangeProposed', change }));
 }
 
 /** Called at start-up: traces the current ring unless it is the initial one, and resumes any election or join. */
@@ -123,7 +123,7 @@ export function startRing(core: Core): void {
 
 /** Runs periodic ring maintenance: proposals, elections, range transfers and leaving. Called every gossip interval. */
 export function tickRing(core: Core): void {
-  if (isExpired(core.ringState.configuration, core.self)) {
+  if (isExpiredNode(core.ringState.configuration, core.self)) {
     probe('expired-node-ignored');
     trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(reasonFor('removal-expired')) });
     emitLeave(core);
@@ -134,7 +134,7 @@ export function tickRing(core: Core): void {
   tickRingRequests(core);
   sendProposals(core);
   tickElection(core);
-  advanceRing(core);
+  writeNextEpochIfReady(core);
   if (isClaimant(core) || isLeaving(core)) resendRing(core);
   traceRingChangeBlocked(core, transferBlockedReason(core));
   tickRangeStreams(core);
@@ -157,7 +157,7 @@ function requestRingFromContact(core: Core): void {
  */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
   const { configuration: ring } = core.ringState;
-  if (!isExpired(ring, from) || ELECTION_MESSAGES.has(kind)) return false;
+  if (!isExpiredNode(ring, from) || ELECTION_MESSAGES.has(kind)) return false;
   send(core, from, { kind: 'AdoptRing', ring });
   return true;
 }
@@ -185,9 +185,9 @@ const hasRingWork = (core: Core): boolean =>
   hasMissingRequests(core) ||
   !hasNoUnownedKeys(core) ||
   !isMember(core) ||
-  (isClaimant(core) && hasLateFollowers(core));
+  (isClaimant(core) && hasUnacknowledgedPeers(core));
 
-function hasLateFollowers(core: Core): boolean {
+function hasUnacknowledgedPeers(core: Core): boolean {
   if (isInitialRing(core.ringState.configuration)) return false;
-  return otherMembers(core).some((node) => isUnacknowledged(core, node) && core.members.isUp(node));
+  return otherMembers(core).some((node) => hasNotAcknowledgedRing(core, node) && core.members.isUp(node));
 }

@@ -5,7 +5,7 @@
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
-import { applyHeartbeat, gossip, refuteSuspicion, setStatus } from './gossip';
+import { applyHeartbeat, refuteSuspicion, sendGossip, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
@@ -51,7 +51,7 @@ const hasReliableView = (core: Core): boolean =>
 /**
  * Returns the peers that can confirm a suspicion: all live ones or, in a large cluster, the suspect's other watchers.
  */
-function witnessesFor({ self, members }: Core, suspect: NodeId): readonly NodeId[] {
+function confirmingPeersFor({ self, members }: Core, suspect: NodeId): readonly NodeId[] {
   const all = members.isLarge ? members.watchersOf(suspect) : members.others();
   return all.filter((node) => node !== self && members.isUp(node));
 }
@@ -64,7 +64,7 @@ function requestConfirmations(core: Core, row: MembershipRow): void {
     incarnation: row.incarnation,
     heartbeat: row.heartbeat,
   };
-  for (const other of witnessesFor(core, row.node)) send(core, other, request);
+  for (const other of confirmingPeersFor(core, row.node)) send(core, other, request);
   send(core, row.node, request);
 }
 
@@ -111,7 +111,7 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     if (!isLong) return;
     probe('stale-confirmation-counted');
   }
-  const needed = Math.max(1, Math.min(core.settings.confirmations, witnessesFor(core, row.node).length));
+  const needed = Math.max(1, Math.min(core.settings.confirmations, confirmingPeersFor(core, row.node).length));
   if (row.confirmers.has(from)) {
     probe('confirmed-twice');
     // A repeated confirmation adds nothing to the count, but the existing count may be enough by now: a peer that could
@@ -130,5 +130,5 @@ function declareDown(core: Core, row: MembershipRow): void {
   const confirmers = [...row.confirmers];
   setStatus(core, row, 'down');
   trace(core, { kind: 'NodeDeclaredDown', of: row.node, incarnation: row.incarnation, confirmers });
-  gossip(core);
+  sendGossip(core);
 }

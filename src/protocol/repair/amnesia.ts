@@ -10,21 +10,22 @@ import type { DataLossCause, RebuildState, RebuildStream } from './rebuilding-st
 import { maxRequestLifetimeUs } from './tombstone';
 
 /** Only `cp` mode needs rebuilding, and with N = 1 there is no replica to rebuild from. */
-export const mustRebuild = ({ consistency, n }: Settings): boolean => consistency === 'cp' && n > 1;
+export const rebuildsAfterDataLoss = ({ consistency, n }: Settings): boolean => consistency === 'cp' && n > 1;
 
 /** True if this node has lost data and has not finished rebuilding. */
-export const isAmnesiac = (core: Core): boolean => core.rebuilding !== undefined || isUnfilled(core, core.self);
+export const isAwaitingRebuild = (core: Core): boolean =>
+  core.rebuilding !== undefined || isOwnerWithoutData(core, core.self);
 
 /**
  * True if, in `cp` mode, a ring change made the node an owner although it never received its ranges. It serves no reads
  * until it is removed.
  */
-export const isUnfilled = ({ settings, ringState }: Core, node: NodeId): boolean =>
+export const isOwnerWithoutData = ({ settings, ringState }: Core, node: NodeId): boolean =>
   ringState.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
 
 /** True if this node has not yet rebuilt its ranges in the current ring, so others cannot rely on it as a source. */
 export const hasIncompleteRanges = (core: Core): boolean =>
-  core.rebuilding?.hasOwned === false || isUnfilled(core, core.self);
+  core.rebuilding?.hasOwned === false || isOwnerWithoutData(core, core.self);
 
 /** Returns a fingerprint of this node's current ranges and their owners. */
 export const rangesFingerprint = ({ ring, self, settings }: Core): string =>

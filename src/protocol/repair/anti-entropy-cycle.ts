@@ -42,7 +42,7 @@ export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, co
 }
 
 /** Schedules the next attempt when no round could start. */
-export function waitForPeers(core: Core): void {
+export function scheduleRetryTick(core: Core): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = Math.max(0, state.fastRoundsLeft - 1);
   scheduleTickAfter(core, core.now, intervalFraction(core));

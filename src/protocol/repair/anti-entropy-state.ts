@@ -58,7 +58,7 @@ export interface AntiEntropyState {
   tick: number;
 }
 
-export const newAntiEntropy = (): AntiEntropyState => ({
+export const newAntiEntropyState = (): AntiEntropyState => ({
   round: undefined,
   rounds: 0,
   ring: undefined,

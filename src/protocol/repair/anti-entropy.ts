@@ -10,11 +10,11 @@ import { type NodeId, usFromMs } from '../../base/ids';
 import { type Core, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { mergeIntoReplica } from '../replica/replica';
-import { nextPair, scheduleNextTick, waitForPeers } from './anti-entropy-cycle';
+import { nextPair, scheduleNextTick, scheduleRetryTick } from './anti-entropy-cycle';
 import type { RangePeerPair, Round, RoundRequest } from './anti-entropy-state';
 import type { DifferingKey, MerkleNode } from './comparison';
 import type { MerkleIndex } from './merkle-index';
-import { hashText, type MerkleTree } from './merkle-tree';
+import { formatHash, type MerkleTree } from './merkle-tree';
 import { sizeOfMessage } from './message-size';
 import type { AnswerBucket, AnswerMerkle, ReplicaEntry, ReturnCopies } from './repair-messages';
 import { readReplicaBatch, splitBatch } from './replica-batch';
@@ -33,7 +33,7 @@ export function onAntiEntropyTick(core: Core, number: number): void {
   const { merkleIndex, antiEntropy } = core;
   if (merkleIndex === undefined || number !== antiEntropy.tick || antiEntropy.round !== undefined) return;
   const pair = isDiskFull(core) ? undefined : nextPair(core); // with a full disk, only respond to other nodes' rounds
-  if (pair === undefined) waitForPeers(core);
+  if (pair === undefined) scheduleRetryTick(core);
   else beginRound(core, merkleIndex, pair);
 }
 
@@ -149,8 +149,8 @@ function onMerkleResponse(core: Core, round: Round, level: number, { differing, 
   }
   const theirs = new Map(differing.map(({ index, hash }) => [index, hash]));
   const nodes = round.nodes.map(({ index, hash }) => {
-    const mine = hashText(hash);
-    return { index, mine, theirs: theirs.has(index) ? hashText(theirs.get(index)) : mine };
+    const mine = formatHash(hash);
+    return { index, mine, theirs: theirs.has(index) ? formatHash(theirs.get(index)) : mine };
   });
   trace(core, { kind: 'MerkleLevelCompared', ...roundFields(round), level, nodes });
   const next =

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { valueFrom } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
 import { createVersion, EMPTY_SET, mergeSets, sameSets, type VersionSet } from '../versions/version-set';
-import { hashText, MerkleTree, replicaDigest, sameHash } from './merkle-tree';
+import { formatHash, MerkleTree, replicaDigest, sameHash } from './merkle-tree';
 
 const write = (stored: VersionSet, actor: string, value: string | undefined, timeMs = 0): VersionSet =>
   createVersion(stored, {
@@ -15,7 +15,7 @@ const write = (stored: VersionSet, actor: string, value: string | undefined, tim
     writtenUs: timeMs,
   }).set;
 
-const root = (tree: MerkleTree): string => hashText(tree.hash(0, 0));
+const root = (tree: MerkleTree): string => formatHash(tree.hash(0, 0));
 
 describe('the digest of a replica (rule 29)', () => {
   const one = write(EMPTY_SET, 'n1', 'a');
@@ -28,7 +28,7 @@ describe('the digest of a replica (rule 29)', () => {
       replicaDigest('k', write(EMPTY_SET, 'n1', undefined)),
       ...others.map((set) => replicaDigest('k', set)),
     ];
-    expect(new Set(digests.map((digest) => hashText(digest))).size).toBe(digests.length);
+    expect(new Set(digests.map((digest) => formatHash(digest))).size).toBe(digests.length);
   });
 
   it('ignores clock timestamps, which do not affect a merge', () => {
@@ -76,7 +76,7 @@ describe('a Merkle tree (rule 29)', () => {
         expect(tree.keys).toBe(held.size);
         for (let level = 0; level <= tree.depth; level++) {
           for (let index = 0; index < 2 ** level; index++) {
-            expect(hashText(tree.hash(level, index))).toBe(hashText(anew.hash(level, index)));
+            expect(formatHash(tree.hash(level, index))).toBe(formatHash(anew.hash(level, index)));
           }
         }
       }),

@@ -13,7 +13,7 @@ const EMPTY = new Uint8Array(32);
 /** A reused encoding buffer: allocating a typed array over 64 bytes costs more than hashing it. */
 const scratch = new Uint8Array(1024);
 
-function hashOfText(text: string): Uint8Array {
+function sha256OfText(text: string): Uint8Array {
   const size = text.length;
   if (size > scratch.length) return sha256Of(utf8(text));
   for (let i = 0; i < size; i++) {
@@ -31,14 +31,14 @@ function hashOfText(text: string): Uint8Array {
 export function replicaDigest(key: string, { clock, siblings }: VersionSet): Uint8Array {
   const seen = clock.map(({ actor, counter }) => [actor, counter]);
   const held = siblings.map(({ dot, digest }) => [dot.actor, dot.counter, digest]);
-  return hashOfText(JSON.stringify([key, seen, held]));
+  return sha256OfText(JSON.stringify([key, seen, held]));
 }
 
 export const sameHash = (a: Hash, b: Hash): boolean =>
   a === b || (a !== undefined && b !== undefined && a.every((byte, i) => byte === b[i]));
 
 /** Formats a hash for events: its first 16 hex digits, or `''` for an empty subtree. */
-export const hashText = (hash: Hash): string => (hash === undefined ? '' : hexOf(hash.subarray(0, 8)));
+export const formatHash = (hash: Hash): string => (hash === undefined ? '' : hexOf(hash.subarray(0, 8)));
 
 interface Bucket {
   readonly digests: Map<string, Uint8Array>;

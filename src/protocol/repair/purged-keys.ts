@@ -33,7 +33,7 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
     { key: purgedKey(key), value: encodePurged({ atMs: Math.floor(purge.at / 1000), tombstone }) },
   ];
   for (const [oldest, entry] of purgedKeys) {
-    if (purgedKeys.size <= core.limits.purgedKeys || firstRemovalBefore(core, entry) !== -1) break;
+    if (purgedKeys.size <= core.limits.purgedKeys || firstUnexpiredRemoval(core, entry) !== -1) break;
     purgedKeys.delete(oldest);
     writes.push({ key: purgedKey(oldest), value: undefined });
   }
@@ -44,7 +44,7 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
  * Returns the index of the first unexpired removal before the purge, or -1. That removed node may still return with the
  * deleted value.
  */
-function firstRemovalBefore({ settings, ringState }: Core, purge: PurgedKey): number {
+function firstUnexpiredRemoval({ settings, ringState }: Core, purge: PurgedKey): number {
   const { changes, expired = 0 } = ringState.configuration;
   if (!preventsResurrection(settings)) return -1;
   return changes.findIndex((change, i) => i >= expired && i < purge.changes && change.kind !== 'add');
@@ -57,7 +57,7 @@ function firstRemovalBefore({ settings, ringState }: Core, purge: PurgedKey): nu
 export function expiryNeededToPurge(core: Core): number | undefined {
   if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
   const [oldest] = core.purgedKeys.values();
-  return oldest !== undefined && firstRemovalBefore(core, oldest) !== -1 ? oldest.changes : undefined;
+  return oldest !== undefined && firstUnexpiredRemoval(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
 /**
@@ -68,7 +68,7 @@ export function purgesToPassOn(core: Core): (readonly [key: string, purge: Purge
   const { settings, ringState, nextRing } = core;
   const { changes } = ringState.configuration;
   return [...core.purgedKeys].filter(([key, purge]) => {
-    const removal = firstRemovalBefore(core, purge);
+    const removal = firstUnexpiredRemoval(core, purge);
     if (removal === -1 || nextRing === undefined) return false;
     const token = nextRing.tokenOf(key);
     const owners = nextRing.preference(token, settings.n);

@@ -1,7 +1,7 @@
 // Read repair (rule 27): after responding, the coordinator sends the merged result to the home replicas that returned
 // stale data.
 
-import { type CoordinatedRequest, isOwner, isPastTimeout } from '../coordinator/coordinated-request';
+import { type CoordinatedRequest, isPastTimeout, storesAsReplica } from '../coordinator/coordinated-request';
 import { type Core, send, trace } from '../core';
 import { mergeIntoReplica } from '../replica/replica';
 import { sameSets, type VersionSet } from '../versions/version-set';
@@ -19,7 +19,7 @@ export function repairReplicas(core: Core, request: CoordinatedRequest, merged: 
   for (const slot of request.slots) {
     const { node, state, found } = slot;
     const isStale =
-      state === 'acknowledged' && isOwner(request, slot) && (found === undefined || !sameSets(found, stored));
+      state === 'acknowledged' && storesAsReplica(request, slot) && (found === undefined || !sameSets(found, stored));
     if (!(custom?.includes(node) ?? isStale)) continue;
     const had = isStale ? stalenessOf(found) : undefined;
     trace(core, { kind: 'ReadRepairSent', request: request.request, key: request.key, to: node, had });

@@ -13,12 +13,12 @@ import { isDiskFull } from '../full-disk';
 import { isHealthy } from '../membership/health';
 import { REBUILDING_KEY } from '../records';
 import { mergeIntoReplica } from '../replica/replica';
-import { isBehind, isNewerRing, requestRingOf } from '../ring/configuration';
+import { isNewerRing, isOlderThanOutline, requestRingOf } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import { rangesOf } from '../ring/ranges';
 import { hasReceivedRanges } from '../transfer/range-receiver';
 import { scanReplicas } from '../transfer/range-sender';
-import { adoptFloor } from '../versions/counter-floor';
+import { adoptCounterFloor } from '../versions/counter-floor';
 import { hasIncompleteRanges, newRebuilding, rangesFingerprint } from './amnesia';
 import type { RebuildState, RebuildStream } from './rebuilding-state';
 import type { SendCopies, StreamCopies } from './repair-messages';
@@ -70,7 +70,7 @@ export function onSendCopies(core: Core, from: NodeId, batch: SendCopies): void 
     stream.storing = false;
   };
   for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'rebuilt', { onDurable, onNotStored });
-  const floor = adoptFloor(core, batch.counterFloor);
+  const floor = adoptCounterFloor(core, batch.counterFloor);
   if (floor.length === 0) onDurable();
   else write(core, floor, () => {}, onDurable);
 }
@@ -88,7 +88,7 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
       ),
     );
   if (!rebuilding.hasOwned || !hasReceivedRanges(core)) return;
-  if (mayOwnOtherRanges(core)) {
+  if (mayHaveOutdatedRing(core)) {
     probe('behind-after-data-loss');
     return;
   }
@@ -106,8 +106,8 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
 }
 
 // True if this node may have an outdated ring, and so cannot tell which ranges it has lost.
-function mayOwnOtherRanges({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
-  if (isBehind(requestRingOf(ringState.configuration), ringState.fence)) return true;
+function mayHaveOutdatedRing({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
+  if (isOlderThanOutline(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
   // This node may have forgotten that the change completed, and that it acknowledged writes under the new ring alone. A
   // previous owner has those writes too, unless a range has enough new owners to form a quorum. In that case, wait for

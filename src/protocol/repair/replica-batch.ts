@@ -3,7 +3,7 @@ import { type Core, read } from '../core';
 import { dataKey, decodeSet } from '../records';
 import { entryBytes } from './message-size';
 import type { ReplicaEntry } from './repair-messages';
-import { treatAsAbsent } from './unreadable-records';
+import { treatUnreadableAsAbsent } from './unreadable-records';
 
 /** The size limit of a batch. A single key may exceed it. */
 const MAX_BYTES = 256 * 1024;
@@ -28,7 +28,7 @@ export function readReplicaBatch(
         const [bytes] = result.values;
         if (bytes !== undefined) entries[i] = { key, set: decodeSet(bytes) };
       } else {
-        treatAsAbsent(core, key, result);
+        treatUnreadableAsAbsent(core, key, result);
       }
       onReadDone();
     });

@@ -35,10 +35,10 @@ describe('the tombstone index (rule 28)', () => {
     expect(index.readyAt('b')).toBe(7);
   });
 
-  it('delays every purge until the time given to holdUntil', () => {
+  it('delays every purge until the time given to blockPurgesUntil', () => {
     const index = new TombstoneIndex();
     index.put('a', 1);
-    index.holdUntil(50);
+    index.blockPurgesUntil(50);
     expect(index.readyAt('a')).toBe(50);
   });
 

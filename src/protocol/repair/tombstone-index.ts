@@ -24,7 +24,7 @@ export class TombstoneIndex {
   #notBefore = 0;
 
   /** Prevents all purges before `time`, because a restarted node does not know how long it has held each tombstone. */
-  holdUntil(time: number): void {
+  blockPurgesUntil(time: number): void {
     this.#notBefore = time;
   }
 

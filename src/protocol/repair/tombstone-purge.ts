@@ -32,13 +32,13 @@ import { writeReplica } from '../replica/replica-store';
 import { rangesOf } from '../ring/ranges';
 import { mustHandOff } from '../transfer/unowned-keys';
 import { EMPTY_CLOCK } from '../versions/clock';
-import { raiseFloor } from '../versions/counter-floor';
+import { raiseCounterFloor } from '../versions/counter-floor';
 import { sameSets, type VersionSet } from '../versions/version-set';
 import { expiryNeededToPurge, rememberPurged } from './purged-keys';
 import type { AcknowledgeReap, AnswerTombstone, ConfirmTombstone, ReapTombstone } from './repair-messages';
 import { isTombstone } from './tombstone';
 import type { Purge } from './tombstone-purge-state';
-import { treatAsAbsent } from './unreadable-records';
+import { treatUnreadableAsAbsent } from './unreadable-records';
 
 /** Limits both the purges started per gossip interval and those in progress. */
 const MAX_CONCURRENT_PURGES = 16;
@@ -51,14 +51,14 @@ export function purgeTombstones(core: Core): void {
   if (isDiskFull(core)) return;
   const free = MAX_CONCURRENT_PURGES - core.purges.inProgress.size;
   for (const key of core.tombstones.takeDue(core.now, free)) {
-    if (core.settings.tombstoneReap === 'grace-only') purgeUnconfirmed(core, key);
+    if (core.settings.tombstoneReap === 'grace-only') purgeWithoutConfirmation(core, key);
     else tryConfirmedPurge(core, key);
   }
 }
 
 // Purges a tombstone without asking other replicas (`grace-only`). The purge is postponed while the key is moving to a
 // new owner, or while a ring change is suspended, because the new owner may have missed the delete.
-function purgeUnconfirmed(core: Core, key: string): void {
+function purgeWithoutConfirmation(core: Core, key: string): void {
   if (mustHandOff(core, key) || core.ringState.configuration.hasSuspended) {
     probe('purge-awaits-handoff');
     postponePurge(core, key);
@@ -77,7 +77,7 @@ const postponePurge = (core: Core, key: string): void =>
 function tryConfirmedPurge(core: Core, key: string): void {
   const token = core.ring.tokenOf(key);
   const homeReplicas = core.ring.preference(token, core.settings.n);
-  const participants = nodesToConfirm(core, homeReplicas);
+  const participants = purgeParticipants(core, homeReplicas);
   const readyFor = core.now - (core.tombstones.readyAt(key) ?? Number.POSITIVE_INFINITY);
   const [first] = homeReplicas;
   const delayUs = first === core.self ? 0 : NON_LEADER_WAIT_PERIODS * usFromMs(core.settings.suspectAfterMs);
@@ -86,7 +86,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
   if (!homeReplicas.includes(core.self) || !participants.every((node) => isHealthy(core, node))) return;
   read(core, [dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      treatAsAbsent(core, key, result);
+      treatUnreadableAsAbsent(core, key, result);
       return;
     }
     const [bytes] = result.values;
@@ -100,7 +100,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
 
 // Returns the nodes that must confirm: the other home replicas, or all other members if they may hold hints or data
 // from before a ring change.
-const nodesToConfirm = (core: Core, homeReplicas: readonly NodeId[]): readonly NodeId[] =>
+const purgeParticipants = (core: Core, homeReplicas: readonly NodeId[]): readonly NodeId[] =>
   isSloppy(core.settings) || core.ringState.configuration.changes.length > 0
     ? core.members.others()
     : homeReplicas.filter((node) => node !== core.self);
@@ -143,7 +143,7 @@ export function onPurgeTimeout(core: Core, key: string, number: number, phase: P
  */
 export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layout, set }: ConfirmTombstone): void {
   const respond = (ready: boolean): void => send(core, from, { kind: 'AnswerTombstone', key, number, ready });
-  if (!isSameRange(core, key, layout) || isDiskFull(core)) {
+  if (!hasSameRangeLayout(core, key, layout) || isDiskFull(core)) {
     respond(false);
     return;
   }
@@ -173,7 +173,7 @@ function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string
   return `${changes.length} ${expired} ${rangesOf(ring, settings.n).rangeOf(ring.tokenOf(key)).layout}`;
 }
 
-const isSameRange = (core: Core, key: string, layout: string): boolean =>
+const hasSameRangeLayout = (core: Core, key: string, layout: string): boolean =>
   core.ringState.configuration.joint === undefined && rangeLayoutOf(core, key) === layout;
 
 const isHomeReplica = (core: Core, key: string): boolean =>
@@ -186,18 +186,18 @@ export function onAnswerTombstone(core: Core, from: NodeId, { key, number, ready
     core.purges.inProgress.delete(key);
     return;
   }
-  if (!isLastResponse(purge, from)) return;
+  if (!recordResponseAndCheckAll(purge, from)) return;
   purge.phase = 'reap';
   purge.awaiting = new Set(
     core.ring.preference(core.ring.tokenOf(key), core.settings.n).filter((node) => node !== core.self),
   );
   purge.attempts = 0;
-  if (!isSameRange(core, key, purge.layout)) core.purges.inProgress.delete(key);
+  if (!hasSameRangeLayout(core, key, purge.layout)) core.purges.inProgress.delete(key);
   else if (purge.awaiting.size === 0) finishPurge(core, purge);
   else sendPhaseRequests(core, purge);
 }
 
-function isLastResponse(purge: Purge, from: NodeId): boolean {
+function recordResponseAndCheckAll(purge: Purge, from: NodeId): boolean {
   if (!purge.awaiting.has(from)) return false;
   purge.awaiting = new Set([...purge.awaiting].filter((node) => node !== from));
   return purge.awaiting.size === 0;
@@ -209,7 +209,7 @@ function isLastResponse(purge: Purge, from: NodeId): boolean {
  */
 export function onReapTombstone(core: Core, from: NodeId, { key, number, layout, set }: ReapTombstone): void {
   const respond = (gone: boolean): void => send(core, from, { kind: 'AcknowledgeReap', key, number, gone });
-  if (!isDiskFull(core) && isSameRange(core, key, layout) && isHomeReplica(core, key))
+  if (!isDiskFull(core) && hasSameRangeLayout(core, key, layout) && isHomeReplica(core, key))
     purgeLocally(core, key, set, 'confirmed', respond);
   else respond(false);
 }
@@ -218,7 +218,7 @@ export function onAcknowledgeReap(core: Core, from: NodeId, { key, number, gone 
   const purge = core.purges.inProgress.get(key);
   if (purge === undefined || purge.number !== number || purge.phase !== 'reap') return;
   if (!gone) core.purges.inProgress.delete(key);
-  else if (isLastResponse(purge, from)) finishPurge(core, purge);
+  else if (recordResponseAndCheckAll(purge, from)) finishPurge(core, purge);
 }
 
 function finishPurge(core: Core, { key, set }: Purge): void {
@@ -237,10 +237,10 @@ function purgeLocally(
   then: (gone: boolean) => void,
 ): void {
   const purgeUnderLock = (lock: LockedKey): void => {
-    const finish = (gone: boolean): void => lock.whenFree(() => then(gone));
+    const finish = (gone: boolean): void => lock.afterRelease(() => then(gone));
     lock.read([dataKey(key)], (result) => {
       if (result.kind !== 'Read') {
-        treatAsAbsent(core, key, result);
+        treatUnreadableAsAbsent(core, key, result);
         finish(false);
         return;
       }
@@ -257,7 +257,7 @@ function purgeLocally(
         finish(false);
         return;
       }
-      const also = [...rememberPurged(core, key, own), ...raiseFloor(core, own.clock, EMPTY_CLOCK)];
+      const also = [...rememberPurged(core, key, own), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
       const dots = own.siblings.map(({ dot }) => dot);
       const emitPurged = (): void => trace(core, { kind: 'TombstoneReaped', key, dots, because });
       writeReplica(lock, undefined, emitPurged, also);

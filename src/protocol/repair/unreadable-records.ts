@@ -15,7 +15,7 @@ import { isMember } from '../membership/current-ring';
 import type { WriteEntry } from '../outputs';
 import { dataKey, encodeText, IDENTITY_KEY, REBUILDING_KEY } from '../records';
 import type { UnreadableRecord } from '../versions/version-events';
-import { beginRebuilding, mustRebuild } from './amnesia';
+import { beginRebuilding, rebuildsAfterDataLoss } from './amnesia';
 
 /** The maximum number of reported disk errors to remember. At the limit all are forgotten and may be reported again. */
 const MAX_KNOWN_DAMAGE = 256;
@@ -37,7 +37,7 @@ export function discardUnreadable(
   probe('identity-renewed');
   core.identity = `${core.identity}'`;
   const batch: WriteEntry[] = [{ key: IDENTITY_KEY, value: encodeText(core.identity) }];
-  if (mustRebuild(core.settings)) {
+  if (rebuildsAfterDataLoss(core.settings)) {
     batch.push(...recordDataLoss(core, [reasonOf(result)]), { key: dataKey(key), value: undefined });
     core.tombstones.delete(key);
   }
@@ -45,9 +45,9 @@ export function discardUnreadable(
 }
 
 /** Treats an unreadable replica as absent, so that the next comparison with a peer repairs it. */
-export function treatAsAbsent(core: Core, key: string, result: StorageResult): void {
+export function treatUnreadableAsAbsent(core: Core, key: string, result: StorageResult): void {
   traceUnreadable(core, key, 'copy', result);
-  if (!mustRebuild(core.settings)) return;
+  if (!rebuildsAfterDataLoss(core.settings)) return;
   persistDataLoss(core, recordDataLoss(core, [reasonOf(result)]));
   if (isDiskFull(core)) return;
   const discardIfStillUnreadable = (lock: LockedKey): void =>
@@ -75,7 +75,7 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
     if (!core.knownDamage.has(hashedText(reasonOf(failed)))) traceUnreadable(core, after, 'copy-behind', failed);
   }
   const lossRecords = recordDataLoss(core, damage);
-  if (mustRebuild(core.settings)) {
+  if (rebuildsAfterDataLoss(core.settings)) {
     persistDataLoss(core, lossRecords);
     return;
   }
@@ -92,7 +92,7 @@ function recordDataLoss(core: Core, damage: readonly Reason[]): readonly WriteEn
   const found = damage.map(hashedText).filter((name) => !knownDamage.has(name));
   if (knownDamage.size + found.length > MAX_KNOWN_DAMAGE) knownDamage.clear();
   for (const name of found) knownDamage.add(name);
-  if (found.length === 0 || !mustRebuild(settings) || !isMember(core)) return [];
+  if (found.length === 0 || !rebuildsAfterDataLoss(settings) || !isMember(core)) return [];
   beginRebuilding(core, 'unreadable');
   return [{ key: REBUILDING_KEY, value: encodeText('unreadable') }];
 }

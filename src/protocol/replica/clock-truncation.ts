@@ -18,7 +18,7 @@ export function truncateForStorage(core: Core, key: string, untruncated: Version
   return { set, emitTruncation };
 }
 
-export function traceOverruled(core: Core, key: string, overruled: OverruledWrites | undefined): void {
+export function traceLwwDiscards(core: Core, key: string, overruled: OverruledWrites | undefined): void {
   if (overruled === undefined) return;
   const { winner, losers } = overruled;
   trace(core, { kind: 'WriteOverruled', key, winner: toTimedDot(winner), losers: losers.map(toTimedDot) });

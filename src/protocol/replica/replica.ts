@@ -6,18 +6,18 @@ import type { ReadReplica, ReplicatePut } from '../coordinator/request-messages'
 import { type Core, read, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { DeliverHint } from '../handoff/hint-messages';
-import { hintToStore, isAtHintLimit, traceHintRejected } from '../handoff/hint-store';
+import { isAtHintLimit, prepareHintWrite, traceHintRejected } from '../handoff/hint-store';
 import { type LockedKey, withKeyLock } from '../key-lock';
-import { isOutdated, isOutdatedWrite } from '../membership/current-ring';
+import { isOutdatedWrite, usesOutdatedRing } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
-import { isAmnesiac } from '../repair/amnesia';
+import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
-import { discardUnreadable, traceUnreadable, treatAsAbsent } from '../repair/unreadable-records';
-import { raiseFloor } from '../versions/counter-floor';
+import { discardUnreadable, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
+import { raiseCounterFloor } from '../versions/counter-floor';
 import type { StoreCause } from '../versions/version-events';
 import { EMPTY_SET, sameSets, summariseSiblings, type VersionSet } from '../versions/version-set';
-import { traceOverruled, truncateForStorage } from './clock-truncation';
+import { traceLwwDiscards, truncateForStorage } from './clock-truncation';
 import { reindexReplica, writeReplica } from './replica-store';
 
 export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, set, hintFor }: ReplicatePut): void {
@@ -49,8 +49,8 @@ export function onDeliverHint(core: Core, from: NodeId, { key, set }: DeliverHin
 
 export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: ReadReplica): void {
   readReplicaAndHints(core, key, (set) => {
-    if (rejectIfOutdated(isOutdated(core, ring), core, from, request)) return;
-    if (isAmnesiac(core)) send(core, from, { kind: 'RefuseRead', request });
+    if (rejectIfOutdated(usesOutdatedRing(core, ring), core, from, request)) return;
+    if (isAwaitingRebuild(core)) send(core, from, { kind: 'RefuseRead', request });
     else send(core, from, { kind: 'ReturnReplica', request, key, set, purged: purgedTombstone(core, key) });
   });
 }
@@ -98,12 +98,12 @@ export function mergeIntoReplica(
         probe('nothing-new');
         reindexReplica(core, key, own);
         release?.(untruncated.clock);
-        lock.whenFree(() => onDurable?.(merged, false));
+        lock.afterRelease(() => onDurable?.(merged, false));
         return;
       }
       if (isDiskFull(core)) {
         probe('not-stored-on-full-disk');
-        lock.whenFree(() => onNotStored?.(own));
+        lock.afterRelease(() => onNotStored?.(own));
         return;
       }
       const overruled = core.versioning.overruled(own ?? EMPTY_SET, set);
@@ -116,12 +116,12 @@ export function mergeIntoReplica(
             clock: merged.clock,
             siblings: summariseSiblings(merged.siblings),
           });
-        traceOverruled(core, key, overruled);
+        traceLwwDiscards(core, key, overruled);
         emitTruncation();
         release?.(untruncated.clock);
       };
-      writeReplica(lock, merged, emitStored, raiseFloor(core, untruncated.clock, merged.clock));
-      lock.whenFree(() => onDurable?.(merged, true));
+      writeReplica(lock, merged, emitStored, raiseCounterFloor(core, untruncated.clock, merged.clock));
+      lock.afterRelease(() => onDurable?.(merged, true));
     });
   withKeyLock(core, key, mergeUnderLock, () => onNotStored?.(undefined));
 }
@@ -148,16 +148,16 @@ export function mergeIntoHint(
     function storeHint(held: VersionSet): void {
       if (isAtHintLimit(core, owner, key)) {
         traceHintRejected(core, owner, key);
-        lock.whenFree(refused);
+        lock.afterRelease(refused);
         return;
       }
       // Hints keep the full clock. The owner truncates it on delivery (rule 14).
       const kept = core.versioning.merge(held, set);
       const overruled = core.versioning.overruled(held, set);
-      const { value, event } = hintToStore(core, owner, key, held, kept);
+      const { value, event } = prepareHintWrite(core, owner, key, held, kept);
       const emitHintStored = (): void => {
         trace(core, event());
-        traceOverruled(core, key, overruled);
+        traceLwwDiscards(core, key, overruled);
         stored();
       };
       lock.write([{ key: hintKey(owner, key), value }], emitHintStored);
@@ -201,7 +201,7 @@ function readEachRecord(
   records.forEach((record, i) => {
     read(core, [record], (result) => {
       if (result.kind === 'Read') values[i] = result.values[0];
-      else if (i === 0) treatAsAbsent(core, key, result);
+      else if (i === 0) treatUnreadableAsAbsent(core, key, result);
       else traceUnreadable(core, key, 'hint', result); // the next delivery attempt drops the unreadable hint
       left -= 1;
       if (left === 0) then(values);
@@ -214,7 +214,7 @@ function readOwnReplica(lock: LockedKey, then: (own: VersionSet | undefined) => 
   lock.read([dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
       if (isDiskFull(core)) {
-        treatAsAbsent(core, key, result);
+        treatUnreadableAsAbsent(core, key, result);
         then(undefined);
         return;
       }

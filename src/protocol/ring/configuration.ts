@@ -99,10 +99,10 @@ export interface RingOutline extends RingVersion {
 }
 
 /** True if `outline` is newer than the request's ring and may give a key different home replicas. */
-export const isBehind = (ring: RequestRing, outline: RingOutline | undefined): boolean =>
+export const isOlderThanOutline = (ring: RequestRing, outline: RingOutline | undefined): boolean =>
   outline !== undefined && isNewerRing(outline, ring) && (outline.isChanging || ring.layout !== `${outline.changes} `);
 
-export const isExpired = ({ changes, expired }: RingConfiguration, node: NodeId): boolean =>
+export const isExpiredNode = ({ changes, expired }: RingConfiguration, node: NodeId): boolean =>
   expired !== undefined && changes.some((change, i) => i < expired && leavingNodeOf(change) === node);
 
 export const isNewerRing = (a: RingVersion, b: RingVersion): boolean =>
@@ -192,7 +192,7 @@ export function nodeShortageError(
   return reasonFor('too-few-nodes', String(leavingNodeOf(change)), after.length, settings.n);
 }
 
-export const canFollow = (settings: Settings, known: readonly RingChange[], change: RingChange): boolean =>
+export const isValidAfter = (settings: Settings, known: readonly RingChange[], change: RingChange): boolean =>
   ringChangeError(settings, known, change) === undefined && nodeShortageError(settings, known, change) === undefined;
 
 const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
@@ -205,7 +205,7 @@ const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
  * True if the change is invalid only because a change that it depends on has not arrived yet. That is either a removal
  * that makes room for it, or the join of the node that it removes.
  */
-export function isPremature(settings: Settings, known: readonly RingChange[], change: RingChange): boolean {
+export function awaitsAnotherChange(settings: Settings, known: readonly RingChange[], change: RingChange): boolean {
   const leavingNode = leavingNodeOf(change);
   if (leavingNode !== undefined && !usedNodeNames(settings, known).includes(leavingNode)) return true;
   return CAPACITY_ERRORS.has(ringChangeError(settings, known, change)?.code ?? '');

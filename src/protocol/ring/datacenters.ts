@@ -1,7 +1,7 @@
 // Replica placement across datacenters, after Cassandra's NetworkTopologyStrategy (rule 41).
 import type { NodeId } from '../../base/ids';
 import type { NodeSettings } from '../settings';
-import { racksFirst } from './racks';
+import { distinctRacksFirst } from './racks';
 
 /** Each node's datacenter. Empty in a cluster without datacenters. */
 export type Datacenters = ReadonlyMap<NodeId, string>;
@@ -19,7 +19,7 @@ export function homeReplicasFirst(
   const home = new Set(
     Object.entries(replicasPerDc).flatMap(([dc, replicas]) => {
       const members = ringOrder.filter((node) => datacenters.get(node) === dc);
-      return racksFirst(members, racks).slice(0, replicas);
+      return distinctRacksFirst(members, racks).slice(0, replicas);
     }),
   );
   return [...ringOrder.filter((node) => home.has(node)), ...ringOrder.filter((node) => !home.has(node))];

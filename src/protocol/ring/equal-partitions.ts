@@ -56,42 +56,43 @@ function assignPartitions(
   const owners = new Array<number>(partitions).fill(0);
   const shuffled = randomStream(0, `${partitions} partitions`).sample([...owners.keys()], partitions);
   const assignment: Assignment = { units: [], owners, shuffled };
-  for (const { id, capacity } of nodes) addUnits(assignment, id, id, 0, capacity);
+  for (const { id, capacity } of nodes) addCapacityUnits(assignment, id, id, 0, capacity);
   for (const change of changes) {
-    if (change.kind === 'add') addUnits(assignment, change.member.id, change.member.id, 0, change.member.capacity);
-    else if (change.kind === 'remove') removeUnits(assignment, change.node, 0);
-    else replaceUnits(assignment, change.node, change.member);
+    if (change.kind === 'add')
+      addCapacityUnits(assignment, change.member.id, change.member.id, 0, change.member.capacity);
+    else if (change.kind === 'remove') removeCapacityUnits(assignment, change.node, 0);
+    else replaceCapacityUnits(assignment, change.node, change.member);
   }
   return owners.map((unit) => assignment.units[unit]?.node as NodeId);
 }
 
-function addUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from: number, to: number): void {
+function addCapacityUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from: number, to: number): void {
   for (let i = from; i < to; i++) {
     const name = `${tokenSeed}#${i}`;
     if (assignment.units.length === 0) assignment.units.push({ node, name, load: assignment.owners.length });
-    else addUnit(assignment, node, name);
+    else addCapacityUnit(assignment, node, name);
   }
 }
 
 /** Reduces a node's capacity to `keep` units, and gives the other units' partitions away. */
-function removeUnits(assignment: Assignment, node: NodeId, keep: number): void {
+function removeCapacityUnits(assignment: Assignment, node: NodeId, keep: number): void {
   const indexes = [...assignment.units.keys()].filter((i) => assignment.units[i]?.node === node);
-  for (const index of indexes.slice(keep)) removeUnit(assignment, index);
+  for (const index of indexes.slice(keep)) removeCapacityUnit(assignment, index);
 }
 
 // Replaces a node. The new node inherits the old one's partitions, then gains or loses some to match its own capacity.
-function replaceUnits(assignment: Assignment, old: NodeId, { id, capacity }: NodeSettings): void {
-  removeUnits(assignment, old, capacity);
+function replaceCapacityUnits(assignment: Assignment, old: NodeId, { id, capacity }: NodeSettings): void {
+  removeCapacityUnits(assignment, old, capacity);
   const kept = assignment.units.filter(({ node, load }) => node === old && load !== undefined);
   for (const unit of kept) unit.node = id;
-  addUnits(assignment, id, id, kept.length, capacity);
+  addCapacityUnits(assignment, id, id, kept.length, capacity);
 }
 
 /**
  * Adds one unit of capacity and gives it a fair share of partitions. They come first from units that own more than that
  * share rounded up, then from those that own more than it rounded down.
  */
-function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
+function addCapacityUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
   const { start, stride } = partitionOrderFor(name, owners.length);
   const newUnit = units.length;
   const present = units.filter(({ load }) => load !== undefined);
@@ -117,7 +118,7 @@ function addUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: st
  * Removes one unit of capacity. Each of its partitions goes to the unit that has the fewest (the earliest on a tie).
  * REQUIRES: another unit remains.
  */
-function removeUnit({ units, owners, shuffled }: Assignment, leavingUnit: number): void {
+function removeCapacityUnit({ units, owners, shuffled }: Assignment, leavingUnit: number): void {
   const gone = units[leavingUnit] as Unit;
   gone.load = undefined;
   for (const partition of shuffled) {

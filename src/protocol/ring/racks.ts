@@ -6,7 +6,10 @@ import type { NodeSettings } from '../settings';
  * Returns the first node of each rack, then the remaining nodes, both in ring order. A node without a rack counts as
  * its own rack.
  */
-export function racksFirst(ringOrder: readonly NodeId[], rackOf: ReadonlyMap<NodeId, string>): readonly NodeId[] {
+export function distinctRacksFirst(
+  ringOrder: readonly NodeId[],
+  rackOf: ReadonlyMap<NodeId, string>,
+): readonly NodeId[] {
   if (rackOf.size === 0) return ringOrder;
   const taken = new Set<string>();
   const first: NodeId[] = [];

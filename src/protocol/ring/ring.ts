@@ -11,7 +11,7 @@ import { equalPartitionsPlacement } from './equal-partitions';
 import { moduloPlacement } from './modulo';
 import { murmur3Token } from './murmur3';
 import type { Placement } from './placement';
-import { racksFirst, racksOf } from './racks';
+import { distinctRacksFirst, racksOf } from './racks';
 import { TokenIndex } from './token-index';
 import { virtualNodesPlacement } from './virtual-nodes';
 
@@ -66,7 +66,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     const clockwise = distinctNodesFrom(owners, arc, nodes.length);
     const order =
       replicasPerDc === undefined
-        ? racksFirst(clockwise, racks)
+        ? distinctRacksFirst(clockwise, racks)
         : homeReplicasFirst(clockwise, replicasPerDc, datacenters, racks);
     if ((walks.size + 1) * nodes.length > WALK_CACHE_NODES) walks.clear();
     walks.set(arc, order);

@@ -9,7 +9,7 @@ import { onHintReadFailed } from '../handoff/handoff';
 import { deleteHint } from '../handoff/hint-store';
 import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
-import { compareRings } from '../membership/ring-adoption';
+import { syncRingWithPeer } from '../membership/ring-adoption';
 import { dataKey, decodeHint, decodeSet, encodeText, hintKey, IDENTITY_KEY } from '../records';
 import { isPurged } from '../repair/purged-keys';
 import { traceUnreadable } from '../repair/unreadable-records';
@@ -47,12 +47,12 @@ function stopTracking(core: Core, { key, hintFor }: UnownedKey): void {
   core.unownedKeys.table.delete(unownedKeyId(key, hintFor));
 }
 
-const belongsHere = (core: Core, { key, hintFor }: UnownedKey): boolean =>
+const shouldKeepLocally = (core: Core, { key, hintFor }: UnownedKey): boolean =>
   hintFor === undefined ? ownsKey(core, key) : core.members.has(hintFor) && core.ring.nodes.includes(core.self);
 
 function handOff(core: Core, unowned: UnownedKey): void {
   const { key, hintFor } = unowned;
-  if (belongsHere(core, unowned)) {
+  if (shouldKeepLocally(core, unowned)) {
     stopTracking(core, unowned);
     return;
   }
@@ -114,7 +114,7 @@ export function onHandOffTimeout(core: Core, name: string): void {
 }
 
 export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandOffKey): void {
-  if (!compareRings(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
+  if (!syncRingWithPeer(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
   const acknowledge = (): void =>
     send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
   if (isPurged(core, key, set)) {
@@ -157,7 +157,7 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
   const deleteIfAllAcknowledged = (lock: LockedKey): void =>
     lock.read([recordKeyOf(unowned)], (result) => {
       const set = decodeUnowned(core, unowned, result);
-      const isUnowned = isSameRing(ring, core.ringState.configuration) && !belongsHere(core, unowned);
+      const isUnowned = isSameRing(ring, core.ringState.configuration) && !shouldKeepLocally(core, unowned);
       const isSafe =
         set !== undefined && ownersOf(core, key).every((owner) => hasAcknowledged(core, unowned, owner, set));
       if (!isUnowned || !isSafe) {
@@ -167,7 +167,7 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
       }
       stopTracking(core, unowned);
       deleteRecord(lock, set);
-      lock.whenFree(() => handOffUnownedKeys(core));
+      lock.afterRelease(() => handOffUnownedKeys(core));
     });
   withKeyLock(core, key, deleteIfAllAcknowledged, () => {
     unowned.inFlight = false;
@@ -177,13 +177,13 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
     const to = ownersOf(core, key);
     const emitHandedOff = (): void => trace(core, { kind: 'KeyHandedOff', key, to, hintFor });
     if (hintFor !== undefined) deleteHint(lock, hintFor, emitHandedOff);
-    else renewIdentity(lock, set, () => writeReplica(lock, undefined, emitHandedOff));
+    else renewActorId(lock, set, () => writeReplica(lock, undefined, emitHandedOff));
   }
 }
 
 // Takes a new actor ID before deleting a key that this node has written. The deletion loses the node's counter, which
 // it could otherwise reuse if it owns the key again (rule 15).
-function renewIdentity(lock: LockedKey, set: VersionSet, then: () => void): void {
+function renewActorId(lock: LockedKey, set: VersionSet, then: () => void): void {
   const { core } = lock;
   if (counterOf(set.clock, core.identity) === 0) {
     then();

@@ -12,13 +12,13 @@ import { isDiskFull } from '../full-disk';
 import { recordRangesReceived } from '../membership/claimant';
 import { isDown, isHealthy } from '../membership/health';
 import { decodeText, encodeText, STREAM_KEY } from '../records';
-import { isUnfilled, mustRebuild } from '../repair/amnesia';
+import { isOwnerWithoutData, rebuildsAfterDataLoss } from '../repair/amnesia';
 import { inheritPurges } from '../repair/purged-keys';
 import { mergeIntoReplica } from '../replica/replica';
 import { knownChanges, leavingNodeOf } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import type { Settings } from '../settings';
-import { adoptFloor } from '../versions/counter-floor';
+import { adoptCounterFloor } from '../versions/counter-floor';
 import type { RangeStream, RangeTransfer } from './range-receiver-state';
 import type { SendRange } from './transfer-messages';
 
@@ -64,7 +64,7 @@ export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
 
 // False if this `cp` node has lost data since the transfer began, so that data it has received may be gone. The
 // transfer then restarts, after the same delay as the rebuild.
-const isCurrent = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
+const isTransferStillValid = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
   rebuilding === undefined || begunAt >= rebuilding.startsAt;
 
 function restartAfterDataLoss(core: Core): void {
@@ -72,7 +72,7 @@ function restartAfterDataLoss(core: Core): void {
   if (
     rangeTransfer === undefined ||
     rebuilding === undefined ||
-    isCurrent(core, rangeTransfer) ||
+    isTransferStillValid(core, rangeTransfer) ||
     now < rebuilding.startsAt
   )
     return;
@@ -89,14 +89,14 @@ export function hasReceivedRanges(core: Core): boolean {
   const { rangeTransfer, ring, self } = core;
   return rangeTransfer === undefined
     ? ring.nodes.includes(self)
-    : rangeTransfer.received && isCurrent(core, rangeTransfer);
+    : rangeTransfer.received && isTransferStillValid(core, rangeTransfer);
 }
 
 /** Requests outstanding batches and reports completion. Called when the ring changes and every gossip interval. */
 export function tickRangeStreams(core: Core): void {
   restartAfterDataLoss(core);
   const { rangeTransfer } = core;
-  if (rangeTransfer === undefined || isDiskFull(core) || !isCurrent(core, rangeTransfer)) return;
+  if (rangeTransfer === undefined || isDiskFull(core) || !isTransferStillValid(core, rangeTransfer)) return;
   for (const stream of rangeTransfer.streams.values()) requestBatch(core, rangeTransfer, stream);
   finishIfComplete(core, rangeTransfer);
   if (rangeTransfer.received) reportRangesReceived(core, rangeTransfer);
@@ -121,7 +121,7 @@ export function onStreamTimeout(core: Core, source: NodeId, since: string, after
   const stream = rangeTransfer?.since === since ? rangeTransfer.streams.get(source) : undefined;
   if (rangeTransfer === undefined || stream?.after !== after || stream.ended) return;
   stream.isBatchPending = false;
-  if (isHealthy(core, source) && isCurrent(core, rangeTransfer)) requestBatch(core, rangeTransfer, stream);
+  if (isHealthy(core, source) && isTransferStillValid(core, rangeTransfer)) requestBatch(core, rangeTransfer, stream);
 }
 
 export function onSendRange(core: Core, from: NodeId, batch: SendRange): void {
@@ -160,7 +160,7 @@ function onBatchStored(core: Core, rangeTransfer: RangeTransfer, stream: RangeSt
   const cursors = { key: STREAM_KEY, value: encodeStreams(rangeTransfer) };
   write(
     core,
-    [cursors, ...adoptFloor(core, batch.counterFloor), ...inheritPurges(core, batch.purges ?? [])],
+    [cursors, ...adoptCounterFloor(core, batch.counterFloor), ...inheritPurges(core, batch.purges ?? [])],
     emitProgress,
     () => {
       stream.isBatchPending = false;
@@ -178,7 +178,7 @@ function encodeStreams({ since, streams }: RangeTransfer): Uint8Array {
 }
 
 function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
-  if (rangeTransfer.received || !isCurrent(core, rangeTransfer)) return;
+  if (rangeTransfer.received || !isTransferStillValid(core, rangeTransfer)) return;
   const all = [...rangeTransfer.streams.values()];
   if (all.some(({ source, state }) => state === 'open' && isHealthy(core, source))) return;
   const complete = all.filter(({ state }) => state === 'complete');
@@ -201,13 +201,13 @@ function hasEnoughSources(core: Core, owners: readonly NodeId[], complete: reado
   const intact = complete.filter(({ source, damage }) => owners.includes(source) && damage === undefined).length;
   let withoutDead: boolean;
   if (settings.consistency === 'cp') {
-    if (intact > owners.length / 2 || (!mustRebuild(settings) && owners.every(isReceivedFrom))) return true;
+    if (intact > owners.length / 2 || (!rebuildsAfterDataLoss(settings) && owners.every(isReceivedFrom))) return true;
     const isAbandonedNode = (node: NodeId): boolean => abandoned.includes(node);
     withoutDead =
       owners.some(isAbandonedNode) &&
-      owners.every((node) => isReceivedFrom(node) || isAbandonedNode(node) || isUnfilled(core, node));
+      owners.every((node) => isReceivedFrom(node) || isAbandonedNode(node) || isOwnerWithoutData(core, node));
     withoutDead ||=
-      owners.some((node) => isDeadAndLeaving(core, node) || isUnfilled(core, node)) &&
+      owners.some((node) => isDeadAndLeaving(core, node) || isOwnerWithoutData(core, node)) &&
       overlapsEveryQuorum(settings, intact);
   } else {
     const leavingNode = joint && leavingNodeOf(joint.change);
@@ -227,7 +227,7 @@ const isDeadAndLeaving = (core: Core, node: NodeId): boolean =>
 /**
  * In `cp` mode, returns the dead, leaving nodes that block the transfer because some range has too few other sources.
  */
-function indispensableSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
+function blockingDeadSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
   const { settings, ringState } = core;
   if (settings.consistency !== 'cp') return [];
   const isMissing = (node: NodeId): boolean => streams.get(node)?.state !== 'complete' && isDeadAndLeaving(core, node);
@@ -242,7 +242,7 @@ export function transferBlockedReason(core: Core): Reason | undefined {
   if (rangeTransfer === undefined || rangeTransfer.received) return undefined;
   const open = [...rangeTransfer.streams.values()].filter(({ state }) => state !== 'complete');
   if (open.some(({ source, state }) => state === 'open' && isHealthy(core, source))) return undefined;
-  const dead = indispensableSources(core, rangeTransfer);
+  const dead = blockingDeadSources(core, rangeTransfer);
   if (dead.length > 0) return reasonFor('awaiting-dead-sources', self, dead);
   const amnesiac = open.filter(({ state }) => state === 'unreadable').map(({ source }) => source);
   return amnesiac.length === 0 ? undefined : reasonFor('awaiting-rebuild', self, amnesiac);

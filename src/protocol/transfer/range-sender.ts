@@ -6,7 +6,7 @@ import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import { type Core, scan, send } from '../core';
 import { dataKey, decodeSet, keyOfDataRecord } from '../records';
-import { hasIncompleteRanges, mustRebuild } from '../repair/amnesia';
+import { hasIncompleteRanges, rebuildsAfterDataLoss } from '../repair/amnesia';
 import { purgesToPassOn } from '../repair/purged-keys';
 import { handleScanResult } from '../repair/unreadable-records';
 import type { VersionSet } from '../versions/version-set';
@@ -31,7 +31,7 @@ export function onStreamRange(core: Core, from: NodeId, { since, after }: Stream
       const { counterFloor } = core;
       const unreadable = hasIncompleteRanges(core);
       // In `cp` mode the damaged records have been rebuilt, so nothing is missing and no damage is reported.
-      const damage = mustRebuild(core.settings) ? undefined : batch.damage;
+      const damage = rebuildsAfterDataLoss(core.settings) ? undefined : batch.damage;
       const sent = { ...(unreadable ? { records: [], bytes: 0, next: undefined } : batch), damage };
       const purges =
         sent.next === undefined ? purgesToPassOn(core).filter(([key]) => isNewOwnerOf(core, from, key)) : [];

@@ -10,9 +10,9 @@ import { type Clock, counterOf } from './clock';
  * Raises the floor if changing a replica's clock from `before` to `after` drops this node's counter. Returns the
  * record, if any, to write in the same batch.
  */
-export function raiseFloor(core: Core, before: Clock, after: Clock): readonly WriteEntry[] {
-  const known = ownCounter(core, before);
-  if (known <= ownCounter(core, after) || known <= core.counterFloor) return [];
+export function raiseCounterFloor(core: Core, before: Clock, after: Clock): readonly WriteEntry[] {
+  const known = counterToExceed(core, before);
+  if (known <= counterToExceed(core, after) || known <= core.counterFloor) return [];
   core.counterFloor = known;
   return [{ key: FLOOR_KEY, value: encodeNumber(known) }];
 }
@@ -21,7 +21,7 @@ export function raiseFloor(core: Core, before: Clock, after: Clock): readonly Wr
  * In `cp` mode, raises this node's counter floor to that of a node that sends it keys, so that new writes are newer
  * than any purged tombstone that reappears (rule 28). Returns the record to write.
  */
-export function adoptFloor(core: Core, theirs: number): readonly WriteEntry[] {
+export function adoptCounterFloor(core: Core, theirs: number): readonly WriteEntry[] {
   if (core.settings.consistency !== 'cp' || theirs <= core.counterFloor) return [];
   core.counterFloor = theirs;
   return [{ key: FLOOR_KEY, value: encodeNumber(theirs) }];
@@ -31,7 +31,7 @@ export function adoptFloor(core: Core, theirs: number): readonly WriteEntry[] {
  * Returns the counter that a new write must exceed: this node's own or, in `cp` mode, the highest of any actor (rule
  * 18).
  */
-function ownCounter(core: Core, clock: Clock): number {
+function counterToExceed(core: Core, clock: Clock): number {
   if (core.settings.consistency !== 'cp') return counterOf(clock, core.identity);
   return clock.reduce((highest, { counter }) => Math.max(highest, counter), 0);
 }

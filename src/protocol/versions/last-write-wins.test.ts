@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeSet, encodeSet } from '../records';
 import { valueFrom } from '../value';
 import { dotText, EMPTY_CLOCK, sameDot } from './clock';
-import { createLwwVersion, mergeLww, overruledBetween } from './last-write-wins';
+import { createLwwVersion, findLwwDiscards, mergeLww } from './last-write-wins';
 import { EMPTY_SET, type Sibling, sameSets, type VersionCreation, type VersionSet } from './version-set';
 
 const put = (stored: VersionSet, actor: string, writtenUs: number, context = EMPTY_CLOCK): VersionCreation =>
@@ -33,16 +33,16 @@ describe('last-write-wins', () => {
     const first = put(EMPTY_SET, 'a', 100).set;
     const { set, dropped, overruled } = put(first, 'b', 150, first.clock);
     expect([winnerOf(set), dropped.length, overruled]).toEqual(['b:1', 1, undefined]);
-    expect(overruledBetween(first, set)).toBeUndefined();
+    expect(findLwwDiscards(first, set)).toBeUndefined();
   });
 
   it('reports a discarded concurrent write once, at its first merge with the winner', () => {
     const [a, b] = [put(EMPTY_SET, 'a', 100).set, put(EMPTY_SET, 'b', 150).set];
-    expect(overruledBetween(a, b)).toMatchObject({
+    expect(findLwwDiscards(a, b)).toMatchObject({
       winner: { dot: { actor: 'b' } },
       losers: [{ dot: { actor: 'a' } }],
     });
-    expect(overruledBetween(a, mergeLww(a, b))).toBeUndefined();
+    expect(findLwwDiscards(a, mergeLww(a, b))).toBeUndefined();
   });
 
   it('breaks ties by node name, then by counter', () => {

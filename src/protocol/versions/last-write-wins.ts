@@ -37,7 +37,7 @@ export function mergeLww(a: VersionSet, b: VersionSet): VersionSet {
  * Returns the writes that merging `a` and `b` discards by timestamp alone. Versions that the other side's clock covers
  * are left out, because they were already overwritten or reported as discarded.
  */
-export function overruledBetween(a: VersionSet, b: VersionSet): OverruledWrites | undefined {
+export function findLwwDiscards(a: VersionSet, b: VersionSet): OverruledWrites | undefined {
   const winner = latestVersion([...a.siblings, ...b.siblings]);
   if (winner === undefined) return undefined;
   const uncoveredSiblings = (from: VersionSet, by: VersionSet): Sibling[] =>

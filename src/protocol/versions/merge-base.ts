@@ -49,7 +49,7 @@ export function mergeBases(
 ): readonly VersionWithLineage[] | undefined {
   const common = kept.filter(({ dot }) => includesDot(a, dot) && includesDot(b, dot));
   const best = common.filter(({ dot }) => !common.some(({ lineage }) => covers(lineage.past, dot)));
-  return accountsForAll(a.clock, b.clock, common, best) ? sortVersions(best) : undefined;
+  return hasAllSharedHistory(a.clock, b.clock, common, best) ? sortVersions(best) : undefined;
 }
 
 const includesDot = ({ clock, dots }: Ancestry, dot: Dot): boolean =>
@@ -57,7 +57,7 @@ const includesDot = ({ clock, dots }: Ancestry, dot: Dot): boolean =>
 
 // True if no shared history is missing: every write that both clocks have seen is an ancestor of `best` or is stored in
 // `common`.
-function accountsForAll(
+function hasAllSharedHistory(
   a: Clock,
   b: Clock,
   common: readonly VersionWithLineage[],

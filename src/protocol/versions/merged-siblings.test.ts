@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
 import { decodeSet, encodeSet } from '../records';
-import { type Json, plainOf, valueFrom } from '../value';
+import { type Json, unwrapValue, valueFrom } from '../value';
 import { type Clock, dotText, EMPTY_CLOCK } from './clock';
 import { mergeSiblings, type SiblingMerge } from './merged-siblings';
 import { createVersionWithAncestors, mergeWithAncestors } from './superseded';
@@ -25,7 +25,7 @@ function put(
 }
 
 const valueIn = (merge: SiblingMerge | undefined): unknown =>
-  merge?.outcome === 'merged' ? merge.value && plainOf(merge.value) : merge?.outcome;
+  merge?.outcome === 'merged' ? merge.value && unwrapValue(merge.value) : merge?.outcome;
 const ancestorsOf = (merge: SiblingMerge | undefined): string => (merge?.ancestors ?? []).map(dotText).join(' ');
 const merge = (...sets: readonly VersionSet[]): SiblingMerge | undefined =>
   mergeSiblings(sets.reduce(mergeWithAncestors, EMPTY_SET), LIMIT);
@@ -189,10 +189,10 @@ describe('concurrent increments', () => {
     lines.map((line) => (line.sku === sku ? { sku, qty: line.qty + add } : line));
   const cartOf = (set: VersionSet): Cart | undefined => {
     const [only] = set.siblings;
-    if (set.siblings.length === 1 && only?.value !== undefined) return plainOf(only.value) as unknown as Cart;
+    if (set.siblings.length === 1 && only?.value !== undefined) return unwrapValue(only.value) as unknown as Cart;
     const found = mergeSiblings(set, LIMIT);
     if (found?.outcome !== 'merged' || found.value === undefined) return undefined;
-    return plainOf(found.value) as unknown as Cart;
+    return unwrapValue(found.value) as unknown as Cart;
   };
 
   it('are each counted once by the three-way merge, in any merge order', { tags: 'long' }, () => {

@@ -4,7 +4,7 @@
 //
 // Several best common ancestors are first merged into a virtual one, as in git's recursive strategy.
 import { messageFields, reasonFor } from '../../base/reasons';
-import { digestOf, encodeParts, MAX_VALUE_BYTES, summarise, type Value } from '../value';
+import { digestOf, MAX_VALUE_BYTES, summarise, toTagAndPayload, type Value } from '../value';
 import type { Dot } from './clock';
 import type { CustomMerge, MergeError } from './custom-merge';
 import {
@@ -158,7 +158,7 @@ function mergeContents(base: Content, ours: Content, theirs: Content): CombineRe
     const { value, disagreements } = mergeThreeWay(base.part, ours.part, theirs.part);
     return { content: { kind: 'json', part: value }, disagreements };
   }
-  const [was, here, there] = [identityOf(base), identityOf(ours), identityOf(theirs)];
+  const [was, here, there] = [comparisonKey(base), comparisonKey(ours), comparisonKey(theirs)];
   if (here !== undefined && (here === there || was === there)) return { content: ours, disagreements: [] };
   if (there !== undefined && was === here) return { content: theirs, disagreements: [] };
   return {
@@ -181,7 +181,7 @@ function contentOf(value: Value | undefined): Content {
 }
 
 // Returns a string that is equal for equal contents, or undefined for content with a conflict, which equals nothing.
-function identityOf(content: Content): string | undefined {
+function comparisonKey(content: Content): string | undefined {
   if (content.kind === 'undecided') return undefined;
   if (content.kind === 'bytes') return `bytes ${digestOf(content.value)}`;
   return content.part === undefined ? 'absent' : `json ${canonicalText(content.part)}`;
@@ -195,7 +195,7 @@ function previewOf(content: Content): OptionalJson {
 // Reports a result above the value size limit as a conflict, because the client could not write it back.
 function checkResultSize(content: Content, ancestors: readonly Dot[]): SiblingMerge {
   const value = storedValue(content);
-  const size = value === undefined ? 0 : encodeParts(value).payloadBytes;
+  const size = value === undefined ? 0 : toTagAndPayload(value).payloadBytes;
   if (size <= MAX_VALUE_BYTES) return { outcome: 'merged', ancestors, value };
   const text = `all of it, ${size} bytes`;
   return { outcome: 'conflict', ancestors, disagreements: [{ path: '', ours: text, theirs: text }] };

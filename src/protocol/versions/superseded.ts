@@ -1,7 +1,7 @@
 // `conflicts: merge` retains superseded versions as common ancestors for future merges. Their number and size are
 // limited per key. Merging two replicas keeps the newest versions from both, so the result is independent of merge
 // order. Siblings whose ancestor was evicted are not merged.
-import { encodeParts } from '../value';
+import { toTagAndPayload } from '../value';
 import { counterOf, mergeClocks, sameDot } from './clock';
 import {
   createVersion,
@@ -40,7 +40,7 @@ function retainAncestors(set: VersionSet, candidates: readonly Sibling[]): Versi
   for (const one of candidates) {
     if (one.lineage === undefined || set.siblings.some((other) => isSameVersion(one, other))) continue;
     if (kept.some((other) => isSameVersion(one, other))) continue;
-    if (one.value === undefined || encodeParts(one.value).payloadBytes <= MAX_ANCESTOR_BYTES) kept.push(one);
+    if (one.value === undefined || toTagAndPayload(one.value).payloadBytes <= MAX_ANCESTOR_BYTES) kept.push(one);
   }
   kept.sort(newestFirst);
   return { ...set, superseded: kept.slice(0, MAX_SUPERSEDED) };

@@ -1,7 +1,7 @@
 // Three-way merge of two JSON values with a common ancestor, like diff3 for lines. Objects merge field by field,
 // numbers are counters, and arrays are sets whose objects are matched by an ID field. Conflicting changes are reported
 // with their path. The merge is symmetric, except for field order in equal values.
-import { findIdentityField, itemIdentity } from '../../base/identity-field';
+import { findIdentityField, itemIdOf } from '../../base/identity-field';
 import type { Json } from '../value';
 
 /** A JSON value, or undefined for a missing field or a deleted key. */
@@ -89,7 +89,7 @@ function mergeArrays(base: Items, ours: Items, theirs: Items, path: string, disa
   const field = findIdentityField([base, ours, theirs]);
   if (field !== undefined) return mergeById(field, base, ours, theirs, path, disagreements);
   if (areEqualValues(ours, theirs)) return ours;
-  if (!mayHideAnEdit(base, ours, theirs)) return mergeAsSets(base, ours, theirs);
+  if (!mayDuplicateEditedItem(base, ours, theirs)) return mergeAsSets(base, ours, theirs);
   disagreements.push({ path, ours, theirs });
   return UNDECIDED;
 }
@@ -106,8 +106,7 @@ function mergeById(
   path: string,
   disagreements: PathConflict[],
 ): Json {
-  const indexById = (items: Items): Map<string, Json> =>
-    new Map(items.map((item) => [itemIdentity(item, field), item]));
+  const indexById = (items: Items): Map<string, Json> => new Map(items.map((item) => [itemIdOf(item, field), item]));
   const [known, here, there] = [indexById(base), indexById(ours), indexById(theirs)];
   const [ourNames, theirNames] = [[...here.keys()], [...there.keys()]];
   const added = [...new Set([...ourNames, ...theirNames])].filter((name) => !known.has(name)).sort();
@@ -123,7 +122,7 @@ function mergeById(
  * True if an object without an ID is missing from both sides, and one side has a new object. Both sides may then have
  * edited that object, and merging the arrays as sets would keep the two edits as separate objects.
  */
-function mayHideAnEdit(base: Items, ours: Items, theirs: Items): boolean {
+function mayDuplicateEditedItem(base: Items, ours: Items, theirs: Items): boolean {
   const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));
   const [known, here, there] = [canonicalTextsOf(base), canonicalTextsOf(ours), canonicalTextsOf(theirs)];
   const isGone = [...known].some((text) => !here.has(text) && !there.has(text));

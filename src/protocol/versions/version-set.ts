@@ -130,17 +130,17 @@ export function mergeSets(a: VersionSet, b: VersionSet): VersionSet {
 // True if merging `b` would not change `a`. This is the fast path: most merges are between equal or successive sets.
 function subsumesSet(a: VersionSet, b: VersionSet): boolean {
   if (!subsumesClock(a.clock, b.clock)) return false;
-  for (const sibling of a.siblings) if (!isKeptBy(sibling, b)) return false;
-  for (const sibling of b.siblings) if (!holdsSibling(a, sibling) && isKeptBy(sibling, a)) return false;
+  for (const sibling of a.siblings) if (!survivesMergeWith(sibling, b)) return false;
+  for (const sibling of b.siblings) if (!holdsSibling(a, sibling) && survivesMergeWith(sibling, a)) return false;
   return true;
 }
 
 const isEmptySet = (set: VersionSet): boolean => set.clock.length === 0 && set.siblings.length === 0;
 
 const survivingSiblings = (from: VersionSet, other: VersionSet): readonly Sibling[] =>
-  from.siblings.filter((sibling) => isKeptBy(sibling, other));
+  from.siblings.filter((sibling) => survivesMergeWith(sibling, other));
 
-const isKeptBy = (sibling: Sibling, other: VersionSet): boolean =>
+const survivesMergeWith = (sibling: Sibling, other: VersionSet): boolean =>
   !covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot);
 
 function holdsSibling(set: VersionSet, sibling: Sibling): boolean {

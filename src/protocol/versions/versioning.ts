@@ -2,7 +2,7 @@
 import type { Settings } from '../settings';
 import { type TruncationResult, truncateClock } from './clock-limit';
 import type { CustomMerge } from './custom-merge';
-import { createLwwVersion, mergeLww, overruledBetween } from './last-write-wins';
+import { createLwwVersion, findLwwDiscards, mergeLww } from './last-write-wins';
 import { mergeSiblings, type SiblingMerge } from './merged-siblings';
 import { createPlainVersion, mergePlain } from './plain-vectors';
 import { createVersionWithAncestors, mergeWithAncestors } from './superseded';
@@ -33,7 +33,7 @@ type VersioningSettings = Pick<Settings, 'consistency' | 'versioning' | 'conflic
 /** Returns the versioning strategy for the settings. `customMerge` replaces the built-in three-way merge. */
 export function versioningOf(settings: VersioningSettings, customMerge?: CustomMerge): Versioning {
   const truncate = (set: VersionSet): TruncationResult => truncateClock(set, settings.clockLimit);
-  const overruled = settings.conflicts === 'last-write-wins' ? overruledBetween : () => undefined;
+  const overruled = settings.conflicts === 'last-write-wins' ? findLwwDiscards : () => undefined;
   const merges = settings.conflicts === 'merge';
   const merge = (set: VersionSet): SiblingMerge | undefined =>
     merges ? mergeSiblings(set, settings.clockLimit, customMerge) : undefined;

@@ -5,7 +5,7 @@ import { compareBytes } from '../../base/bytes';
 import { LEVELS } from '../format/constants';
 import { compareInternalKeys, userKeyOf } from '../format/internal-key';
 import type { TableMeta } from '../format/version-edit';
-import { type Levels, sizeOf, tablesBetween } from '../persistence/levels';
+import { type Levels, tablesBetween, totalTableBytes } from '../persistence/levels';
 
 export type CompactionStyle = 'levelled' | 'size-tiered';
 
@@ -56,14 +56,14 @@ export function planCompaction(levels: Levels, limits: PlanLimits): CompactionPl
 
 function planLevelled(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {
   const fullness = levels.map((tables, level) =>
-    level === 0 ? tables.length / LEVEL_0_TRIGGER : sizeOf(tables) / levelLimitBytes(level, limits.tableBytes),
+    level === 0 ? tables.length / LEVEL_0_TRIGGER : totalTableBytes(tables) / levelLimitBytes(level, limits.tableBytes),
   );
   const overfull = [...fullness.keys()].filter((level) => level < LEVELS - 1 && (fullness[level] ?? 0) >= 1);
   for (const level of overfull.sort((a, b) => (fullness[b] ?? 0) - (fullness[a] ?? 0))) {
     const tables = levels[level] ?? [];
     for (const first of level === 0 ? tables.toReversed() : roundRobinOrder(tables, limits.pointers.get(level))) {
       const plan = planMergeIntoNextLevel(levels, level, first, limits.tableBytes);
-      if (!isDamaged(plan.inputs, limits)) return plan;
+      if (!includesCorruptTable(plan.inputs, limits)) return plan;
     }
   }
   return undefined;
@@ -75,7 +75,7 @@ function planMergeIntoNextLevel(levels: Levels, level: number, first: TableMeta,
   const below = levels[level + 1] ?? [];
   const lower = expandToOverlaps(below, overlappingTables(below, upper));
   const inputs = [...upper, ...lower];
-  const grandparents = sizeOf(overlappingTables(levels[level + 2] ?? [], inputs));
+  const grandparents = totalTableBytes(overlappingTables(levels[level + 2] ?? [], inputs));
   return {
     because: level === 0 ? 'level-0-full' : 'level-too-large',
     level,
@@ -90,19 +90,20 @@ function planMergeIntoNextLevel(levels: Levels, level: number, first: TableMeta,
 // so the fixed number of levels is enough.
 function planTiered(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {
   const [newest = [], ...runs] = levels;
-  if (newest.length < LEVEL_0_TRIGGER || isDamaged([...newest, ...(runs[0] ?? [])], limits)) return undefined;
+  if (newest.length < LEVEL_0_TRIGGER || includesCorruptTable([...newest, ...(runs[0] ?? [])], limits))
+    return undefined;
   const inputs = [...newest];
   let outputLevel = LEVELS - 1;
   for (const [i, run] of runs.entries()) {
     const level = i + 1;
-    const isLarger = sizeOf(run) > sizeOf(inputs);
-    if (level > 1 && (isLarger || isDamaged(run, limits))) {
+    const isLarger = totalTableBytes(run) > totalTableBytes(inputs);
+    if (level > 1 && (isLarger || includesCorruptTable(run, limits))) {
       outputLevel = level - 1;
       break;
     }
     // Level 1 is normally included whatever its size, because the output cannot go into level 0. But if level 2 is
     // corrupt, a large level 1 would be rewritten every time, so plan nothing.
-    if (isLarger && isDamaged(runs[1] ?? [], limits)) return undefined;
+    if (isLarger && includesCorruptTable(runs[1] ?? [], limits)) return undefined;
     inputs.push(...run);
   }
   return { because: 'level-0-full', level: 0, outputLevel, inputs, isMove: false };
@@ -113,15 +114,15 @@ function planTiered(levels: Levels, limits: PlanLimits): CompactionPlan | undefi
 function planWithinLevel0(tables: readonly TableMeta[], limits: PlanLimits): CompactionPlan | undefined {
   const inputs: TableMeta[] = [];
   for (const table of tables) {
-    const isSimilar = inputs.length < LEVEL_0_TRIGGER - 1 || table.bytes <= 2 * sizeOf(inputs);
-    if (!isSimilar || table.bytes > LEVEL_0_TABLE_BYTES || isDamaged([table], limits)) break;
+    const isSimilar = inputs.length < LEVEL_0_TRIGGER - 1 || table.bytes <= 2 * totalTableBytes(inputs);
+    if (!isSimilar || table.bytes > LEVEL_0_TABLE_BYTES || includesCorruptTable([table], limits)) break;
     inputs.push(table);
   }
   if (inputs.length < LEVEL_0_TRIGGER) return undefined;
   return { because: 'level-0-full', level: 0, outputLevel: 0, inputs, isMove: false };
 }
 
-const isDamaged = (tables: readonly TableMeta[], { damaged }: PlanLimits): boolean =>
+const includesCorruptTable = (tables: readonly TableMeta[], { damaged }: PlanLimits): boolean =>
   damaged.size > 0 && tables.some(({ table }) => damaged.has(table));
 
 // Returns a level's tables in round-robin order, starting after the key where its last compaction ended.

@@ -7,7 +7,7 @@ import { type MaybePromise, runSteps, type Steps } from '../../base/maybe-promis
 import { CorruptionError } from '../format/corruption';
 import type { TableMeta } from '../format/version-edit';
 import type { SnapshotList } from '../iterators/snapshots';
-import { type Levels, sizeOf } from '../persistence/levels';
+import { type Levels, totalTableBytes } from '../persistence/levels';
 import type { EngineParts } from '../persistence/recovery';
 import { summariseTable } from '../sstable/table-summary';
 import type { LevelSize, StorageEvent } from '../storage-event';
@@ -63,29 +63,29 @@ export class Compactor {
     this.updateLevel0Count();
     // Fast path: most appends find nothing to compact.
     const isIdle = !this.job && this.settledLevels === this.parts.manifest.levels && this.level0 < LEVEL_0_STOP;
-    if (!isIdle) return runSteps(this.catchUp(bytes));
+    if (!isIdle) return runSteps(this.compactForAppend(bytes));
   }
 
-  private *catchUp(bytes: number): Steps<void> {
+  private *compactForAppend(bytes: number): Steps<void> {
     const share = STEP_BYTES + STEP_FACTOR * bytes;
-    yield* this.merge(this.level0 < LEVEL_0_SLOW ? share : SLOW_FACTOR * share);
+    yield* this.compactBytes(this.level0 < LEVEL_0_SLOW ? share : SLOW_FACTOR * share);
     for (let merged = 0; this.countLevel0Tables() >= LEVEL_0_STOP; merged += share) {
       if (this.damaged.size > 0 && merged >= MAX_STALL_BYTES_WITH_CORRUPTION) return;
-      if (!(this.job ?? this.startNext())) return;
-      yield* this.merge(share);
+      if (!(this.job ?? this.startNextJob())) return;
+      yield* this.compactBytes(share);
     }
   }
 
   /** Cancels the running compaction and deletes its outputs. */
   abandon(): void {
-    for (const { table } of this.job?.outputs ?? []) this.parts.tables.retire(table);
+    for (const { table } of this.job?.outputs ?? []) this.parts.tables.deleteWhenUnpinned(table);
     this.job = undefined;
   }
 
-  private *merge(bytes: number): Steps<void> {
+  private *compactBytes(bytes: number): Steps<void> {
     let left = bytes;
     while (left > 0) {
-      const job = this.job ?? this.startNext();
+      const job = this.job ?? this.startNextJob();
       if (!job) return;
       try {
         const handled = yield* job.advance(left);
@@ -102,7 +102,7 @@ export class Compactor {
   }
 
   // Starts the next compaction job, after performing any trivial moves. Returns undefined if no compaction is needed.
-  private startNext(): CompactionJob | undefined {
+  private startNextJob(): CompactionJob | undefined {
     const { manifest, tables, compression } = this.parts;
     const { style, tableBytes } = this.options;
     while (this.settledLevels !== manifest.levels) {
@@ -120,7 +120,7 @@ export class Compactor {
       this.job = new CompactionJob(plan, { manifest, tables, compression, tableBytes, oldestSnapshot });
       const { because, level, outputLevel, inputs } = plan;
       const places = inputs.map(({ table, level: from }) => ({ table, level: from }));
-      const bytes = sizeOf(inputs);
+      const bytes = totalTableBytes(inputs);
       this.onEvent({ kind: 'CompactionStarted', because, level, outputLevel, inputs: places, bytes });
       return this.job;
     }
@@ -131,9 +131,9 @@ export class Compactor {
   private installResult({ plan, outputs, dropped }: CompactionJob): void {
     const { tables } = this.parts;
     this.job = undefined;
-    this.logChange(plan, outputs);
-    for (const { table } of plan.inputs) tables.retire(table);
-    const [readBytes, writtenBytes] = [sizeOf(plan.inputs), sizeOf(outputs)];
+    this.writeManifestEdit(plan, outputs);
+    for (const { table } of plan.inputs) tables.deleteWhenUnpinned(table);
+    const [readBytes, writtenBytes] = [totalTableBytes(plan.inputs), totalTableBytes(outputs)];
     this.totals.compactions++;
     this.totals.readBytes += readBytes;
     this.totals.writtenBytes += writtenBytes;
@@ -154,7 +154,7 @@ export class Compactor {
   private moveTable(plan: CompactionPlan): void {
     const [only] = plan.inputs;
     if (!only) return;
-    this.logChange(plan, [{ ...only, level: plan.outputLevel }]);
+    this.writeManifestEdit(plan, [{ ...only, level: plan.outputLevel }]);
     this.totals.moves++;
     this.onEvent({
       kind: 'TableMoved',
@@ -165,9 +165,9 @@ export class Compactor {
     });
   }
 
-  private logChange({ level, inputs }: CompactionPlan, added: readonly TableMeta[]): void {
+  private writeManifestEdit({ level, inputs }: CompactionPlan, added: readonly TableMeta[]): void {
     const last = inputs.findLast((input) => input.level === level);
-    this.parts.manifest.log({
+    this.parts.manifest.logAndApply({
       pointers: level > 0 && last ? [{ level, key: last.largest }] : [],
       deleted: inputs.map(({ table, level: from }) => ({ table, level: from })),
       added,
@@ -201,7 +201,7 @@ export class Compactor {
 
   private levelSizes(): LevelSize[] {
     return this.parts.manifest.levels.flatMap((tables, level) =>
-      tables.length > 0 ? [{ level, tables: tables.length, bytes: sizeOf(tables) }] : [],
+      tables.length > 0 ? [{ level, tables: tables.length, bytes: totalTableBytes(tables) }] : [],
     );
   }
 }

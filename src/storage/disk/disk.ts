@@ -22,7 +22,7 @@ export type DiskWrite =
   | { kind: 'DeleteFile'; store: FileStore; file: number };
 
 /** Returns the number of bytes that the writes store. */
-export const sizeOf = (writes: readonly DiskWrite[]): number =>
+export const totalWriteBytes = (writes: readonly DiskWrite[]): number =>
   writes.reduce((sum, write) => sum + (write.kind === 'DeleteFile' ? 0 : write.value.length), 0);
 
 export function assertChunkSizes(writes: readonly DiskWrite[]): void {
@@ -68,7 +68,7 @@ export interface DiskSession {
 }
 
 /** Returns the writes that delete every file in the given stores. */
-export function* deletionsOf(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
+export function* deleteAllFilesWrites(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
   const writes: DiskWrite[] = [];
   for (const store of stores)
     for (const { file } of yield* wait(session.listFiles(store))) writes.push({ kind: 'DeleteFile', store, file });

@@ -12,7 +12,7 @@ import {
   type DiskWrite,
   type FileStore,
   type StoredFile,
-  sizeOf,
+  totalWriteBytes,
 } from './disk';
 
 export type DiskFault =
@@ -248,12 +248,12 @@ class FaultySession implements DiskSession {
   commit(writes: readonly DiskWrite[]): MaybePromise<void> {
     this.#checkConnection();
     const { failCommit, full, maxCommitBytes } = this.#state;
-    if (full ? writes.some(({ kind }) => kind !== 'DeleteFile') : sizeOf(writes) > maxCommitBytes) {
+    if (full ? writes.some(({ kind }) => kind !== 'DeleteFile') : totalWriteBytes(writes) > maxCommitBytes) {
       throw new LabError(DISK_FULL, reasonFor('disk-full'));
     }
-    if (failCommit === undefined) return runSteps(this.#write(writes));
+    if (failCommit === undefined) return runSteps(this.#commitAndTrack(writes));
     this.#state.failCommit = undefined;
-    return runSteps(this.#fail(tearWrites(writes, failCommit.share)));
+    return runSteps(this.#commitPartiallyAndThrow(tearWrites(writes, failCommit.share)));
   }
 
   close(): MaybePromise<void> {
@@ -265,13 +265,13 @@ class FaultySession implements DiskSession {
     throw new LabError('disk-lost', reasonFor('disk-disconnected'));
   }
 
-  *#write(writes: readonly DiskWrite[]): Steps<void> {
+  *#commitAndTrack(writes: readonly DiskWrite[]): Steps<void> {
     yield* wait(this.#session.commit(writes));
     this.#state.trackCommitted(writes);
   }
 
-  *#fail(landed: readonly DiskWrite[]): Steps<void> {
-    if (landed.length > 0) yield* this.#write(landed);
+  *#commitPartiallyAndThrow(landed: readonly DiskWrite[]): Steps<void> {
+    if (landed.length > 0) yield* this.#commitAndTrack(landed);
     throw new LabError('disk-failed', reasonFor('disk-write-failed'));
   }
 

@@ -103,7 +103,7 @@ describe('the engine reports corruption (rule 37)', () => {
       const counted = replaced(files, 'MANIFEST-000001', (bytes) => {
         const longer = new ByteWriter().raw(bytes);
         new LogWriter(bytes.length).write(edit, longer);
-        return longer.take();
+        return longer.copyBytes();
       });
       expect(() => openEngineSync(diskOf(counted))).toThrow(/^MANIFEST 1 has a counter that is out of range/);
     }

@@ -5,7 +5,7 @@ import { LabError } from '../../base/lab-error';
 import { type Steps, wait } from '../../base/maybe-promise';
 import { peekChunks } from '../disk/disk';
 import { TYPE_VALUE } from '../format/constants';
-import { CorruptionError, corrupt } from '../format/corruption';
+import { CorruptionError, corruptionError } from '../format/corruption';
 import { sequenceOf, typeOf, userKeyOf } from '../format/internal-key';
 import type { TableMeta } from '../format/version-edit';
 import { readLog } from '../log/log-reader';
@@ -79,11 +79,11 @@ class Inspection<Value> {
     const all = parts.manifest.tables;
     const covering = tablesCoveringKey(parts.manifest.levels, this.query.key);
     const searches = new Map<TableMeta, TableSearch | Unlisted>();
-    for (const meta of covering) searches.set(meta, yield* catchUnlisted(this.searchTable(meta)));
-    const logs = yield* catchUnlisted(this.inspectLogs());
+    for (const meta of covering) searches.set(meta, yield* catchInspectionError(this.searchTable(meta)));
+    const logs = yield* catchInspectionError(this.inspectLogs());
     const listings = new Map<TableMeta, Listing<Value> | Unlisted>();
     for (const meta of [...new Set([...covering, ...all])].slice(0, MAX_LISTED_TABLES)) {
-      listings.set(meta, yield* catchUnlisted(this.listTable(meta)));
+      listings.set(meta, yield* catchInspectionError(this.listTable(meta)));
     }
     const staged = parts.tables.uncommittedTables();
     const tables = all.map(
@@ -135,7 +135,7 @@ class Inspection<Value> {
   // shadowed entries; this call updates it.
   private listLog(file: number, bytes: Uint8Array, newest: Map<string, number>): Listing<Value> {
     const { records, damage } = readLog(bytes);
-    if (damage !== undefined) throw corrupt(`log ${file}`, 'log-record', damage.fault, damage.offset);
+    if (damage !== undefined) throw corruptionError(`log ${file}`, 'log-record', damage.fault, damage.offset);
     const all = records.flatMap((record) => {
       const { sequence, entries } = decodeBatch(record, `log ${file}`);
       return entries.map((entry, i) => ({ ...entry, sequence: sequence + i }));
@@ -153,8 +153,8 @@ class Inspection<Value> {
   private *listTable(meta: TableMeta): Steps<Listing<Value>> {
     const reader = yield* this.openReader(meta);
     const { key } = this.query;
-    const before = yield* takeEntries(reader.source({ start: undefined, end: key }, 'down', {}));
-    const after = yield* takeEntries(reader.source({ start: key, end: undefined }, 'up', {}));
+    const before = yield* takeEntries(reader.entryBatches({ start: undefined, end: key }, 'down', {}));
+    const after = yield* takeEntries(reader.entryBatches({ start: key, end: undefined }, 'up', {}));
     const { entries, hasEarlier, hasLater } = nearestEntries(before, after);
     const listed: ListedEntry<Value>[] = [];
     for (const entry of entries) {
@@ -185,7 +185,7 @@ class Inspection<Value> {
     let isKnown = true;
     for (const meta of tablesCoveringKey(this.path.parts.manifest.levels, entry.key)) {
       if (meta === own) break;
-      const found = yield* catchUnlisted(this.tableHoldsKey(meta, entry.key));
+      const found = yield* catchInspectionError(this.tableHoldsKey(meta, entry.key));
       if (found === true) return true;
       if (found !== false) isKnown = false;
     }
@@ -229,7 +229,7 @@ class Inspection<Value> {
   }
 }
 
-function* catchUnlisted<T>(steps: Steps<T>): Steps<T | Unlisted> {
+function* catchInspectionError<T>(steps: Steps<T>): Steps<T | Unlisted> {
   try {
     return yield* steps;
   } catch (thrown) {

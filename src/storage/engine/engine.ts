@@ -20,7 +20,7 @@ import { recover } from '../persistence/recovery';
 import { summariseTable } from '../sstable/table-summary';
 import type { StorageEvent, TableSummary } from '../storage-event';
 import { openRange, type RangeOptions } from './range-path';
-import { type ReadResult, readMemory, readTables } from './read-path';
+import { type ReadResult, readFromMemtables, readFromTables } from './read-path';
 import { SerialQueue } from './serial-queue';
 import { WritePath } from './write-path';
 
@@ -120,7 +120,7 @@ function* runOpen(disk: Disk, options: EngineOptions): Steps<Engine> {
     const snapshots = new SnapshotList();
     const compactor = new Compactor(parts, snapshots, { style, tableBytes: memtableBytes }, onEvent);
     const path = new WritePath(parts, snapshots, compactor, memtableBytes, onEvent);
-    const commits = new CommitQueue(session, parts.staging, parts.tables, (bytes) => path.advanceTableDraft(bytes));
+    const commits = new CommitQueue(session, parts.staging, parts.tables, (bytes) => path.buildPendingTable(bytes));
     const { tracesReads = () => true } = options;
     const engine = new LsmEngine({ session, path, snapshots, commits, onEvent, tracesReads });
     if (options.commitsRecovery !== 'by-caller') yield* commitUnlessFull(engine);
@@ -171,7 +171,9 @@ class LsmEngine implements Engine {
     this.assertOpen();
     const { calls } = this;
     const sequence = snapshot?.sequence;
-    return calls.isIdle ? calls.queueBehind(this.getNow(key, sequence)) : calls.run(() => this.getNow(key, sequence));
+    return calls.isIdle
+      ? calls.blockQueueUntil(this.getNow(key, sequence))
+      : calls.run(() => this.getNow(key, sequence));
   }
 
   scan(prefix: Uint8Array): MaybePromise<KeyValue[]> {
@@ -179,7 +181,7 @@ class LsmEngine implements Engine {
   }
 
   peek(bounds: RangeBounds, count: number): MaybePromise<KeyValue[]> {
-    return this.serialise(() => runSteps(this.collect(bounds, count, () => undefined)));
+    return this.serialise(() => runSteps(this.readRangeEntries(bounds, count, () => undefined)));
   }
 
   inspect<T>(read: (state: WritePath) => Steps<T>): MaybePromise<T> {
@@ -198,7 +200,7 @@ class LsmEngine implements Engine {
 
   commit(mark?: Uint8Array): MaybePromise<void> {
     this.assertOpen();
-    return this.calls.start(() => {
+    return this.calls.runWithoutBlocking(() => {
       if (mark !== undefined) this.components.path.parts.staging.mark = mark;
       return this.components.commits.commit();
     });
@@ -237,9 +239,9 @@ class LsmEngine implements Engine {
 
   private getNow(key: Uint8Array, sequence: number | undefined): MaybePromise<Uint8Array | undefined> {
     const { path, onEvent } = this.components;
-    const known = readMemory(path, key, sequence);
+    const known = readFromMemtables(path, key, sequence);
     if (known) return this.reportRead(known);
-    const result = reportCorruptionInRead(() => readTables(path, key, sequence), onEvent);
+    const result = reportCorruptionInRead(() => readFromTables(path, key, sequence), onEvent);
     return isPromise(result) ? result.then((late) => this.reportRead(late)) : this.reportRead(result);
   }
 
@@ -250,7 +252,7 @@ class LsmEngine implements Engine {
 
   private *runDeleteRange(options: RangeOptions): Steps<number> {
     this.components.commits.throwIfFailed();
-    const entries = yield* this.collect(options, MAX_RANGE_DELETE_KEYS + 1);
+    const entries = yield* this.readRangeEntries(options, MAX_RANGE_DELETE_KEYS + 1);
     if (entries.length > MAX_RANGE_DELETE_KEYS) {
       const message = `The range holds more than ${MAX_RANGE_DELETE_KEYS} keys, too many for one batch. Delete it in smaller ranges.`;
       throw new LabError('range-too-large', message);
@@ -261,12 +263,16 @@ class LsmEngine implements Engine {
   }
 
   private *runScan(prefix: Uint8Array): Steps<KeyValue[]> {
-    const entries = yield* this.collect(prefixBounds(prefix), Number.POSITIVE_INFINITY);
+    const entries = yield* this.readRangeEntries(prefixBounds(prefix), Number.POSITIVE_INFINITY);
     // Copy the values, so that they do not retain the whole chunks they were read from.
     return entries.map(([key, value]) => [key, value.slice()]);
   }
 
-  private *collect(options: RangeOptions, count: number, onEvent = this.components.onEvent): Steps<KeyValue[]> {
+  private *readRangeEntries(
+    options: RangeOptions,
+    count: number,
+    onEvent = this.components.onEvent,
+  ): Steps<KeyValue[]> {
     const iterator = openRange(this.components.path, options, onEvent);
     try {
       return yield* wait(iterator.next(count));

@@ -5,7 +5,7 @@ import { type KeyRange, type RangeBounds, rangeOf } from '../format/key-range';
 import { RangeIterator } from '../iterators/engine-iterator';
 import { type EntrySource, memtableSource, tablesSource } from '../iterators/entry-source';
 import type { Snapshot } from '../iterators/snapshots';
-import { tablesIn } from '../persistence/levels';
+import { tablesInRange } from '../persistence/levels';
 import type { Direction } from '../sstable/table-reader';
 import type { StorageEvent } from '../storage-event';
 import type { WritePath } from './write-path';
@@ -30,7 +30,7 @@ export function openRange(
   const { memtable, manifest, tables } = path.parts;
   const range = rangeOf(options);
   const views = [memtable, ...(path.immutable ? [path.immutable.memtable] : [])].map((each) => each.view());
-  const levels = manifest.levels.map((level) => tablesIn(level, range));
+  const levels = manifest.levels.map((level) => tablesInRange(level, range));
   const direction: Direction = options.reverse ? 'down' : 'up';
   const reportDamage = (error: CorruptionError): void => {
     onEvent(error.toEvent());
@@ -39,7 +39,7 @@ export function openRange(
   const sources = (part: KeyRange): EntrySource[] => [
     ...views.map((view) => memtableSource(view, part, direction)),
     ...levels.flatMap((level, i) => {
-      const wanted = tablesIn(level, part);
+      const wanted = tablesInRange(level, part);
       const runs = i === 0 ? wanted.map((table) => [table]) : [wanted];
       return runs.map((run) =>
         tablesSource(run, tables, part, direction, { onDamage: options.onDamage && reportDamage }),

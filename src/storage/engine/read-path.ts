@@ -39,7 +39,7 @@ const NO_TABLES: TableProbe[] = [];
  * Looks the key up in the memtables; undefined means that the tables must be searched. Most reads end here,
  * synchronously.
  */
-export function readMemory(
+export function readFromMemtables(
   { parts, immutable }: WritePath,
   key: Uint8Array,
   sequence?: number,
@@ -54,7 +54,7 @@ export function readMemory(
  * Looks the key up in the SSTables. Fails with a CorruptionError if a needed block is corrupt, because falling back to
  * an older table could return a stale value. REQUIRES: no memtable contains the key.
  */
-export function readTables(
+export function readFromTables(
   { parts, immutable }: WritePath,
   key: Uint8Array,
   sequence?: number,

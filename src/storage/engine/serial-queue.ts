@@ -8,7 +8,7 @@ export class SerialQueue {
 
   /** Queues a call and makes later calls wait for it. If the queue is idle, it runs (and throws) synchronously. */
   run<T>(call: () => MaybePromise<T>): MaybePromise<T> {
-    return this.queueBehind(this.start(call));
+    return this.blockQueueUntil(this.runWithoutBlocking(call));
   }
 
   get isIdle(): boolean {
@@ -16,7 +16,7 @@ export class SerialQueue {
   }
 
   /** Makes later calls wait for this result. */
-  queueBehind<T>(result: MaybePromise<T>): MaybePromise<T> {
+  blockQueueUntil<T>(result: MaybePromise<T>): MaybePromise<T> {
     if (!isPromise(result)) return result;
     const onSettled = (): void => {
       if (this.last === end) this.last = undefined;
@@ -27,7 +27,7 @@ export class SerialQueue {
   }
 
   /** Like `run`, but later calls do not wait for the result. */
-  start<T>(call: () => MaybePromise<T>): MaybePromise<T> {
+  runWithoutBlocking<T>(call: () => MaybePromise<T>): MaybePromise<T> {
     return this.last ? this.last.then(call) : call();
   }
 }

@@ -73,8 +73,8 @@ export class WritePath {
    * Builds part of the immutable memtable's SSTable while a commit of `bytes` bytes is in flight. This only spreads out
    * the work of the flush.
    */
-  advanceTableDraft(bytes: number): void {
-    this.immutable?.draft.advance(DRAFT_FACTOR * bytes);
+  buildPendingTable(bytes: number): void {
+    this.immutable?.draft.buildBytes(DRAFT_FACTOR * bytes);
   }
 
   private rotateMemtable(): void {

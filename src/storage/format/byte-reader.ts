@@ -1,7 +1,7 @@
 // Decodes LevelDB's number formats from possibly corrupt bytes. Reading past the end throws a LabError.
 import { decodeUint8Array } from 'uint8-varint';
 import type { LabError } from '../../base/lab-error';
-import { corrupt } from './corruption';
+import { corruptionError } from './corruption';
 
 export class ByteReader {
   offset: number;
@@ -69,7 +69,7 @@ export class ByteReader {
   }
 
   truncationError(): LabError {
-    return corrupt(this.what, 'read-past-end', this.offset);
+    return corruptionError(this.what, 'read-past-end', this.offset);
   }
 
   private requireSafeInteger(value: number): number {

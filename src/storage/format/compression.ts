@@ -2,7 +2,7 @@
 // table/table_builder.cc, WriteBlock).
 import { compress, uncompress } from 'snappyjs';
 import { COMPRESSION_NONE, COMPRESSION_SNAPPY } from './constants';
-import { corrupt } from './corruption';
+import { corruptionError } from './corruption';
 
 export type Compression = 'none' | 'snappy';
 
@@ -21,10 +21,10 @@ export function compressBlock(contents: Uint8Array, compression: Compression): {
 /** Throws a LabError if the type is unknown or decompression fails. */
 export function decompressBlock(type: number, packed: Uint8Array, what: string): Uint8Array {
   if (type === COMPRESSION_NONE) return packed;
-  if (type !== COMPRESSION_SNAPPY) throw corrupt(what, 'compression-type', type);
+  if (type !== COMPRESSION_SNAPPY) throw corruptionError(what, 'compression-type', type);
   try {
     return uncompress(packed, MAX_BLOCK_BYTES);
   } catch {
-    throw corrupt(what, 'decompression');
+    throw corruptionError(what, 'decompression');
   }
 }

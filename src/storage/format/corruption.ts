@@ -28,7 +28,7 @@ export class CorruptionError extends LabError {
   }
 }
 
-export const corrupt = <Code extends ReasonCode>(
+export const corruptionError = <Code extends ReasonCode>(
   where: string,
   code: Code,
   ...args: ReasonArgs<Code>

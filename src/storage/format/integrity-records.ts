@@ -3,7 +3,7 @@
 // stored outside the files, so the files stay LevelDB-compatible.
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from './byte-reader';
-import { corrupt } from './corruption';
+import { corruptionError } from './corruption';
 import { maskedCrc } from './crc32c';
 
 /** The `meta` key under which the `mark` argument of the last commit is stored. */
@@ -46,7 +46,7 @@ export function decodeManifestSum(stored: Uint8Array | undefined): ManifestSum |
 // Encodes two numbers with a checksum. Without the checksum, corruption that reduces a length would go unnoticed.
 function encodeWithChecksum(first: number, second: number): Uint8Array {
   const writer = new ByteWriter(20).varint(first).varint(second);
-  return writer.fixed32(maskedCrc(writer.take())).take();
+  return writer.fixed32(maskedCrc(writer.copyBytes())).copyBytes();
 }
 
 function decodeWithChecksum(stored: Uint8Array | undefined, name: string): readonly [number, number] | undefined {
@@ -54,6 +54,6 @@ function decodeWithChecksum(stored: Uint8Array | undefined, name: string): reado
   const reader = new ByteReader(stored, name);
   const numbers = [reader.varint(), reader.varint()] as const;
   const checksum = maskedCrc(stored.subarray(0, reader.offset));
-  if (reader.fixed32() !== checksum || reader.remaining > 0) throw corrupt(name, 'record-checksum');
+  if (reader.fixed32() !== checksum || reader.remaining > 0) throw corruptionError(name, 'record-checksum');
   return numbers;
 }

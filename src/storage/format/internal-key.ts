@@ -1,7 +1,7 @@
 // Keys as tables store them: user key, then sequence number and type. Newer versions of a user key sort first (leveldb db/dbformat.h).
 
 import { KEY_TRAILER_BYTES, TYPE_DELETION, TYPE_VALUE } from './constants';
-import { corrupt } from './corruption';
+import { corruptionError } from './corruption';
 
 export type ValueType = typeof TYPE_DELETION | typeof TYPE_VALUE;
 
@@ -44,7 +44,7 @@ export const typeOf = (key: Uint8Array): ValueType => typeAt(key, key.length);
 export function typeAt(bytes: Uint8Array, length: number): ValueType {
   const type = length < KEY_TRAILER_BYTES ? undefined : bytes[length - KEY_TRAILER_BYTES];
   if (type === TYPE_DELETION || type === TYPE_VALUE) return type;
-  throw corrupt('a stored key', 'key-type', type);
+  throw corruptionError('a stored key', 'key-type', type);
 }
 
 /** Returns the key's sequence number. REQUIRES: an internal key. */

@@ -14,7 +14,7 @@ import {
   EDIT_PREVIOUS_LOG,
   LEVELS,
 } from './constants';
-import { corrupt } from './corruption';
+import { corruptionError } from './corruption';
 import { typeOf } from './internal-key';
 
 export interface TableMeta {
@@ -85,7 +85,7 @@ export function decodeEdit(record: Uint8Array, where: string): VersionEdit {
     else if (tag === EDIT_DELETED_FILE) deleted.push({ level: readLevel(reader), table: reader.varint() });
     else if (tag === EDIT_NEW_FILE) added.push(readTableMeta(reader));
     else if (tag === EDIT_COMPACT_POINTER) pointers.push({ level: readLevel(reader), key: reader.lengthPrefixed() });
-    else throw corrupt(where, 'edit-tag', tag);
+    else throw corruptionError(where, 'edit-tag', tag);
   }
   return edit;
 }

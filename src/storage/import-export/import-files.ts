@@ -1,6 +1,13 @@
 // Imports a LevelDB directory into a node's disk in one atomic transaction.
 import { type Steps, wait } from '../../base/maybe-promise';
-import { type Disk, type DiskWrite, deletionsOf, FILE_STORES, type FileStore, withSession } from '../disk/disk';
+import {
+  type Disk,
+  type DiskWrite,
+  deleteAllFilesWrites,
+  FILE_STORES,
+  type FileStore,
+  withSession,
+} from '../disk/disk';
 import { TABLE_CHUNK_BYTES } from '../format/constants';
 import { LOG_END, MANIFEST_SUM, MARK, UNKNOWN_END } from '../format/integrity-records';
 import { CURRENT } from '../persistence/manifest';
@@ -15,7 +22,7 @@ export const META_KEYS = [CURRENT, LOG_END, MANIFEST_SUM, MARK] as const;
 export function replaceFiles(disk: Disk, files: readonly ExportedFile[]): Steps<void> {
   return withSession(disk, function* (session) {
     const writes: DiskWrite[] = META_KEYS.map((name) => ({ kind: 'PutMeta', name, value: UNKNOWN_END }));
-    writes.push(...(yield* deletionsOf(session, FILE_STORES)));
+    writes.push(...(yield* deleteAllFilesWrites(session, FILE_STORES)));
     for (const [name, bytes] of files) writes.push(...fileWrites(name, bytes));
     yield* wait(session.commit(writes));
   });

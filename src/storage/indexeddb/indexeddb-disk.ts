@@ -112,14 +112,14 @@ async function openSession(options: IndexedDbOptions, deadline: Deadline): Promi
     session = new IndexedDbSession(database, options.durability ?? 'strict', () => lock.release());
     return session;
   } catch (thrown) {
-    releaseAfter(opening, lock);
+    releaseLockAfterOpen(opening, lock);
     throw thrown;
   }
 }
 
 // Releases the lock once a timed-out open request ends. The request cannot be cancelled, and releasing earlier would
 // let the next session race with it.
-function releaseAfter(opening: ReturnType<typeof openNextVersion>, lock: NodeLock): void {
+function releaseLockAfterOpen(opening: ReturnType<typeof openNextVersion>, lock: NodeLock): void {
   opening.then(
     (database) => {
       database.close();

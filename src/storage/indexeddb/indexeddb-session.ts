@@ -53,7 +53,7 @@ export class IndexedDbSession implements DiskSession {
     await this.request(async () => {
       this.readTransaction = undefined;
       try {
-        await transact(unwrap(this.database), writes, this.durability);
+        await commitTransaction(unwrap(this.database), writes, this.durability);
       } catch (thrown) {
         if (isQuotaError(thrown)) this.runEmptyTransaction();
         throw thrown;
@@ -118,7 +118,7 @@ function requestChunks(
 
 // Commits the writes in one transaction. Uses IndexedDB directly, because the `idb` library's per-request promises and
 // listeners double the cost of a small transaction.
-function transact(
+function commitTransaction(
   database: IDBDatabase,
   writes: readonly DiskWrite[],
   durability: IDBTransactionDurability,

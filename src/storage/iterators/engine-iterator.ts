@@ -74,14 +74,14 @@ export class RangeIterator implements EngineIterator {
   private *readNext(count: number): Steps<KeyValue[]> {
     if (this.failure) throw this.failure.reason;
     try {
-      return yield* reportCorruptionInSteps(this.collect(count), this.view.onEvent);
+      return yield* reportCorruptionInSteps(this.collectVisibleEntries(count), this.view.onEvent);
     } catch (reason) {
       this.failure = { reason };
       throw reason;
     }
   }
 
-  private *collect(count: number): Steps<KeyValue[]> {
+  private *collectVisibleEntries(count: number): Steps<KeyValue[]> {
     this.merge ??= yield* MergingIterator.create(this.view.sources(this.range), this.view.direction);
     const { merge } = this;
     const found: KeyValue[] = [];

@@ -52,7 +52,7 @@ export function* tablesSource(
     let source: EntrySource | undefined;
     const openSource = function* (): Steps<readonly BlockEntry[]> {
       try {
-        source = (yield* tables.openReader(meta)).source(range, direction, options);
+        source = (yield* tables.openReader(meta)).entryBatches(range, direction, options);
       } catch (thrown) {
         if (!(thrown instanceof CorruptionError) || !options.onDamage) throw thrown;
         options.onDamage(thrown);

@@ -32,16 +32,16 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
   let parts: Uint8Array[] = [];
   let recordStart = 0;
   let offset = 0;
-  const corruptResult = (fault: Reason): LogContents => ({ records, tornBytes: 0, damage: { fault, offset } });
+  const resultWithCorruption = (fault: Reason): LogContents => ({ records, tornBytes: 0, damage: { fault, offset } });
   for (;;) {
     offset = skipBlockTrailer(offset);
     if (parts.length === 0) recordStart = offset;
     if (offset >= bytes.length) break;
     const fragment = readFragment(bytes, offset);
     if (fragment === 'torn' || isAllZeroFrom(bytes, offset)) break;
-    if ('code' in fragment) return corruptResult(fragment);
+    if ('code' in fragment) return resultWithCorruption(fragment);
     const opens = fragment.type === RECORD_FULL || fragment.type === RECORD_FIRST;
-    if (opens !== (parts.length === 0)) return corruptResult(reasonFor('fragment-order'));
+    if (opens !== (parts.length === 0)) return resultWithCorruption(reasonFor('fragment-order'));
     parts.push(fragment.payload);
     offset = fragment.next;
     if (fragment.type === RECORD_FULL || fragment.type === RECORD_LAST) {
@@ -50,7 +50,7 @@ export function readLog(bytes: Uint8Array, durableBytes = Number.POSITIVE_INFINI
     }
   }
   if (recordStart < durableBytes && containsValidFragment(bytes, offset + 1)) {
-    return corruptResult(reasonFor('fragment-torn'));
+    return resultWithCorruption(reasonFor('fragment-torn'));
   }
   return { records, tornBytes: Math.max(0, bytes.length - recordStart) };
 }

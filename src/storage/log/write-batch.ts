@@ -3,7 +3,7 @@
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from '../format/byte-reader';
 import { TYPE_DELETION, TYPE_VALUE } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 
 /** One write in a batch. An undefined `value` deletes the key. */
 export interface BatchEntry {
@@ -38,9 +38,9 @@ export function decodeBatch(record: Uint8Array, where: string): WriteBatch {
   const entries: BatchEntry[] = [];
   while (reader.remaining > 0) {
     const type = reader.byte();
-    if (type !== TYPE_VALUE && type !== TYPE_DELETION) throw corrupt(where, 'entry-type', type);
+    if (type !== TYPE_VALUE && type !== TYPE_DELETION) throw corruptionError(where, 'entry-type', type);
     entries.push({ key: reader.lengthPrefixed(), value: type === TYPE_VALUE ? reader.lengthPrefixed() : undefined });
   }
-  if (entries.length !== count) throw corrupt(where, 'entry-count', count, entries.length);
+  if (entries.length !== count) throw corruptionError(where, 'entry-count', count, entries.length);
   return { sequence, entries };
 }

@@ -2,7 +2,7 @@
 
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { randomStream } from '../../base/random';
-import { type DiskSession, type DiskWrite, isDiskFull, MAX_CHUNK_BYTES, sizeOf } from '../disk/disk';
+import { type DiskSession, type DiskWrite, isDiskFull, MAX_CHUNK_BYTES, totalWriteBytes } from '../disk/disk';
 import type { Staging } from './staging';
 import type { TableStore } from './table-store';
 
@@ -39,13 +39,13 @@ export class CommitQueue {
   commit(): MaybePromise<void> {
     // Start at once only on an idle, synchronous disk. Otherwise join the queued transaction, so that a client that
     // commits in a loop cannot starve the others.
-    if (!this.inFlight && !this.queued && !this.isAsync) return this.send();
-    this.queued ??= runSteps(this.sendWhenIdle());
+    if (!this.inFlight && !this.queued && !this.isAsync) return this.startCommit();
+    this.queued ??= runSteps(this.commitWhenIdle());
     return this.queued;
   }
 
   get refusedBytes(): number {
-    return sizeOf(this.failure?.refused ?? []);
+    return totalWriteBytes(this.failure?.refused ?? []);
   }
 
   /**
@@ -70,7 +70,7 @@ export class CommitQueue {
     return runSteps(this.runWhenIdle(run));
   }
 
-  private send(): MaybePromise<void> {
+  private startCommit(): MaybePromise<void> {
     if (this.failure && !this.failure.refused) throw this.failure.reason;
     if (this.staging.isEmpty && !this.failure) return;
     const sent = runSteps(this.commitStaged());
@@ -78,15 +78,15 @@ export class CommitQueue {
     return sent;
   }
 
-  private *sendWhenIdle(): Steps<void> {
+  private *commitWhenIdle(): Steps<void> {
     yield Promise.resolve();
-    yield* this.whenIdle();
+    yield* this.waitUntilIdle();
     this.queued = undefined;
-    yield* wait(this.send());
+    yield* wait(this.startCommit());
   }
 
   private *runWhenIdle<T>(run: () => Steps<T>): Steps<T> {
-    yield* this.whenIdle();
+    yield* this.waitUntilIdle();
     const running = runSteps(run());
     if (isPromise(running)) this.inFlight = running;
     try {
@@ -96,7 +96,7 @@ export class CommitQueue {
     }
   }
 
-  private *whenIdle(): Steps<void> {
+  private *waitUntilIdle(): Steps<void> {
     while (this.inFlight) {
       try {
         yield* wait(this.inFlight);

@@ -33,7 +33,7 @@ export function flushMemtable(
   const table = manifest.newFileNumber();
   const level = 0;
   tables.add(table, bytes, FLUSHED_CHUNK_BYTES);
-  manifest.log({ logNumber: nextLog, added: [{ table, level, bytes: bytes.length, smallest, largest }] });
+  manifest.logAndApply({ logNumber: nextLog, added: [{ table, level, bytes: bytes.length, smallest, largest }] });
   staging.deleteFile('wal', log);
   return {
     kind: 'TableWritten',

@@ -17,26 +17,27 @@ export function tablesCoveringKey(levels: Levels, userKey: Uint8Array): TableMet
     }
     // LevelDB itself can leave versions of one key in two neighbouring tables, the newer ones in the first.
     else
-      for (let i = firstTableReaching(tables, userKey); covers(tables[i], userKey); i++)
+      for (let i = firstTableEndingAtOrAfter(tables, userKey); covers(tables[i], userKey); i++)
         found.push(tables[i] as TableMeta);
   }
   return found;
 }
 
 /** The tables of a level that can hold keys of a range, in the order of the level. */
-export const tablesIn = (tables: readonly TableMeta[], range: KeyRange): TableMeta[] =>
+export const tablesInRange = (tables: readonly TableMeta[], range: KeyRange): TableMeta[] =>
   tables.filter(({ smallest, largest }) => overlaps(range, userKeyOf(smallest), userKeyOf(largest)));
 
 /** The tables of a level that can hold keys between two user keys, both included. */
 export const tablesBetween = (tables: readonly TableMeta[], first: Uint8Array, last: Uint8Array): TableMeta[] =>
   tables.filter(({ smallest, largest }) => compareUserKey(last, smallest) >= 0 && compareUserKey(first, largest) <= 0);
 
-export const sizeOf = (tables: readonly TableMeta[]): number => tables.reduce((sum, { bytes }) => sum + bytes, 0);
+export const totalTableBytes = (tables: readonly TableMeta[]): number =>
+  tables.reduce((sum, { bytes }) => sum + bytes, 0);
 
 const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
 // Returns the index of the first table whose largest key is at or after `userKey`. For levels 1 and deeper, which are
 // sorted.
-const firstTableReaching = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
+const firstTableEndingAtOrAfter = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
   countWhile(tables, ({ largest }) => compareUserKey(userKey, largest) > 0);

@@ -2,7 +2,7 @@
 // record. A long MANIFEST is replaced by a new one that starts with the full state.
 import { concatBytes, tryTextOf, utf8 } from '../../base/bytes';
 import { COMPARATOR_NAME, LEVELS, MAX_FILE_NUMBER, MAX_SEQUENCE } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 import { compareInternalKeys } from '../format/internal-key';
 import {
   type CompactPointer,
@@ -67,19 +67,19 @@ export class Manifest {
     const where = `MANIFEST ${file}`;
     const bytes = concatBytes(chunks);
     const { records, tornBytes, damage } = readLog(bytes);
-    if (damage !== undefined) throw corrupt(where, 'log-record', damage.fault, damage.offset);
-    if (records.length === 0) throw corrupt(where, 'manifest-empty');
+    if (damage !== undefined) throw corruptionError(where, 'log-record', damage.fault, damage.offset);
+    if (records.length === 0) throw corruptionError(where, 'manifest-empty');
     const manifest = new Manifest(staging, {
       file,
       writer: new LogWriter(bytes.length),
       snapshotBytes: records[0]?.length ?? 0,
     });
-    for (const record of records) manifest.apply(decodeEdit(record, where));
+    for (const record of records) manifest.applyEdit(decodeEdit(record, where));
     if (manifest.nextFile > MAX_FILE_NUMBER || manifest.lastSequence > MAX_SEQUENCE) {
-      throw corrupt(where, 'counter-range');
+      throw corruptionError(where, 'counter-range');
     }
-    manifest.markUsed(file);
-    manifest.markUsed(manifest.logNumber);
+    manifest.markFileNumberUsed(file);
+    manifest.markFileNumberUsed(manifest.logNumber);
     manifest.isTorn = tornBytes > 0;
     return manifest;
   }
@@ -93,17 +93,17 @@ export class Manifest {
   }
 
   /** Records that a file with this number exists, so that the number is not allocated again. */
-  markUsed(file: number): void {
+  markFileNumberUsed(file: number): void {
     this.nextFile = Math.max(this.nextFile, file + 1);
   }
 
   /** Changes the state and stages the record that makes the change durable. */
-  log(change: VersionChange): void {
+  logAndApply(change: VersionChange): void {
     const { writer, snapshotBytes } = this.written;
     if (writer.bytes > Math.max(MANIFEST_LIMIT_BYTES, 2 * snapshotBytes)) this.rewrite();
     const edit: VersionEdit = { deleted: [], added: [], ...this.counterFields(), ...change };
-    this.apply(edit);
-    this.write(edit);
+    this.applyEdit(edit);
+    this.stageEdit(edit);
   }
 
   /** Replaces the MANIFEST with a new one that starts with the full state. */
@@ -130,17 +130,17 @@ export class Manifest {
 
   private logSnapshot(): void {
     const pointers = Array.from(this.pointers, ([level, key]) => ({ level, key }));
-    this.write({ comparator: COMPARATOR_NAME, ...this.counterFields(), pointers, deleted: [], added: this.tables });
+    this.stageEdit({ comparator: COMPARATOR_NAME, ...this.counterFields(), pointers, deleted: [], added: this.tables });
     this.written.snapshotBytes = this.written.writer.bytes;
   }
 
-  private write(edit: VersionEdit): void {
+  private stageEdit(edit: VersionEdit): void {
     this.staging.append('manifest', this.written.file, encodeEdit(edit), this.written.writer);
   }
 
-  private apply(edit: VersionEdit): void {
+  private applyEdit(edit: VersionEdit): void {
     if (edit.comparator !== undefined && edit.comparator !== COMPARATOR_NAME) {
-      throw corrupt('the MANIFEST', 'comparator', edit.comparator, COMPARATOR_NAME);
+      throw corruptionError('the MANIFEST', 'comparator', edit.comparator, COMPARATOR_NAME);
     }
     this.logNumber = edit.logNumber ?? this.logNumber;
     this.lastSequence = edit.lastSequence ?? this.lastSequence;
@@ -164,6 +164,6 @@ export const manifestName = (file: number): string => `MANIFEST-${String(file).p
 /** Returns the number of the MANIFEST that CURRENT names. Throws a LabError if CURRENT is invalid. */
 export function manifestFileOf(current: Uint8Array): number {
   const name = /^MANIFEST-(\d{6,15})\n$/.exec(tryTextOf(current) ?? '')?.[1];
-  if (name === undefined) throw corrupt('CURRENT', 'no-manifest');
+  if (name === undefined) throw corruptionError('CURRENT', 'no-manifest');
   return Number(name);
 }

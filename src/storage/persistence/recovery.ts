@@ -6,7 +6,7 @@ import { type Steps, wait } from '../../base/maybe-promise';
 import { probe } from '../../base/probe';
 import { type DiskSession, FILE_STORES, type FileStore, type StoredFile } from '../disk/disk';
 import type { Compression } from '../format/compression';
-import { CorruptionError, corrupt } from '../format/corruption';
+import { CorruptionError, corruptionError } from '../format/corruption';
 import { crc32c } from '../format/crc32c';
 import {
   decodeLogEnd,
@@ -76,11 +76,12 @@ export function* recover(
   const end = decodeOrReport(decodeLogEnd, yield* wait(session.readMeta(LOG_END)), onEvent);
   const sum = decodeOrReport(decodeManifestSum, yield* wait(session.readMeta(MANIFEST_SUM)), onEvent);
   const current = yield* wait(session.readMeta(CURRENT));
-  if (!current && FILE_STORES.some((store) => files[store].length > 0)) throw corrupt('CURRENT', 'file-missing');
+  if (!current && FILE_STORES.some((store) => files[store].length > 0))
+    throw corruptionError('CURRENT', 'file-missing');
   const manifest = current
     ? yield* loadManifest(session, staging, { file: manifestFileOf(current), sum }, files.manifest)
     : Manifest.create(staging);
-  for (const store of FILE_STORES) for (const { file } of files[store]) manifest.markUsed(file);
+  for (const store of FILE_STORES) for (const { file } of files[store]) manifest.markFileNumberUsed(file);
 
   const log = { file: manifest.logNumber || manifest.newFileNumber(), writer: new LogWriter() };
   const { compression, memtableLimitBytes } = options;
@@ -102,7 +103,7 @@ export function* recover(
   // Treat a missing oldest log as corruption only if this engine wrote the disk (it has a LOG-END record). An imported
   // disk may lack the log, because imports drop empty files. Log number 0 means that there is no log.
   if (end !== undefined && oldestLog > 0 && logs[0] && logs[0].file !== oldestLog)
-    throw corrupt(`log ${oldestLog}`, 'file-missing');
+    throw corruptionError(`log ${oldestLog}`, 'file-missing');
   if (manifest.isTorn) checkTornManifest(manifest, files);
   const orphans = removeOrphans(parts, files);
   if (manifest.isTorn) manifest.rewrite();
@@ -175,14 +176,14 @@ function* loadManifest(
   manifests: readonly StoredFile[],
 ): Steps<Manifest> {
   const stored = manifests.find((manifest) => manifest.file === file);
-  if (!stored || stored.chunks < stored.nextChunk) throw corrupt(`MANIFEST ${file}`, 'manifest-incomplete');
+  if (!stored || stored.chunks < stored.nextChunk) throw corruptionError(`MANIFEST ${file}`, 'manifest-incomplete');
   const chunks = yield* wait(session.readChunks('manifest', file, 0, stored.nextChunk - 1));
   const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
   const crc = chunks.reduce((before, chunk) => crc32c(chunk, before), 0);
   if (typeof sum === 'object' && (sum.file !== file || sum.crc !== crc)) {
-    throw corrupt(`MANIFEST ${file}`, 'manifest-altered');
+    throw corruptionError(`MANIFEST ${file}`, 'manifest-altered');
   }
-  staging.resume({ store: 'manifest', file, nextChunk: stored.nextChunk, bytes, crc });
+  staging.resumeFile({ store: 'manifest', file, nextChunk: stored.nextChunk, bytes, crc });
   return Manifest.load(staging, file, chunks);
 }
 
@@ -196,7 +197,7 @@ function checkTornManifest(manifest: Manifest, { wal, sst }: Files): void {
   // the log was flushed and deleted, so the record had committed.
   const isLogThere = isComplete(wal, manifest.logNumber) || sst.every(({ file }) => known.has(file));
   if (isLogThere && manifest.tables.every(({ table }) => isComplete(sst, table))) return;
-  throw corrupt(`MANIFEST ${manifest.file}`, 'manifest-truncated');
+  throw corruptionError(`MANIFEST ${manifest.file}`, 'manifest-truncated');
 }
 
 // Deletes files that the MANIFEST does not refer to, such as the remains of a partial transaction.
@@ -223,11 +224,11 @@ function removeOrphans({ staging, manifest }: EngineParts, files: Files): number
 function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefined): Steps<void> {
   const { session, parts, onEvent } = replay;
   const { file, nextChunk } = stored;
-  if (stored.chunks < nextChunk) throw corrupt(`log ${file}`, 'log-hole');
+  if (stored.chunks < nextChunk) throw corruptionError(`log ${file}`, 'log-hole');
   const bytes = concatBytes(yield* wait(session.readChunks('wal', file, 0, nextChunk - 1)));
   const durableBytes = durableBytesOf(replay.end, file);
   const { records, tornBytes, damage } = readLog(bytes, durableBytes);
-  if (damage !== undefined) throw corrupt(`log ${file}`, 'log-record', damage.fault, damage.offset);
+  if (damage !== undefined) throw corruptionError(`log ${file}`, 'log-record', damage.fault, damage.offset);
   for (const record of records) replayRecord(replay, `log ${file}`, record);
   if (tornBytes > 0) probe('torn-log-tail-dropped');
   if (nextLog !== undefined) probe('several-logs-replayed');
@@ -238,8 +239,8 @@ function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefi
   replay.goodBytes.set(file, bytes.length - tornBytes);
   onEvent({ kind: 'LogRecovered', log: file, records: records.length, droppedBytes: tornBytes });
   if (nextLog === undefined && tornBytes === 0 && replay.lastSequence >= parts.manifest.lastSequence) {
-    if (parts.manifest.logNumber !== file) parts.manifest.log({ logNumber: file });
-    parts.staging.resume({ store: 'wal', file, nextChunk, bytes: bytes.length });
+    if (parts.manifest.logNumber !== file) parts.manifest.logAndApply({ logNumber: file });
+    parts.staging.resumeFile({ store: 'wal', file, nextChunk, bytes: bytes.length });
     parts.log = { file, writer: new LogWriter(bytes.length) };
   } else {
     retireLog(replay, file, nextLog ?? parts.manifest.newFileNumber());
@@ -252,7 +253,7 @@ function replayRecord(replay: Replay, where: string, record: Uint8Array): void {
   // but must not leave a gap after it.
   const next = replay.lastSequence + 1;
   if (replay.records === 0 ? sequence > next : sequence !== next) {
-    throw corrupt(where, 'sequence-order', sequence, replay.lastSequence);
+    throw corruptionError(where, 'sequence-order', sequence, replay.lastSequence);
   }
   entries.forEach(({ key, value }, i) => {
     replay.parts.memtable.put(sequence + i, key, value, NO_SNAPSHOT);
@@ -268,7 +269,7 @@ function retireLog({ parts, onEvent, lastSequence }: Replay, file: number, nextL
     onEvent(flushMemtable(parts, new TableDraft(parts.memtable, parts.compression), file, nextLog));
     parts.memtable = new Memtable();
   } else {
-    parts.manifest.log({ logNumber: nextLog });
+    parts.manifest.logAndApply({ logNumber: nextLog });
     parts.staging.deleteFile('wal', file);
   }
 }

@@ -45,7 +45,7 @@ export class Staging {
   }
 
   /** Continues appending to an existing file after its last chunk. */
-  resume(file: Omit<GrowingFile, 'tail' | 'crc'> & { readonly crc?: number }): void {
+  resumeFile(file: Omit<GrowingFile, 'tail' | 'crc'> & { readonly crc?: number }): void {
     this.growing[file.store].set(file.file, { crc: 0, ...file, tail: new ByteWriter() });
   }
 
@@ -96,7 +96,7 @@ export class Staging {
       if (tail.length > 0 && store === 'wal') log = target;
       // Copy the bytes, so that the tail buffer can be reused.
       for (let start = 0; start < tail.length; start += MAX_CHUNK_BYTES) {
-        const value = tail.take(start, start + MAX_CHUNK_BYTES);
+        const value = tail.copyBytes(start, start + MAX_CHUNK_BYTES);
         writes.push({ kind: 'PutChunk', store, file, chunk: target.nextChunk++, value });
         if (store === 'manifest') target.crc = crc32c(value, target.crc);
       }

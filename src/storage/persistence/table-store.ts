@@ -5,7 +5,7 @@ import { concatBytes } from '../../base/bytes';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import type { DiskSession, StoredFile } from '../disk/disk';
 import { FLUSHED_CHUNK_BYTES, TABLE_CHUNK_BYTES } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 import type { TableMeta } from '../format/version-edit';
 import type { BlockCache } from '../sstable/block-cache';
 import { type ReadTableBytes, type TableLookup, TableReader } from '../sstable/table-reader';
@@ -41,7 +41,7 @@ export class TableStore {
   }
 
   /** Stages a table's deletion as soon as it is no longer pinned. */
-  retire(table: number): void {
+  deleteWhenUnpinned(table: number): void {
     if (this.pins.has(table)) this.retired.add(table);
     else this.remove(table);
   }
@@ -131,7 +131,7 @@ export class TableStore {
     const start = offset - first * chunkBytes;
     const bytes = (only ?? concatBytes(chunks)).subarray(start, start + length);
     if (chunks.length !== last - first + 1 || bytes.length !== length) {
-      throw corrupt(`table ${table}`, 'bytes-missing', offset, offset + length - 1);
+      throw corruptionError(`table ${table}`, 'bytes-missing', offset, offset + length - 1);
     }
     return bytes;
   }

@@ -34,14 +34,14 @@ export class BlockBuilder {
       .varint(shared)
       .varint(key.length - shared)
       .varint(value.length)
-      .part(key, shared, key.length)
+      .rawRange(key, shared, key.length)
       .raw(value);
     this.lastKey = key;
     this.sinceRestart++;
   }
 
   /** Starts the next block, reusing the buffer. REQUIRES: the result of `finish` is no longer in use. */
-  restart(): void {
+  reset(): void {
     this.out.restart();
     this.restarts = [0];
     this.sinceRestart = 0;

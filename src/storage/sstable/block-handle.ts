@@ -5,7 +5,7 @@ import { ByteWriter } from '../../base/byte-writer';
 import type { ByteReader } from '../format/byte-reader';
 import { type Compression, compressBlock, decompressBlock } from '../format/compression';
 import { BLOCK_TRAILER_BYTES } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 import { crc32c, maskedCrc } from '../format/crc32c';
 
 export interface BlockHandle {
@@ -33,10 +33,10 @@ export function writeBlock(contents: Uint8Array, compression: Compression, out: 
 /** Verifies and decompresses a stored block. Throws a LabError if it is corrupt. */
 export function decodeBlock(stored: Uint8Array, what: string): Uint8Array {
   const size = stored.length - BLOCK_TRAILER_BYTES;
-  if (size < 0) throw corrupt(what, 'block-size');
+  if (size < 0) throw corruptionError(what, 'block-size');
   const trailer = new DataView(stored.buffer, stored.byteOffset + size, BLOCK_TRAILER_BYTES);
   if (trailer.getUint32(1, true) !== maskedCrc(stored.subarray(0, size + 1))) {
-    throw corrupt(what, 'block-checksum');
+    throw corruptionError(what, 'block-checksum');
   }
   return decompressBlock(trailer.getUint8(0), stored.subarray(0, size), what);
 }

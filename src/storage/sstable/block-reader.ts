@@ -2,7 +2,7 @@
 // matched, so a malformed block throws instead of yielding entries.
 import { ByteReader } from '../format/byte-reader';
 import { TYPE_VALUE } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 import { compareInternalKeyAt, sameUserKeyAt, typeAt } from '../format/internal-key';
 
 export interface BlockEntry {
@@ -25,7 +25,7 @@ export class BlockReader {
   ) {
     const count = bytes.length < 4 ? 0 : new ByteReader(bytes, what, bytes.length - 4).fixed32();
     this.entriesEnd = bytes.length - 4 * (count + 1);
-    if (count < 1 || this.entriesEnd < 0) throw corrupt(what, 'restart-points');
+    if (count < 1 || this.entriesEnd < 0) throw corruptionError(what, 'restart-points');
     const reader = new ByteReader(bytes, what, this.entriesEnd);
     for (let i = 0; i < count; i++) {
       const restart = reader.fixed32();
@@ -39,9 +39,9 @@ export class BlockReader {
   }
 
   /** Returns the first key and the key at the last restart point. Throws a LabError if the block is empty. */
-  bounds(): { first: Uint8Array; lastRestart: Uint8Array } {
+  keyBounds(): { first: Uint8Array; lastRestart: Uint8Array } {
     const [first, last] = [this.readEntry(this.readerAt(0)), this.readEntry(this.readerAt(this.restarts.length - 1))];
-    if (!first || !last) throw corrupt(this.what, 'block-empty');
+    if (!first || !last) throw corruptionError(this.what, 'block-empty');
     return { first: first.key, lastRestart: last.key };
   }
 

@@ -4,7 +4,7 @@
 import { ByteWriter } from '../../base/byte-writer';
 import { ByteReader } from '../format/byte-reader';
 import { FILTER_BASE_LOG } from '../format/constants';
-import { corrupt } from '../format/corruption';
+import { corruptionError } from '../format/corruption';
 import { bloomHash, bloomMayContain, buildBloomFilter } from './bloom-filter';
 
 export class FilterBlockBuilder {
@@ -45,12 +45,12 @@ export class FilterBlockReader {
     private readonly bytes: Uint8Array,
     private readonly what: string,
   ) {
-    if (bytes.length < 5) throw corrupt(what, 'filter-size');
+    if (bytes.length < 5) throw corruptionError(what, 'filter-size');
     const reader = new ByteReader(bytes, what, bytes.length - 5);
     this.offsetsStart = reader.fixed32();
     this.baseLog = reader.byte();
     this.count = (bytes.length - 5 - this.offsetsStart) / 4;
-    if (this.count < 0 || !Number.isInteger(this.count)) throw corrupt(what, 'filter-offsets');
+    if (this.count < 0 || !Number.isInteger(this.count)) throw corruptionError(what, 'filter-offsets');
   }
 
   /** False only when the data block at `blockOffset` does not hold the key. */

@@ -82,7 +82,7 @@ export class TableBuilder {
       this.largest === undefined || compareInternalKeys(this.largest, key) < 0,
       'table entries must be added in key order',
     );
-    if (this.isLastInChunk(key.length + value.length)) this.closeDataBlock();
+    if (this.shouldCloseBlockBefore(key.length + value.length)) this.closeDataBlock();
     if (this.unindexed && this.largest) this.addIndexEntry(shortestSeparator(this.largest, key), this.unindexed);
     this.filter.add(key, key.length - KEY_TRAILER_BYTES);
     this.data.add(key, value);
@@ -108,7 +108,7 @@ export class TableBuilder {
 
   private closeDataBlock(): void {
     this.unindexed = writeBlock(this.data.finish(), this.compression, this.out);
-    this.data.restart();
+    this.data.reset();
     const room = this.roomInChunk();
     if (room <= this.padding.length) this.out.raw(this.padding.subarray(0, room));
     this.filter.startBlock(this.out.length);
@@ -116,7 +116,7 @@ export class TableBuilder {
   }
 
   // True if the current block should be closed now, because adding this entry might push it across a chunk boundary.
-  private isLastInChunk(entryBytes: number): boolean {
+  private shouldCloseBlockBefore(entryBytes: number): boolean {
     if (this.data.isEmpty) return false;
     const size = this.data.sizeBytes + BLOCK_TRAILER_BYTES;
     const room = this.roomInChunk();

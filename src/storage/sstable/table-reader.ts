@@ -17,7 +17,7 @@ import {
   TABLE_MAGIC_HIGH,
   TABLE_MAGIC_LOW,
 } from '../format/constants';
-import { CorruptionError, corrupt } from '../format/corruption';
+import { CorruptionError, corruptionError } from '../format/corruption';
 import { compareInternalKeys, seekKey, typeOf, userKeyOf } from '../format/internal-key';
 import type { KeyRange } from '../format/key-range';
 import type { TableMeta } from '../format/version-edit';
@@ -76,17 +76,17 @@ export class TableReader {
     cache: BlockCache,
   ): Steps<TableReader> {
     const what = `table ${table}`;
-    if (sizeBytes < FOOTER_BYTES) throw corrupt(what, 'footer-size');
+    if (sizeBytes < FOOTER_BYTES) throw corruptionError(what, 'footer-size');
     const footerBytes = yield* wait(read(sizeBytes - FOOTER_BYTES, FOOTER_BYTES));
     const footer = new ByteReader(footerBytes, `the footer of ${what}`);
     const [metaindexHandle, indexHandle] = [readHandle(footer), readHandle(footer)];
     footer.offset = FOOTER_HANDLES_BYTES;
     if (footer.fixed32() !== TABLE_MAGIC_LOW || footer.fixed32() !== TABLE_MAGIC_HIGH)
-      throw corrupt(what, 'table-magic');
-    const isInside = ({ offset, size }: BlockHandle): boolean => offset + size + BLOCK_TRAILER_BYTES <= sizeBytes;
+      throw corruptionError(what, 'table-magic');
+    const isInsideFile = ({ offset, size }: BlockHandle): boolean => offset + size + BLOCK_TRAILER_BYTES <= sizeBytes;
     const readSection = function* (handle: BlockHandle, name: string): Steps<Uint8Array> {
       const whole = `the ${name} of ${what}`;
-      if (!isInside(handle)) throw corrupt(whole, 'section-bounds');
+      if (!isInsideFile(handle)) throw corruptionError(whole, 'section-bounds');
       return decodeBlock(yield* wait(read(handle.offset, handle.size + BLOCK_TRAILER_BYTES)), whole);
     };
     const index = new BlockReader(yield* readSection(indexHandle, 'index'), `the index of ${what}`);
@@ -95,10 +95,10 @@ export class TableReader {
     const filter =
       filterHandle && new FilterBlockReader(yield* readSection(filterHandle, 'filter'), `the filter of ${what}`);
     const dataBlocks = Array.from(index.entries(), toDataBlock);
-    for (const { handle } of dataBlocks) if (!isInside(handle)) throw corrupt(what, 'block-bounds');
+    for (const { handle } of dataBlocks) if (!isInsideFile(handle)) throw corruptionError(what, 'block-bounds');
     const reader = new TableReader(table, read, cache, dataBlocks, filter);
     const first = yield* reader.firstKey();
-    if (first && compareInternalKeys(first, smallest) !== 0) throw corrupt(what, 'foreign-table');
+    if (first && compareInternalKeys(first, smallest) !== 0) throw corruptionError(what, 'foreign-table');
     return reader;
   }
 
@@ -139,7 +139,7 @@ export class TableReader {
    * Yields all versions of the keys in a range, one batch per disk read. Reads start at one block and grow, unless
    * `ahead` is 'all'.
    */
-  *source(
+  *entryBatches(
     { start, end }: KeyRange,
     direction: Direction,
     { ahead, onDamage }: SourceOptions,
@@ -170,14 +170,14 @@ export class TableReader {
     let size = 0;
     while (blockIndex + step >= from && blockIndex + step <= to) {
       size += this.dataBlocks[blockIndex + step]?.handle.size ?? 0;
-      if (size > bytes || !this.adjoinsNext(Math.min(blockIndex, blockIndex + step))) break;
+      if (size > bytes || !this.isAdjacentToNextBlock(Math.min(blockIndex, blockIndex + step))) break;
       blockIndex += step;
     }
     return blockIndex;
   }
 
   // Whether the gap to the next block is small enough to read both together.
-  private adjoinsNext(blockIndex: number): boolean {
+  private isAdjacentToNextBlock(blockIndex: number): boolean {
     const [block, next] = [this.dataBlocks[blockIndex]?.handle, this.dataBlocks[blockIndex + 1]?.handle];
     if (block === undefined || next === undefined) return false;
     const gap = next.offset - (block.offset + block.size + BLOCK_TRAILER_BYTES);
@@ -190,13 +190,13 @@ export class TableReader {
     direction: Direction,
     onDamage: SourceOptions['onDamage'],
   ): Steps<readonly BlockEntry[]> {
-    const blocks = onDamage ? this.readableBlocks(first, last, onDamage) : this.readBlocks(first, last);
+    const blocks = onDamage ? this.readBlocksSkippingCorrupt(first, last, onDamage) : this.readBlocks(first, last);
     const entries = entriesWithin(range, yield* blocks);
     return direction === 'up' ? entries : entries.reverse();
   }
 
   // If a multi-block read hits corruption, retries block by block and skips the corrupt ones.
-  private *readableBlocks(
+  private *readBlocksSkippingCorrupt(
     first: number,
     last: number,
     onDamage: (error: CorruptionError) => void,
@@ -212,7 +212,7 @@ export class TableReader {
     }
     const entries: BlockEntry[] = [];
     for (let blockIndex = first; blockIndex <= last; blockIndex++) {
-      entries.push(...(yield* this.readableBlocks(blockIndex, blockIndex, onDamage)));
+      entries.push(...(yield* this.readBlocksSkippingCorrupt(blockIndex, blockIndex, onDamage)));
     }
     return entries;
   }
@@ -249,10 +249,10 @@ export class TableReader {
     const what = `block ${blockIndex} of table ${this.table}`;
     const block = new BlockReader(contents(what), what);
     const [before, limit] = [this.dataBlocks[blockIndex - 1]?.limit, this.dataBlocks[blockIndex]?.limit];
-    const { first, lastRestart } = block.bounds();
+    const { first, lastRestart } = block.keyBounds();
     // Detects a block with a valid checksum at the wrong position.
     if ((before && compareInternalKeys(first, before) <= 0) || (limit && compareInternalKeys(lastRestart, limit) > 0)) {
-      throw corrupt(what, 'foreign-block');
+      throw corruptionError(what, 'foreign-block');
     }
     return block;
   }

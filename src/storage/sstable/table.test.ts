@@ -101,7 +101,7 @@ describe('SSTables (rule 34)', () => {
           const range = rangeOf(prefixBounds(prefix));
           const inside = stored.map(([key]) => hexOf(key)).filter((key) => key.startsWith(hexOf(prefix)));
           for (const direction of ['up', 'down'] as const) {
-            const scanned = [...reader.source(range, direction, {})].flatMap((stretch) =>
+            const scanned = [...reader.entryBatches(range, direction, {})].flatMap((stretch) =>
               expectSync(runSteps(stretch)),
             );
             const expected = direction === 'up' ? inside : inside.toReversed();
@@ -170,7 +170,7 @@ describe('an SSTable reader reports corruption (rule 37)', () => {
     const handles = concatBytes([metaindex, writeBlock(index.finish(), 'none', file)].map(encodeHandle));
     const padding = new Uint8Array(FOOTER_HANDLES_BYTES - handles.length);
     file.raw(handles).raw(padding).fixed32(TABLE_MAGIC_LOW).fixed32(TABLE_MAGIC_HIGH);
-    const table = { bytes: file.take(), entries: 1, blocks: 1, smallest: key, largest: key };
+    const table = { bytes: file.copyBytes(), entries: 1, blocks: 1, smallest: key, largest: key };
     expect(() => readerOf(table)).toThrow('table 5 has a block outside the file');
   });
 

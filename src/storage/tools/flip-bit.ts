@@ -5,7 +5,7 @@ import { type Disk, type DiskWrite, type FileStore, type StoredFile, withSession
 import { TABLE_CHUNK_BYTES } from '../format/constants';
 import { MARK } from '../format/integrity-records';
 import { fileName } from '../import-export/export-files';
-import { liveTables } from './inspect-disk';
+import { readLiveTableNumbers } from './inspect-disk';
 
 /**
  * Flips bit `number % 8` of the middle byte of the store's newest file. Returns the file name, or undefined if there is
@@ -14,7 +14,7 @@ import { liveTables } from './inspect-disk';
 export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Steps<string | undefined> {
   return withSession(disk, function* (session) {
     // Consider only live tables, because an interrupted compaction can leave newer ones that are never read.
-    const live = store === 'sst' ? yield* liveTables(session) : undefined;
+    const live = store === 'sst' ? yield* readLiveTableNumbers(session) : undefined;
     const isCandidate = ({ file, chunks, nextChunk }: StoredFile): boolean =>
       chunks === nextChunk && (live === undefined || live.has(file));
     const newest = (yield* wait(session.listFiles(store))).findLast(isCandidate);

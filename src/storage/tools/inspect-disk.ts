@@ -30,22 +30,22 @@ export function inspectDisk(disk: Disk, prefix: Uint8Array): Steps<DiskInspectio
 }
 
 /** Returns the tables listed in the MANIFEST, or undefined if recovery finds the disk corrupt. */
-export const liveTables = (session: DiskSession): Steps<ReadonlySet<number> | undefined> =>
+export const readLiveTableNumbers = (session: DiskSession): Steps<ReadonlySet<number> | undefined> =>
   withRecoveredState(session, ({ manifest }) => new Set(manifest.tables.map(({ table }) => table)));
 
 const entriesOf = (session: DiskSession, prefix: Uint8Array): Steps<readonly KeyValue[] | undefined> =>
   withRecoveredState(session, (parts) =>
-    openRange({ parts, immutable: undefined }, prefixBounds(prefix), ignore).next(Number.POSITIVE_INFINITY),
+    openRange({ parts, immutable: undefined }, prefixBounds(prefix), ignoreEvent).next(Number.POSITIVE_INFINITY),
   );
 
-const ignore = (): void => undefined;
+const ignoreEvent = (): void => undefined;
 
 function* withRecoveredState<T>(
   session: DiskSession,
   read: (parts: EngineParts) => MaybePromise<T>,
 ): Steps<T | undefined> {
   try {
-    return yield* wait(read(yield* recover(session, RECOVERY, ignore)));
+    return yield* wait(read(yield* recover(session, RECOVERY, ignoreEvent)));
   } catch (thrown) {
     if (thrown instanceof CorruptionError) return undefined;
     throw thrown;

@@ -231,8 +231,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'loses an edit of the MANIFEST',
     file: 'storage/persistence/manifest.ts',
-    from: 'this.apply(edit);\n    this.write(edit);',
-    to: 'this.apply(edit);',
+    from: 'this.applyEdit(edit);\n    this.stageEdit(edit);',
+    to: 'this.applyEdit(edit);',
     kind: 'statement',
     config: SMALL_TABLES,
     firstSeed: 2, // seed 1 is slow to fail
@@ -384,7 +384,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'does not report a resurrection after a restart (rule 28)',
     file: 'cluster/conductor/run/cluster-state.ts',
-    from: 'this.resurrections.take(event)',
+    from: 'this.resurrections.detectResurrection(event)',
     to: 'undefined',
     kind: 'expression',
     scenario: 'long-absence',

@@ -1,6 +1,6 @@
 // Snapshots of the view state along the trace, so that seeking replays from the nearest one instead of from the start.
 import type { LabEvent } from '../events/event';
-import { applyEvent, copyState, type FoldState, initialState, weightOf } from '../projections/cluster-fold';
+import { applyEvent, copyState, countStateEntries, type FoldState, initialState } from '../projections/cluster-fold';
 
 /** The view state after the first `index` events. */
 export interface Checkpoint {
@@ -45,9 +45,9 @@ export class Checkpoints {
   }
 
   /** Stores a checkpoint if one is due at `index`. Cursors call this after every event. */
-  offer(index: number, state: FoldState): void {
+  saveIfDue(index: number, state: FoldState): void {
     if (index % this.spacing !== 0 || index <= (this.kept.at(-1)?.checkpoint.index ?? this.base.index)) return;
-    const weight = weightOf(state);
+    const weight = countStateEntries(state);
     this.kept.push({ checkpoint: { index, state: copyState(state) }, weight });
     this.weight += weight;
     while (this.kept.length > 1 && (this.kept.length > this.limits.count || this.weight > this.limits.weight)) {

@@ -13,13 +13,13 @@ describe('the first difference of two traces', () => {
     const [one, other] = [new TraceLog(), new TraceLog()];
     const comparison = new Comparison(one, other);
     one.append([opened(1), killed(10, 'n1'), killed(20, 'n2')]);
-    expect(comparison.first()).toBeUndefined();
+    expect(comparison.firstDifference()).toBeUndefined();
     other.append([opened(2), killed(10, 'n1')]);
-    expect(comparison.first()).toBeUndefined(); // one trace is a prefix of the other
+    expect(comparison.firstDifference()).toBeUndefined(); // one trace is a prefix of the other
     other.append([killed(15, 'n3')]);
     const found = { at: 15, one: killed(20, 'n2'), other: killed(15, 'n3') };
-    expect(comparison.first()).toEqual(found);
+    expect(comparison.firstDifference()).toEqual(found);
     one.append([killed(30, 'n1')]);
-    expect(comparison.first()).toEqual(found);
+    expect(comparison.firstDifference()).toEqual(found);
   });
 });

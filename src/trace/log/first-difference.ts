@@ -25,7 +25,7 @@ export class Comparison {
    * Returns the first difference, or undefined if the traces match so far. Each call resumes where the last one
    * stopped.
    */
-  first(): Difference | undefined {
+  firstDifference(): Difference | undefined {
     while (this.#found === undefined) {
       const [one, other] = [this.#one.eventAt(this.#same), this.#other.eventAt(this.#same)];
       if (one === undefined || other === undefined) return undefined;

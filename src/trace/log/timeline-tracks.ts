@@ -97,7 +97,7 @@ export class TimelineTracks {
   spansBetween(from: number, to: number): readonly Span[] {
     const since = from - this.longestRequestUs;
     const waiting = [...this.running.values()].filter((span) => span.from < since);
-    return [...waiting, ...startingBetween(this.spans, (span) => span.from, since, to + 1)];
+    return [...waiting, ...itemsStartingBetween(this.spans, (span) => span.from, since, to + 1)];
   }
 
   /** True if the node left the cluster after `time`. */
@@ -150,16 +150,16 @@ export class TimelineTracks {
         this.endArrow(event);
         return;
       case 'MessageRetimed':
-        this.retime(event);
+        this.retimeArrow(event);
         return;
       case 'RequestReceived':
       case 'CoordinationStarted':
       case 'RequestAnswered':
-        this.applyRequest(event);
+        this.applyRequestEvent(event);
         return;
       case 'LinkCut':
       case 'LinkHealed':
-        this.applyLink(event);
+        this.applyLinkEvent(event);
         return;
       case 'LabOpened':
         // After a page reload some nodes stay down, so each node is shown as down until its NodeStarted event.
@@ -204,7 +204,7 @@ export class TimelineTracks {
         return;
       case 'NodeLeft':
         this.beginDowntime(event.subject, event.at, 'left');
-        this.endLinks(event.subject, event.at);
+        this.endCutsOfNode(event.subject, event.at);
         return;
       default:
     }
@@ -248,7 +248,7 @@ export class TimelineTracks {
     pushWithLimit(this.arrows, arrow, MAX_ARROWS);
   }
 
-  private retime({ id, due }: EventOf<'MessageRetimed'>): void {
+  private retimeArrow({ id, due }: EventOf<'MessageRetimed'>): void {
     const arrow = this.inFlight.get(id);
     if (arrow === undefined) return;
     arrow.due = due;
@@ -264,7 +264,7 @@ export class TimelineTracks {
     if (event.kind === 'MessageLost') arrow.lost = event.because;
   }
 
-  private applyRequest(
+  private applyRequestEvent(
     event: LabEvent & { readonly kind: 'RequestReceived' | 'CoordinationStarted' | 'RequestAnswered' },
   ): void {
     const known = this.running.get(event.request);
@@ -302,7 +302,7 @@ export class TimelineTracks {
     if (!answered) this.running.set(event.request, span);
   }
 
-  private applyLink(event: LabEvent & { readonly kind: 'LinkCut' | 'LinkHealed' }): void {
+  private applyLinkEvent(event: LabEvent & { readonly kind: 'LinkCut' | 'LinkHealed' }): void {
     const id = `${event.from}>${event.to}`;
     const existing = this.cut.get(id);
     if (event.kind === 'LinkHealed') {
@@ -320,7 +320,7 @@ export class TimelineTracks {
   }
 
   /** Ends the cut-link bars of a node that left the cluster, because no event will ever heal those links. */
-  private endLinks(node: NodeId, at: LabTime): void {
+  private endCutsOfNode(node: NodeId, at: LabTime): void {
     for (const [id, bar] of this.cut) {
       if (bar.from !== node && bar.to !== node) continue;
       bar.until ??= at;
@@ -368,7 +368,7 @@ function pushWithLimit<Item>(list: Item[], item: Item, limit: number): void {
 }
 
 /** Returns the items that start in [from, to). The list must be sorted by start. */
-export function startingBetween<Item>(
+export function itemsStartingBetween<Item>(
   list: readonly Item[],
   startOf: (item: Item) => number,
   from: number,

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import type { LabEvent } from '../events/event';
-import { applyEvent, initialState, weightOf } from '../projections/cluster-fold';
+import { applyEvent, countStateEntries, initialState } from '../projections/cluster-fold';
 import { foldOf, plain, stateOf } from '../testing/plain-view';
 import { randomTrace } from '../testing/random-trace';
 import { node, TraceBuilder } from '../testing/trace-builder';
@@ -137,12 +137,12 @@ describe('TraceLog', () => {
       const state = initialState();
       heartbeats(1000).forEach((event, i) => {
         applyEvent(state, event);
-        checkpoints.offer(i + 1, state);
+        checkpoints.saveIfDue(i + 1, state);
       });
       return [...new Set(Array.from({ length: 1001 }, (_, i) => checkpoints.nearest(i).index))];
     };
     expect(retainedIndexes({ count: 4 })).toEqual([0, 320, 640, 960]);
-    expect(retainedIndexes({ weight: 3 * weightOf(stateOf(heartbeats(1000))) })).toEqual([0, 320, 640, 960]);
+    expect(retainedIndexes({ weight: 3 * countStateEntries(stateOf(heartbeats(1000))) })).toEqual([0, 320, 640, 960]);
     expect(retainedIndexes({})).toHaveLength(101);
   });
 

@@ -65,7 +65,7 @@ export class TraceLog {
    * earliest view.
    */
   get firstIndex(): number {
-    return this.first - this.countEarlier();
+    return this.first - this.countEarlierEvents();
   }
 
   /** The time of the last event; 0 in an empty trace. */
@@ -102,7 +102,7 @@ export class TraceLog {
   prepend(earlier: TraceLog): boolean {
     assert(this.first === 0 && earlier.lastAt <= this.beginsAt, 'sessions must be appended in order');
     this.earlier = earlier;
-    this.makeRoom();
+    this.dropSessionsOverLimit();
     return this.earlier !== undefined;
   }
 
@@ -170,13 +170,13 @@ export class TraceLog {
     return new Cursor(this.checkpoints, (index) => this.kept[index - this.first] as LabEvent);
   }
 
-  private countEarlier(): number {
+  private countEarlierEvents(): number {
     return this.earlier === undefined ? 0 : this.earlier.length - this.earlier.firstIndex;
   }
 
   /** Drops earlier sessions, oldest first, until the total number of events is within the limit. */
-  private makeRoom(): void {
-    while (this.earlier !== undefined && this.countEarlier() + this.kept.length > this.limits.events) {
+  private dropSessionsOverLimit(): void {
+    while (this.earlier !== undefined && this.countEarlierEvents() + this.kept.length > this.limits.events) {
       if (!this.earlier.dropOldestSession()) this.earlier = undefined;
     }
   }
@@ -189,7 +189,7 @@ export class TraceLog {
   }
 
   private trim(): void {
-    this.makeRoom();
+    this.dropSessionsOverLimit();
     const above = this.kept.length - this.limits.events;
     if (above <= 0) return;
     const quarter = Math.max(1, Math.floor(this.limits.events / 4));
@@ -244,7 +244,7 @@ class Cursor {
   }
 
   private moveTo(target: number): void {
-    const start = this.startFor(target);
+    const start = this.replayStartFor(target);
     const restored = target < this.index || start.index > this.index;
     if (restored) {
       this.index = start.index;
@@ -253,7 +253,7 @@ class Cursor {
     while (this.index < target) {
       applyEvent(this.state, this.eventAt(this.index));
       this.index++;
-      this.checkpoints.offer(this.index, this.state);
+      this.checkpoints.saveIfDue(this.index, this.state);
       if (restored && this.index < target && this.index % this.checkpoints.limits.trailSpacing === 0)
         this.saveTrailCheckpoint();
     }
@@ -261,7 +261,7 @@ class Cursor {
 
   // Returns the closest checkpoint from which to replay to `target`. Drops the trail entries that are after the target
   // or before the nearest shared checkpoint.
-  private startFor(target: number): Checkpoint {
+  private replayStartFor(target: number): Checkpoint {
     const checkpoint = this.checkpoints.nearest(target);
     this.trail = this.trail.filter(({ index }) => checkpoint.index < index && index <= target);
     return this.trail.at(-1) ?? checkpoint;

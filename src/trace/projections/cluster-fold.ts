@@ -84,14 +84,15 @@ export const copyState = (state: FoldState): FoldState => buildState((name) => P
 const NAMES = Object.keys(PROJECTIONS) as readonly ViewName[];
 
 /** Counts the state's entries, as an estimate of a checkpoint's size. */
-export const weightOf = (state: FoldState): number => NAMES.reduce((sum, name) => sum + weightOfPart(name, state), 0);
+export const countStateEntries = (state: FoldState): number =>
+  NAMES.reduce((sum, name) => sum + countViewEntries(name, state), 0);
 
-const weightOfPart = <Name extends ViewName>(name: Name, state: FoldState): number =>
+const countViewEntries = <Name extends ViewName>(name: Name, state: FoldState): number =>
   PROJECTIONS[name].weight(state[name]);
 
 export function applyEvent(state: FoldState, event: LabEvent): void {
-  for (const name of NAMES) applyPart(name, state, event);
+  for (const name of NAMES) applyToProjection(name, state, event);
 }
 
-const applyPart = <Name extends ViewName>(name: Name, state: FoldState, event: LabEvent): void =>
+const applyToProjection = <Name extends ViewName>(name: Name, state: FoldState, event: LabEvent): void =>
   PROJECTIONS[name].apply(state[name], event, state);

@@ -23,12 +23,12 @@ export const clusterProjection: Projection<ClusterState> = {
   copy: (state) => ({ ...state }),
   weight: () => 4,
   apply(state: ClusterState, event: LabEvent, { nodes }: ClusterView): void {
-    if (event.kind === 'NodeAdded') assignNumbers(state, [event.subject], nodes.keys());
+    if (event.kind === 'NodeAdded') assignColourNumbers(state, [event.subject], nodes.keys());
     if (event.kind !== 'LabOpened') return;
     state.settings = event.settings;
     state.seed = event.seed;
     state.session = event.session;
-    assignNumbers(
+    assignColourNumbers(
       state,
       event.settings.nodes.map(({ id }) => id),
       nodes.keys(),
@@ -36,7 +36,7 @@ export const clusterProjection: Projection<ClusterState> = {
   },
 };
 
-function assignNumbers(state: ClusterState, nodes: readonly NodeId[], present: Iterable<NodeId>): void {
+function assignColourNumbers(state: ClusterState, nodes: readonly NodeId[], present: Iterable<NodeId>): void {
   const fresh = nodes.filter((node) => !state.numbers.has(node));
   if (fresh.length === 0) return;
   const numbers = new Map(state.numbers);

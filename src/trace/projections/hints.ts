@@ -22,7 +22,7 @@ export const hintsProjection: Projection<HintsState> = {
   weight: (state) => state.held.size,
   apply(state: HintsState, event: LabEvent): void {
     if (event.kind === 'NodeLeft' || event.kind === 'DiskWiped' || (event.kind === 'NodeStarted' && event.freshDisk)) {
-      dropHolder(state, event.subject, () => false);
+      dropHintsHeldBy(state, event.subject, () => false);
       return;
     }
     if (event.node !== 'lab') applyAtHolder(state, event, event.node);
@@ -70,7 +70,7 @@ function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void
       return;
     case 'HintsRecovered': {
       const listed = new Set(event.hints.map(({ owner, key }) => hintKey(holder, owner, key)));
-      dropHolder(state, holder, (hint) => listed.has(hintKey(holder, hint.owner, hint.key)));
+      dropHintsHeldBy(state, holder, (hint) => listed.has(hintKey(holder, hint.owner, hint.key)));
       for (const { owner, key, storedAtMs, siblings } of event.hints) {
         const known = state.held.get(hintKey(holder, owner, key));
         const storedAt = known?.storedAt ?? labTime(storedAtMs * 1000);
@@ -99,6 +99,6 @@ const freshHint = (holder: NodeId, owner: NodeId, key: string, storedAt: LabTime
   sentAttempts: 0,
 });
 
-function dropHolder(state: HintsState, holder: NodeId, except: (hint: HintView) => boolean): void {
+function dropHintsHeldBy(state: HintsState, holder: NodeId, except: (hint: HintView) => boolean): void {
   for (const [key, hint] of state.held) if (hint.holder === holder && !except(hint)) state.held.delete(key);
 }

@@ -12,7 +12,7 @@ export type NoteEvent = Extract<
   { readonly kind: 'SiblingsMerged' | 'WriteOverruled' | 'ClockTruncated' | 'TombstoneReaped' | 'KeyResurrected' }
 >;
 
-export function noteOf(event: NoteEvent): KeyNote {
+export function keyNoteFromEvent(event: NoteEvent): KeyNote {
   const stamp = { at: event.at, node: event.node as NodeId };
   switch (event.kind) {
     case 'SiblingsMerged': {

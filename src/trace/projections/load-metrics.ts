@@ -3,7 +3,7 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
 import type { LabEvent } from '../events/event';
 import type { LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
-import { endOf, sumOf } from './loads';
+import { sendingEndTime, sumLoadCounts } from './loads';
 
 type LoadCount = Extract<LabEvent, { readonly kind: 'LoadCounted' }>['nodes'][number];
 
@@ -40,11 +40,11 @@ export interface LoadResult extends LoadFigures {
 export function loadResultOf({ all, reads }: LoadsView, name: RequestId, now: LabTime): LoadResult | undefined {
   const load = all.get(name);
   if (load === undefined) return undefined;
-  const us = Math.min(now, endOf(load)) - load.startedAt;
-  const readsOf = (node: NodeId): StaleReadCounts | undefined =>
+  const us = Math.min(now, sendingEndTime(load)) - load.startedAt;
+  const staleReadCountsOf = (node: NodeId): StaleReadCounts | undefined =>
     load.plan.trace === 'all' ? (reads.get(`${name} ${node}`) ?? { judged: 0, stale: 0 }) : undefined;
   const counts = [...load.nodes.values()];
-  const stale = counts.map(({ node }) => readsOf(node));
+  const stale = counts.map(({ node }) => staleReadCountsOf(node));
   return {
     load: name,
     ms: us / 1000,
@@ -59,7 +59,7 @@ export function loadResultOf({ all, reads }: LoadsView, name: RequestId, now: La
 const COUNTED_EVERY_US = 100_000;
 
 /** Returns the time up to which the metrics are complete. The latest interval may not have been reported yet. */
-export function countedUntil({ recent, endedAt }: LoadView, now: LabTime): number {
+export function metricsCompleteUntil({ recent, endedAt }: LoadView, now: LabTime): number {
   const reportedUntil = recent.at(-1)?.to ?? 0;
   return endedAt === undefined
     ? Math.max(reportedUntil, (Math.floor(now / COUNTED_EVERY_US) - 1) * COUNTED_EVERY_US)
@@ -70,7 +70,7 @@ export function countedUntil({ recent, endedAt }: LoadView, now: LabTime): numbe
 export function recentMetrics(load: LoadView, now: LabTime): LoadFigures | undefined {
   const [first] = load.recent;
   if (first === undefined) return undefined;
-  const until = countedUntil(load, now);
+  const until = metricsCompleteUntil(load, now);
   const since = Math.max(first.from, until - 1_000_000);
   const counts = load.recent.flatMap(({ from, nodes }) => (from < since ? [] : nodes));
   return computeMetrics(counts, until - since, [undefined]);
@@ -81,7 +81,8 @@ function computeMetrics(
   us: number,
   reads: readonly (StaleReadCounts | undefined)[],
 ): LoadFigures {
-  const { asked, ok, refused, unknown, lost, siblings, latencies } = counts.length === 0 ? EMPTY_COUNT : sumOf(counts);
+  const { asked, ok, refused, unknown, lost, siblings, latencies } =
+    counts.length === 0 ? EMPTY_COUNT : sumLoadCounts(counts);
   const quantileMs = (part: number): number | undefined => {
     const found = quantileUs(latencies, part);
     return found === undefined ? undefined : Math.round(found / 100) / 10;

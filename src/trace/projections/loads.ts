@@ -33,7 +33,9 @@ export const loadsProjection: Projection<LoadsState> = {
         return;
       }
       case 'LoadCounted':
-        updateLoad(state, event.load, (load) => addSpan(load, { from: event.from, to: event.at, nodes: event.nodes }));
+        updateLoad(state, event.load, (load) =>
+          addReportingInterval(load, { from: event.from, to: event.at, nodes: event.nodes }),
+        );
         return;
       case 'LoadStopped':
         updateLoad(state, event.load, (load) => ({ ...load, stoppedAt: event.at }));
@@ -43,7 +45,7 @@ export const loadsProjection: Projection<LoadsState> = {
         return;
       case 'RequestAnswered':
         if (event.op === 'get' && event.outcome === 'ok' && isTracedLoadRequest(event.request))
-          countRead(state, event, whole);
+          countFreshOrStaleRead(state, event, whole);
         return;
       default:
     }
@@ -55,17 +57,17 @@ function updateLoad({ all }: LoadsState, name: RequestId, update: (load: LoadVie
   if (load !== undefined) all.set(name, update(load));
 }
 
-function addSpan(load: LoadView, span: LoadSpan): LoadView {
+function addReportingInterval(load: LoadView, span: LoadSpan): LoadView {
   const nodes = new Map<NodeId, LoadCount>(load.nodes);
   for (const count of span.nodes) {
     const before = nodes.get(count.node);
-    nodes.set(count.node, before === undefined ? count : sumOf([before, count]));
+    nodes.set(count.node, before === undefined ? count : sumLoadCounts([before, count]));
   }
   return { ...load, nodes, recent: [...load.recent.slice(1 - MAX_SPANS), span] };
 }
 
 /** Adds up the counters. The result's `node` is simply that of the first entry. REQUIRES: `counts` is not empty. */
-export function sumOf(counts: readonly LoadCount[]): LoadCount {
+export function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
   const total = (field: Exclude<keyof LoadCount, 'node' | 'latencies'>): number =>
     counts.reduce((sum, count) => sum + count[field], 0);
   return {
@@ -81,7 +83,7 @@ export function sumOf(counts: readonly LoadCount[]): LoadCount {
 }
 
 /** Counts a read as fresh or stale, unless it was already evicted from the `requests` view. */
-function countRead(
+function countFreshOrStaleRead(
   { reads }: LoadsState,
   { request, node }: EventOf<'RequestAnswered'>,
   { requests }: ClusterView,
@@ -97,5 +99,5 @@ function countRead(
 export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === undefined;
 
 /** Returns the time at which the load stops sending requests. */
-export const endOf = ({ plan, startedAt, stoppedAt }: LoadView): LabTime =>
+export const sendingEndTime = ({ plan, startedAt, stoppedAt }: LoadView): LabTime =>
   stoppedAt ?? ((startedAt + Math.round(plan.durationMs * 1000)) as LabTime);

@@ -34,7 +34,7 @@ export const membershipProjection: Projection<MembershipState> = {
         if (change.kind !== 'remove') forgetSubject(state, event.node, change.member.id);
       return;
     }
-    const changes = changesOf(state.get(event.node), event);
+    const changes = membershipChangesFrom(state.get(event.node), event);
     if (changes.length > 0) updateRow(state, event.node, event.at, changes);
   },
 };
@@ -53,7 +53,10 @@ function forgetSubject(state: MembershipState, observer: NodeId, subject: NodeId
   state.set(observer, without);
 }
 
-function changesOf(row: ReadonlyMap<NodeId, MemberStatusView> | undefined, event: LabEvent): readonly Change[] {
+function membershipChangesFrom(
+  row: ReadonlyMap<NodeId, MemberStatusView> | undefined,
+  event: LabEvent,
+): readonly Change[] {
   const self = event.node as NodeId;
   switch (event.kind) {
     case 'HeartbeatRaised':

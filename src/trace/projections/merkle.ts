@@ -50,7 +50,7 @@ export const merkleProjection: Projection<MerkleState> = {
         beginRound(state, event, event.node);
         return;
       case 'AntiEntropyEnded':
-        countRound(state, event);
+        addRoundToTotals(state, event);
         advanceRound(state, event, event.node);
         return;
       case 'MerkleLevelCompared':
@@ -107,7 +107,7 @@ function abortRounds({ latest, differed }: MerkleState, node: NodeId, at: LabTim
   }
 }
 
-function countRound(state: MerkleState, event: EventOf<'AntiEntropyEnded'>): void {
+function addRoundToTotals(state: MerkleState, event: EventOf<'AntiEntropyEnded'>): void {
   state.rounds++;
   if (event.outcome === 'agreed') state.agreed++;
   state.repaired += event.repairedHere + event.repairedThere;

@@ -15,12 +15,12 @@ export const nodesProjection: Projection<NodesState> = {
   copy: (state) => new Map(state),
   weight: (state) => state.size,
   apply(state: NodesState, event: LabEvent, whole: ClusterView): void {
-    if (event.node === 'lab') applyFromLab(state, event, whole);
-    else applyAtNode(state, event, event.node, whole);
+    if (event.node === 'lab') applyLabEvent(state, event, whole);
+    else applyNodeEvent(state, event, event.node, whole);
   },
 };
 
-function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): void {
+function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): void {
   const { at } = event;
   switch (event.kind) {
     case 'LabOpened':
@@ -56,7 +56,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
     }
     case 'NodeKilled':
       updateNode(state, event.subject, at, {
-        ...stoppedFields(state, event.subject, at),
+        ...fieldsResetOnStop(state, event.subject, at),
         state: 'dead',
         reason: undefined,
       });
@@ -95,7 +95,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
       return;
     case 'NodeCrashed':
       updateNode(state, event.subject, at, {
-        ...stoppedFields(state, event.subject, at),
+        ...fieldsResetOnStop(state, event.subject, at),
         state: 'crashed',
         reason: event.reason,
       });
@@ -107,7 +107,7 @@ function applyFromLab(state: NodesState, event: LabEvent, whole: ClusterView): v
   }
 }
 
-function applyAtNode(state: NodesState, event: LabEvent, node: NodeId, whole: ClusterView): void {
+function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole: ClusterView): void {
   const { at } = event;
   switch (event.kind) {
     case 'VersionMinted':
@@ -210,7 +210,7 @@ const initialNode = (node: NodeId, at: NodeView['since']): NodeView => ({
 
 // Returns the fields to reset when a node stops. The full-disk and data-loss flags are cleared, because the node
 // reports them again on restart. 'disk-replaced' is kept, because it is reported only once.
-function stoppedFields(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
+function fieldsResetOnStop(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
   const rebuilding = state.get(node)?.rebuilding;
   return {
     since,

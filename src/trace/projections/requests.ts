@@ -37,14 +37,14 @@ export const requestsProjection: Projection<RequestsState> = {
     const started = requestStartedBy(state, event);
     if (started !== undefined) beginRequest(state, started);
     dropObsoleteWrites(state.acknowledged, event);
-    if (event.kind === 'WriteOverruled') markOverruled(state, event);
-    const request = requestOf(event);
+    if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event);
+    const request = requestIdOf(event);
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
     const advanced = applyRequestEvent(view, event);
     const next = event.kind === 'RequestAnswered' && advanced !== view ? trackStaleness(state, advanced) : advanced;
     if (next !== view) state.recent.set(view.request, next);
-    if (event.kind === 'RequestAnswered' && event.siblings !== undefined && isToClient(view, event))
+    if (event.kind === 'RequestAnswered' && event.siblings !== undefined && isResponseToClient(view, event))
       recordResponse(state.known, next);
   },
 };
@@ -70,7 +70,7 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
 }
 
 /** Marks writes that lost under last-write-wins, even if they were acknowledged long ago. */
-function markOverruled({ recent }: RequestsState, { key, winner, losers }: EventOf<'WriteOverruled'>): void {
+function markLastWriteWinsLosers({ recent }: RequestsState, { key, winner, losers }: EventOf<'WriteOverruled'>): void {
   for (const view of recent.values()) {
     const { minted } = view;
     if (view.key !== key || minted === undefined || view.overruledBy !== undefined) continue;
@@ -96,13 +96,17 @@ function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | 
   }
   if (event.kind !== 'RequestAnswered' || event.node !== LAB || state.recent.has(event.request)) return undefined;
   const oldest = state.recent.keys().next().value;
-  if (state.recent.size >= MAX_REQUESTS && oldest !== undefined && numberOf(event.request) < numberOf(oldest)) {
+  if (
+    state.recent.size >= MAX_REQUESTS &&
+    oldest !== undefined &&
+    requestNumber(event.request) < requestNumber(oldest)
+  ) {
     return undefined;
   }
   return initialRequest(event.request, event.op, event.key, event);
 }
 
-const numberOf = (request: RequestId): number => Number(request.slice(1));
+const requestNumber = (request: RequestId): number => Number(request.slice(1));
 
 const initialRequest = (request: RequestId, op: RequestView['op'], key: string, event: LabEvent): RequestView => ({
   request,
@@ -137,7 +141,7 @@ const initialRequest = (request: RequestId, op: RequestView['op'], key: string, 
   missed: undefined,
 });
 
-function requestOf(event: LabEvent): RequestId | undefined {
+function requestIdOf(event: LabEvent): RequestId | undefined {
   switch (event.kind) {
     case 'VersionMinted':
     case 'RequestForwarded':
@@ -191,7 +195,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
     case 'ReplicaAnswered': {
       const replicas = withReplica(view.replicas, event.replica, {
         state: 'acknowledged',
-        ms: msSince(view, event.at),
+        ms: msSinceRequestStart(view, event.at),
         found: view.op === 'get' ? event.found : undefined,
       });
       return { ...view, replicas, answered: event.answered, needed: event.needed };
@@ -305,7 +309,7 @@ const waitingReplica = (target: Target, preference: readonly NodeId[]): Partial<
  * client receives, from the entry node or, if that node died, from the lab.
  */
 function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): RequestView {
-  if (!isToClient(view, event) && view.outcome !== 'running') return view;
+  if (!isResponseToClient(view, event) && view.outcome !== 'running') return view;
   const { outcome, reason, needed, siblings, merged, context } = event;
   // The lab or a forwarding node may report fewer acknowledgements than the coordinator did, so keep the higher count.
   const count = Math.max(view.answered, event.answered);
@@ -323,7 +327,7 @@ function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): Re
   };
 }
 
-const isToClient = ({ via }: RequestView, { node }: LabEvent): boolean => node === via || node === LAB;
+const isResponseToClient = ({ via }: RequestView, { node }: LabEvent): boolean => node === via || node === LAB;
 
 const rejectedReplica = (refusedFor: NonNullable<ReplicaView['refusedFor']>): Partial<ReplicaView> => ({
   state: 'refused',
@@ -363,4 +367,4 @@ function withReplica(
   return [...list, { ...fresh, ...change }];
 }
 
-const msSince = (view: RequestView, at: LabTime): number => (at - view.startedAt) / 1000;
+const msSinceRequestStart = (view: RequestView, at: LabTime): number => (at - view.startedAt) / 1000;

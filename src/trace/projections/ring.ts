@@ -40,7 +40,7 @@ export const ringProjection: Projection<RingState> = {
         applyLabOpened(state, event);
         return;
       case 'NodeAdded':
-        state.added = [...state.added, hostOf(event)];
+        state.added = [...state.added, addedHostFromEvent(event)];
         markLeaving(state, event.replaces);
         state.joining = joiningNodes(state);
         return;
@@ -85,7 +85,7 @@ export const ringProjection: Projection<RingState> = {
   },
 };
 
-const hostOf = ({ subject, capacity, rack, dc, seed, replaces }: EventOf<'NodeAdded'>): AddedHost => ({
+const addedHostFromEvent = ({ subject, capacity, rack, dc, seed, replaces }: EventOf<'NodeAdded'>): AddedHost => ({
   member: { id: subject, capacity, rack, ...dcField(dc) },
   seed,
   replaces,

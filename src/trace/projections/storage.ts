@@ -47,7 +47,8 @@ export const storageProjection: Projection<StorageState> = {
     if (event.kind === 'NodeLeft') state.delete(event.subject);
     if (event.node === 'lab') return;
     const view = state.get(event.node) ?? EMPTY;
-    const next = event.kind === 'HintsRecovered' ? applyStartup(view, event, versions) : applyStorageEvent(view, event);
+    const next =
+      event.kind === 'HintsRecovered' ? markUnrecoveredKeys(view, event, versions) : applyStorageEvent(view, event);
     if (next !== view) state.set(event.node, markReadOutdated(next, event));
   },
 };
@@ -128,7 +129,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
       return { ...view, corruptions: [...view.corruptions, { where, detail, at }].slice(-MAX_CORRUPTIONS) };
     }
     case 'RecordUnreadable':
-      return event.what === 'copy' ? withUnreadable(view, [event.key], event.at) : view;
+      return event.what === 'copy' ? withUnreadableKeys(view, [event.key], event.at) : view;
     case 'VersionStored': {
       const { key, at } = event;
       if (!view.unreadable.some((known) => known.key === key && known.backAt === undefined)) return view;
@@ -143,14 +144,19 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
 }
 
 /** Marks a key as unreadable if the node held it before the restart but did not recover it from disk. */
-function applyStartup(view: StorageView, event: Extract<LabEvent, { kind: 'HintsRecovered' }>, versions: VersionsView) {
+function markUnrecoveredKeys(
+  view: StorageView,
+  event: Extract<LabEvent, { kind: 'HintsRecovered' }>,
+  versions: VersionsView,
+) {
   const keys = summarizeRecovery(versions, event).missing.map(({ key }) => key);
-  return withUnreadable(view, keys, event.at);
+  return withUnreadableKeys(view, keys, event.at);
 }
 
-function withUnreadable(view: StorageView, keys: readonly string[], at: LabTime): StorageView {
-  const isKnown = (key: string) => view.unreadable.some((known) => known.key === key && known.backAt === undefined);
-  const found = keys.filter((key) => !isKnown(key)).map((key) => ({ key, at, backAt: undefined }));
+function withUnreadableKeys(view: StorageView, keys: readonly string[], at: LabTime): StorageView {
+  const isAlreadyUnreadable = (key: string) =>
+    view.unreadable.some((known) => known.key === key && known.backAt === undefined);
+  const found = keys.filter((key) => !isAlreadyUnreadable(key)).map((key) => ({ key, at, backAt: undefined }));
   return found.length === 0 ? view : { ...view, unreadable: [...view.unreadable, ...found].slice(-MAX_CORRUPTIONS) };
 }
 

@@ -95,7 +95,7 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
       return;
     }
     case 'SelfDoubtEnded':
-      endSelfDoubt(state, believer, { at, heardFrom: event.heardFrom });
+      endSuspectedIsolation(state, believer, { at, heardFrom: event.heardFrom });
       return;
     default:
   }
@@ -130,7 +130,7 @@ function updateSuspicion(
   return true;
 }
 
-function endSelfDoubt(state: SuspicionsState, node: NodeId, ended: NonNullable<SelfDoubtView['ended']>): void {
+function endSuspectedIsolation(state: SuspicionsState, node: NodeId, ended: NonNullable<SelfDoubtView['ended']>): void {
   const index = state.selfDoubts.findLastIndex((doubt) => doubt.node === node && doubt.ended === undefined);
   const doubt = state.selfDoubts[index];
   if (doubt !== undefined) state.selfDoubts[index] = { ...doubt, ended };
@@ -142,5 +142,5 @@ function closeSuspicionsOf(state: SuspicionsState, believer: NodeId, ended: NonN
     if (suspicion.believer === believer && suspicion.ended === undefined)
       state.suspicions[index] = { ...suspicion, ended };
   }
-  endSelfDoubt(state, believer, { at: ended.at, heardFrom: undefined });
+  endSuspectedIsolation(state, believer, { at: ended.at, heardFrom: undefined });
 }

@@ -18,7 +18,7 @@ export const transfersProjection: Projection<TransfersState> = {
         return;
       case 'RingAdopted':
         // This node has completed the change, so its unfinished transfers (e.g. from a dead owner) will never finish.
-        if (event.change === undefined && event.node !== LAB) dropUnfinished(state, event.node);
+        if (event.change === undefined && event.node !== LAB) dropUnfinishedTransfers(state, event.node);
         return;
       case 'RangeStreamStarted': {
         const { source, ranges, share, keys, at } = event;
@@ -54,7 +54,7 @@ export const transfersProjection: Projection<TransfersState> = {
   },
 };
 
-function dropUnfinished(state: TransfersState, gainer: NodeId): void {
+function dropUnfinishedTransfers(state: TransfersState, gainer: NodeId): void {
   for (const [name, transfer] of state)
     if (transfer.gainer === gainer && transfer.state === 'running') state.delete(name);
 }

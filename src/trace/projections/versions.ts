@@ -6,7 +6,7 @@ import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, RequestsView, VersionNode } from '../views/views';
-import { noteOf } from './key-notes';
+import { keyNoteFromEvent } from './key-notes';
 import type { Projection } from './projection';
 import {
   evictVersionsOverLimit,
@@ -51,13 +51,13 @@ export const versionsProjection: Projection<VersionsState> = {
         return;
       case 'TombstoneReaped':
         dropReplica(state, event.key, event.node as NodeId);
-        addNote(state, event.key, noteOf(event));
+        addNote(state, event.key, keyNoteFromEvent(event));
         return;
       case 'SiblingsMerged':
       case 'WriteOverruled':
       case 'ClockTruncated':
       case 'KeyResurrected':
-        addNote(state, event.key, noteOf(event));
+        addNote(state, event.key, keyNoteFromEvent(event));
         return;
       case 'KeyHandedOff':
         if (event.hintFor === undefined) dropReplica(state, event.key, event.node as NodeId);

@@ -4,7 +4,7 @@ import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event'
 import type { EventOf, LabEvent } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
 import { sourceText } from './shared-text';
-import { countText, sizeText, spanText } from './units';
+import { countText, sizeText, timeSpanText } from './units';
 
 export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): string {
   const who = sourceText(event);
@@ -12,14 +12,14 @@ export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): st
     case 'MessageSent': {
       const what = `${event.copyOf === undefined ? '' : 'a duplicate of '}${MESSAGE_NAMES[event.type]}`;
       const about = event.key === undefined ? '' : ` of ${event.key}`;
-      return `${who} → ${event.to}: ${what}${about} sent, due in ${spanText(event.due - event.at)}`;
+      return `${who} → ${event.to}: ${what}${about} sent, due in ${timeSpanText(event.due - event.at)}`;
     }
     case 'MessageDelivered':
       return `${event.from} → ${who}: ${MESSAGE_NAMES[event.type]} delivered`;
     case 'MessageLost':
       return `${event.from} → ${event.to}: ${MESSAGE_NAMES[event.type]} lost, because ${LOSS_REASONS[event.because]}`;
     case 'MessageRetimed':
-      return `${event.from} → ${event.to}: ${MESSAGE_NAMES[event.type]} is due ${event.due <= event.at ? 'at once' : `in ${spanText(event.due - event.at)}`}, rescheduled manually`;
+      return `${event.from} → ${event.to}: ${MESSAGE_NAMES[event.type]} is due ${event.due <= event.at ? 'at once' : `in ${timeSpanText(event.due - event.at)}`}, rescheduled manually`;
     case 'MessageCopied':
       return `${event.from} → ${event.to}: ${MESSAGE_NAMES[event.type]} duplicated manually`;
     case 'ForeignMessageIgnored':
@@ -67,7 +67,7 @@ export function describeConductorEvent(event: Extract<LabEvent, ConductorEvent>)
     case 'DiskChanged':
       return `The disk of ${event.subject} now takes ${event.latency.minMs}–${event.latency.maxMs} ms for each access`;
     case 'NodeClockSet':
-      return `The clock of ${event.subject} now ${clockText(event)}`;
+      return `The clock of ${event.subject} now ${clockSkewText(event)}`;
     case 'LinkCut':
       return `The link ${event.from} → ${event.to} is cut`;
     case 'LinkHealed':
@@ -88,9 +88,11 @@ export function explainDiskKept({ damage, lost }: Pick<EventOf<'DiskKept'>, 'dam
   return `${damage}. Its disk may hold the only copy of some data, because ${why}: wipe it to accept the loss`;
 }
 
-function clockText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string {
+function clockSkewText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string {
   const offset =
-    offsetMs === 0 ? 'has no offset' : `is ${spanText(Math.abs(offsetMs) * 1000)} ${offsetMs > 0 ? 'ahead' : 'behind'}`;
+    offsetMs === 0
+      ? 'has no offset'
+      : `is ${timeSpanText(Math.abs(offsetMs) * 1000)} ${offsetMs > 0 ? 'ahead' : 'behind'}`;
   if (driftPpm === 0) return offset;
   return `${offset} and ${driftPpm > 0 ? 'gains' : 'loses'} ${Math.abs(driftPpm)} µs each second`;
 }

@@ -2,7 +2,7 @@
 import type { LoadEvent } from '../../cluster/wire/lab-event';
 import type { EventOf, LabEvent, LoadPlan } from '../events/event';
 import { quorumOptionsText } from './shared-text';
-import { countText, spanText } from './units';
+import { countText, timeSpanText } from './units';
 
 /** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
 export function loadText({
@@ -12,7 +12,7 @@ export function loadText({
   quorum,
 }: Pick<LoadPlan, 'clients' | 'perSecond' | 'durationMs' | 'quorum'>): string {
   const pace = clients === undefined ? `${perSecond} operations per second` : countText(clients, 'client');
-  return `${pace} for ${spanText(durationMs * 1000)}${quorumOptionsText(quorum)}`;
+  return `${pace} for ${timeSpanText(durationMs * 1000)}${quorumOptionsText(quorum)}`;
 }
 
 export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
@@ -20,7 +20,7 @@ export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
     case 'LoadStarted':
       return `${event.load} begins: ${loadText(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`;
     case 'LoadCounted':
-      return `${event.load}: ${outcomesText(event)} in the last ${spanText(event.at - event.from)}`;
+      return `${event.load}: ${outcomesText(event)} in the last ${timeSpanText(event.at - event.from)}`;
     case 'LoadStopped':
       return `${event.load} is stopped: its clients send no new requests`;
     case 'LoadEnded':

@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { MembershipEvent } from '../../protocol/membership/membership-events';
 import type { LabEvent } from '../events/event';
 import { sourceText } from './shared-text';
-import { momentText, spanText } from './units';
+import { momentText, timeSpanText } from './units';
 
 export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent>): string {
   const who = sourceText(event);
@@ -15,7 +15,7 @@ export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent
       return `${who} received gossip from ${event.from}: ${rose === '' ? 'nothing new' : rose}`;
     }
     case 'NodeSuspected':
-      return `${who} suspects ${event.of}: its heartbeat has not increased for ${spanText(event.at - event.lastRoseAt)}`;
+      return `${who} suspects ${event.of}: its heartbeat has not increased for ${timeSpanText(event.at - event.lastRoseAt)}`;
     case 'SuspicionConfirmed':
       return `${event.by} confirmed to ${who} that ${event.of} is silent: ${event.count} of ${event.needed} confirmations`;
     case 'SuspicionDenied':

@@ -25,9 +25,9 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
       return `${who} and ${event.peer} compared ${what} of range ${event.range}: ${found} (${event.round})`;
     }
     case 'BucketsExchanged':
-      return `${who} and ${event.peer} listed ${countText(event.keys, 'key')} in ${bucketsText(event.buckets)} of range ${event.range}: ${differingText(event)} (${event.round})`;
+      return `${who} and ${event.peer} listed ${countText(event.keys, 'key')} in ${bucketsText(event.buckets)} of range ${event.range}: ${differingKeysText(event)} (${event.round})`;
     case 'AntiEntropyEnded':
-      return `${who} and ${event.peer}, range ${event.range}: ${endText(event)} (${event.round})`;
+      return `${who} and ${event.peer}, range ${event.range}: ${roundOutcomeText(event)} (${event.round})`;
     case 'TombstoneReaped':
       return `${who} purged the tombstone ${dotsText(event.dots)} of ${event.key}: ${event.because === 'confirmed' ? 'all home replicas had it' : 'its grace period expired'}`;
     case 'KeyResurrected':
@@ -42,14 +42,14 @@ const bucketsText = (buckets: readonly number[]): string =>
 
 const dotsText = (dots: readonly Dot[]): string => dots.map((dot) => versionId(dot)).join(', ');
 
-function differingText({ differing }: EventOf<'BucketsExchanged'>): string {
+function differingKeysText({ differing }: EventOf<'BucketsExchanged'>): string {
   if (differing.length === 0) return 'none differs any more';
   const named = differing.slice(0, MAX_NAMED).map(({ key }) => key);
   const more = differing.length > named.length ? ` and ${differing.length - named.length} more` : '';
   return `${differing.length === 1 ? 'one differs' : `${differing.length} differ`}, ${named.join(', ')}${more}`;
 }
 
-function endText(event: EventOf<'AntiEntropyEnded'>): string {
+function roundOutcomeText(event: EventOf<'AntiEntropyEnded'>): string {
   const cost = `${sizeText(event.sentBytes)} sent, a full copy would be ${sizeText(event.fullCopyBytes)}`;
   const repaired = `${event.repairedHere} repaired here and ${event.repairedThere} there`;
   switch (event.outcome) {

@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { RequestEvent } from '../../protocol/coordinator/request-events';
 import type { EventOf, LabEvent, Operation, Outcome, Target } from '../events/event';
 import { clockText, quorumOptionsText, siblingsText, sourceText, valueText } from './shared-text';
-import { momentText, spanText } from './units';
+import { momentText, timeSpanText } from './units';
 
 export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): string {
   const who = sourceText(event);
@@ -36,11 +36,11 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
     }
     case 'CoordinatorSilent': {
       const next = event.next === undefined ? 'no other node is eligible' : `retrying with ${event.next}`;
-      return `${event.asked} did not accept ${event.request} within ${spanText(event.afterUs)}: ${next}`;
+      return `${event.asked} did not accept ${event.request} within ${timeSpanText(event.afterUs)}: ${next}`;
     }
     case 'ReplicaTimedOut': {
       const next = event.replacement === undefined ? 'no fallback is left' : `retrying with ${event.replacement}`;
-      return `${event.replica} did not respond to ${event.request} within ${spanText(event.afterUs)}: ${next}`;
+      return `${event.replica} did not respond to ${event.request} within ${timeSpanText(event.afterUs)}: ${next}`;
     }
     case 'ReplicaRefused': {
       const next = event.replacement === undefined ? 'no fallback is left' : `retrying with ${event.replacement}`;

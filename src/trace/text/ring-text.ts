@@ -5,7 +5,7 @@ import type { LabEvent, RingChange } from '../events/event';
 import { sourceText } from './shared-text';
 import { countText } from './units';
 
-function changeText(change: RingChange): string {
+function ringChangeText(change: RingChange): string {
   switch (change.kind) {
     case 'add':
       return `the addition of ${change.member.id}`;
@@ -24,22 +24,22 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
   const who = sourceText(event);
   switch (event.kind) {
     case 'RingChangeProposed':
-      return `${who} proposes ${changeText(event.change)}`;
+      return `${who} proposes ${ringChangeText(event.change)}`;
     case 'RingChangeRefused':
-      return `${who} rejected ${changeText(event.change)}: ${event.reason}`;
+      return `${who} rejected ${ringChangeText(event.change)}: ${event.reason}`;
     case 'RingChangeBegun': {
       const gains = event.gains
         .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${ranges}`)
         .join(', ');
-      return `${who} begins ${changeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
+      return `${who} begins ${ringChangeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
     }
     case 'RingChangeWaits':
-      return `${event.change === undefined ? 'A ring change' : changeText(event.change)} is waiting at ${who}: ${event.reason}`;
+      return `${event.change === undefined ? 'A ring change' : ringChangeText(event.change)} is waiting at ${who}: ${event.reason}`;
     case 'ClaimantSought':
       return `${who} requests votes to become claimant in term ${event.term}, replacing ${event.instead}`;
     case 'RingAdopted': {
       const { term, epoch, claimant, change, queue } = event;
-      const how = change === undefined ? 'no change in progress' : `${changeText(change)} in progress`;
+      const how = change === undefined ? 'no change in progress' : `${ringChangeText(change)} in progress`;
       const waits = queue.length === 0 ? '' : `, ${countText(queue.length, 'change')} waiting`;
       return `${who} adopted ring ${term}.${epoch} from claimant ${claimant}: ${how}${waits}`;
     }

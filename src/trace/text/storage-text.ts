@@ -17,7 +17,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'CompactionStarted':
       return `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${event.because === 'level-0-full' ? 'level 0 has too many tables' : `level ${event.level} is too large`}`;
     case 'CompactionEnded':
-      return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${mergeDropsText(event)}`;
+      return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${compactionDropsText(event)}`;
     case 'CompactionAbandoned':
       return `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')} because ${event.because} is corrupt; the input tables are unchanged`;
     case 'TableMoved':
@@ -27,9 +27,9 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'ReadServed':
       return `${who} read ${event.key}: ${readPathText(event)}`;
     case 'LogRecovered':
-      return `${who} replayed ${countText(event.records, 'record')} of log ${event.log}${droppedText(event.droppedBytes)}`;
+      return `${who} replayed ${countText(event.records, 'record')} of log ${event.log}${tornTailText(event.droppedBytes)}`;
     case 'EngineRecovered':
-      return `${who} opened its engine: ${countText(event.tables.length, 'table')}, ${countText(event.records, 'record')} from ${countText(event.logs, 'log')}${droppedText(event.droppedBytes)}${lostText(event.lostBytes)}${orphansText(event.orphans)}`;
+      return `${who} opened its engine: ${countText(event.tables.length, 'table')}, ${countText(event.records, 'record')} from ${countText(event.logs, 'log')}${tornTailText(event.droppedBytes)}${lostLogBytesText(event.lostBytes)}${orphansText(event.orphans)}`;
     case 'CorruptionFound':
       return `${who} found corruption: ${event.where} ${event.detail}`;
     default:
@@ -38,9 +38,9 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
 }
 
 function readPathText(event: EventOf<'ReadServed'>): string {
-  if (event.memtable !== 'miss') return memoryText('the memtable', event.memtable);
+  if (event.memtable !== 'miss') return memtableHitText('the memtable', event.memtable);
   if (event.immutable === 'hit' || event.immutable === 'tombstone')
-    return memoryText('the immutable memtable', event.immutable);
+    return memtableHitText('the immutable memtable', event.immutable);
   const asked = event.tables.length;
   const refused = event.tables.filter((table) => table.bloom === 'no').length;
   const blocks = event.tables.filter((table) => table.block !== undefined).length;
@@ -50,17 +50,17 @@ function readPathText(event: EventOf<'ReadServed'>): string {
   return `${end}; ${countText(asked, 'table')} checked, ${countText(refused, 'bloom filter')} ruled the key out, ${countText(blocks - cached, 'block')} read${cached === 0 ? '' : `, ${countText(cached, 'block')} in the cache`}`;
 }
 
-function mergeDropsText({ droppedVersions, droppedTombstones }: EventOf<'CompactionEnded'>): string {
+function compactionDropsText({ droppedVersions, droppedTombstones }: EventOf<'CompactionEnded'>): string {
   if (droppedVersions === 0) return '';
   const tombstones = droppedTombstones === 0 ? '' : `, ${countText(droppedTombstones, 'tombstone')} among them`;
   return `; ${countText(droppedVersions, 'obsolete version')} dropped${tombstones}`;
 }
 
-const memoryText = (where: string, answer: 'hit' | 'tombstone'): string =>
+const memtableHitText = (where: string, answer: 'hit' | 'tombstone'): string =>
   answer === 'hit' ? `found in ${where}` : `tombstone found in ${where}`;
 
-const droppedText = (bytes: number): string => (bytes === 0 ? '' : `; a torn tail of ${sizeText(bytes)} was dropped`);
-const lostText = (bytes: number): string =>
+const tornTailText = (bytes: number): string => (bytes === 0 ? '' : `; a torn tail of ${sizeText(bytes)} was dropped`);
+const lostLogBytesText = (bytes: number): string =>
   bytes === 0 ? '' : `; ${sizeText(bytes)} of durable data are missing at the end of its log`;
 const orphansText = (orphans: number): string =>
   orphans === 0 ? '' : `; removed ${countText(orphans, 'file')} orphaned by a crash`;

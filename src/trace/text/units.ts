@@ -7,7 +7,7 @@ const UNITS = [
 ] as const;
 
 /** Formats a duration in µs: `0.3 ms`, `42 ms`, `3.1 s`, `2.5 min`, `3 h`. */
-export function spanText(us: number): string {
+export function timeSpanText(us: number): string {
   const fitting = UNITS.find(({ from }) => us >= from);
   return fitting === undefined ? `${oneDecimal(us / 1000)} ms` : `${oneDecimal(us / fitting.us)} ${fitting.unit}`;
 }

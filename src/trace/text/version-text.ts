@@ -5,7 +5,7 @@ import type { TimedDot, VersionEvent } from '../../protocol/versions/version-eve
 import { versionId } from '../events/causality';
 import type { EventOf, LabEvent, StoreCause } from '../events/event';
 import { clockText, siblingsText, sourceText, valueText } from './shared-text';
-import { countText, spanText } from './units';
+import { countText, timeSpanText } from './units';
 
 const CAUSE_TEXT: { readonly [Cause in StoreCause]: string } = {
   coordinated: 'as its coordinator',
@@ -115,10 +115,10 @@ export function describeHandoffEvent(event: Extract<LabEvent, HandoffEvent>): st
     case 'HintDeleted':
       return `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (hints held: ${event.held})`;
     case 'HintExpired':
-      return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${spanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (hints held: ${event.held})`;
+      return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${timeSpanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (hints held: ${event.held})`;
     case 'HintKept': {
       const primaries = event.primaries.length === 0 ? 'none' : `only ${event.primaries.join(', ')}`;
-      return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${spanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must confirm (hints held: ${event.held})`;
+      return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${timeSpanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must confirm (hints held: ${event.held})`;
     }
     case 'HintLost':
       return `${who} has lost its hint of ${event.key} for ${event.owner}: the record is unreadable (hints held: ${event.held})`;

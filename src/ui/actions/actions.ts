@@ -20,8 +20,8 @@ import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
-import { shortfallOf } from '../selectors/quorum-shortfall';
-import { afterDelete, afterPut, afterRead, type ClientForm } from '../state/client-form';
+import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
+import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
 import { changeForm } from '../state/clients';
 import { faultHistory, restoreLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
@@ -125,7 +125,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     await runRequest(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
-    const request = async () => {
+    const sendAndUpdateForm = async () => {
       const by = client === undefined ? lab : lab.client(client);
       const result = await work(by);
       if (client !== undefined) {
@@ -137,7 +137,9 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       return result;
     };
     return runRequest(() =>
-      dedupeKey === undefined ? request() : once(JSON.stringify([client, op, key, dedupeKey]), request),
+      dedupeKey === undefined
+        ? sendAndUpdateForm()
+        : once(JSON.stringify([client, op, key, dedupeKey]), sendAndUpdateForm),
     );
   };
   return {
@@ -148,7 +150,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         key,
         dedupeKey: [toValueInput(value), options],
         work: (by) => by.put(key, value, options),
-        follow: (form, result, merged) => afterPut(form, key, value, result, merged),
+        follow: (form, result, merged) => formAfterPut(form, key, value, result, merged),
       }),
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
     get: (client: string | undefined, key: string, options?: GetOptions) =>
@@ -157,7 +159,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         op: 'get',
         key,
         work: (by) => by.get(key, options),
-        follow: (form, result, merged) => afterRead(form, key, result, merged),
+        follow: (form, result, merged) => formAfterRead(form, key, result, merged),
       }),
     remove: (client: string, key: string, options: ClientPutOptions) =>
       sendRequest({
@@ -166,7 +168,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         key,
         dedupeKey: options,
         work: (by) => by.delete(key, options),
-        follow: afterDelete,
+        follow: formAfterDelete,
       }),
     loadSamples: () => writeAll(SAMPLES),
     /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
@@ -196,9 +198,9 @@ const POLL_INTERVAL_MS = 5;
  * otherwise stop at the response, with replication still in flight.
  */
 async function waitForReplicas(lab: ObservableLab, client: LabClient, request: RequestId): Promise<void> {
-  const isOpen = () => lab.view('requests').recent.get(request)?.closedAt === undefined;
+  const isRequestOpen = () => lab.view('requests').recent.get(request)?.closedAt === undefined;
   const endMs = lab.now() / 1000 + lab.config.requestTimeoutMs;
-  while (lab.status().transport === 'on-demand' && lab.now() / 1000 < endMs && isOpen())
+  while (lab.status().transport === 'on-demand' && lab.now() / 1000 < endMs && isRequestOpen())
     await client.wait(POLL_INTERVAL_MS);
 }
 
@@ -207,7 +209,7 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
   if (result.outcome === 'ok') return;
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
-  const advice = request === undefined ? undefined : shortfallOf(request, view)?.advice;
+  const advice = request === undefined ? undefined : diagnoseMissedQuorum(request, view)?.advice;
   toast.error(`${op} ${key.length > 40 ? `${key.slice(0, 39)}…` : key}: ${result.outcome}`, {
     id: REQUEST_TOAST,
     description: [result.reason, advice].filter((part) => part !== undefined).join('. '),
@@ -229,7 +231,7 @@ function showPartitionTip(): void {
 
 /** Number of node names that fit in a menu item. */
 const MAX_NAMED_NODES = 6;
-const groupText = (group: readonly NodeId[]): string =>
+const nodeGroupText = (group: readonly NodeId[]): string =>
   group.length > MAX_NAMED_NODES ? `${group.length} nodes` : group.join(' ');
 
 function linkActions(lab: ObservableLab, run: ActionRunner) {
@@ -267,7 +269,7 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       }),
     healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
     partition: (groups: readonly (readonly NodeId[])[]) =>
-      changeLinks(`partition ${groups.map(groupText).join(' | ')}`, async () => {
+      changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {
         await lab.partition(groups);
         showPartitionTip();
       }),
@@ -308,7 +310,7 @@ type Changes = Parameters<typeof branchOf>[2];
 
 /** Actions that branch a new run from the displayed time. */
 function branchActions(lab: ObservableLab) {
-  const branch = async (changes: Changes, name?: string, options: OpenRunOptions = {}): Promise<boolean> => {
+  const openBranch = async (changes: Changes, name?: string, options: OpenRunOptions = {}): Promise<boolean> => {
     const { viewPosition } = useUiStore.getState();
     const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
     const { shown } = useRuns.getState();
@@ -327,14 +329,14 @@ function branchActions(lab: ObservableLab) {
     }
   };
   return {
-    branchHere: async () => void (await branch({})),
+    branchHere: async () => void (await openBranch({})),
     /** Replays the same commands from the start to the displayed time, with changed settings. */
-    branchWith: async (changes: Changes, name: string) => void (await branch(changes, name)),
+    branchWith: async (changes: Changes, name: string) => void (await openBranch(changes, name)),
     /** Continues the run in an in-process branch, whose trace is the same as it would be on workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();
       await lab.pause();
-      if (!(await branch({}, 'Simulation', { executor: 'in-process' }))) return;
+      if (!(await openBranch({}, 'Simulation', { executor: 'in-process' }))) return;
       const simulation = labOf(useRuns.getState().shown);
       await simulation?.speed(speed);
       await simulation?.play();

@@ -13,11 +13,11 @@ import type { ActionRunner } from './action-runner';
 export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
   ...lifecycleActions(lab, run),
   ...datacenterActions(lab, run),
-  ...conditionActions(lab, run),
+  ...clockAndDiskActions(lab, run),
   ...ringActions(lab, run),
 });
 
-const nodeOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(node);
+const nodeStateOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(node);
 
 function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   const killNode = (node: NodeId) =>
@@ -40,7 +40,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   return {
     killNode,
     startNode,
-    toggleNode: (node: NodeId) => (nodeOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
+    toggleNode: (node: NodeId) => (nodeStateOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
     wipeNode: (node: NodeId) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
     /** Corrupts one bit on disk, restarting the node if it is live. */
     flipBit: (node: NodeId, file: DamagedFile) =>
@@ -60,7 +60,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
       }),
     togglePause: (node: NodeId) =>
       run(async () => {
-        const paused = nodeOf(lab, node)?.paused === true;
+        const paused = nodeStateOf(lab, node)?.paused === true;
         await (paused ? lab.resumeNode(node) : lab.pauseNode(node));
         faultHistory.push(lab, paused ? `resume ${node}` : `pause ${node}`, () =>
           paused ? lab.pauseNode(node) : lab.resumeNode(node),
@@ -74,7 +74,7 @@ function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
     run(async () => {
       const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
-        (node) => (nodeOf(lab, node)?.state === 'live') === (verb === 'kill'),
+        (node) => (nodeStateOf(lab, node)?.state === 'live') === (verb === 'kill'),
       );
       await lab[`${verb}Datacenter`](dc);
       faultHistory.push(lab, `${verb} datacenter ${dc}`, async () => {
@@ -84,11 +84,11 @@ function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   return { killDatacenter: datacenterAction('kill', 'start'), startDatacenter: datacenterAction('start', 'kill') };
 }
 
-function conditionActions(lab: ObservableLab, run: ActionRunner) {
+function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
   return {
     setClock: (node: NodeId, { offsetMs, driftPpm }: { readonly offsetMs: number; readonly driftPpm: number }) =>
       run(async () => {
-        const before = nodeOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
+        const before = nodeStateOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
         await lab.setClock(node, { offsetMs, driftPpm });
         faultHistory.push(lab, `set the clock of ${node}`, () =>
           lab.setClock(node, { offsetMs: before.offsetMs, driftPpm: before.driftPpm }),
@@ -96,7 +96,7 @@ function conditionActions(lab: ObservableLab, run: ActionRunner) {
       }),
     setDisk: (node: NodeId, { minMs, maxMs }: DiskLatency) =>
       run(async () => {
-        const before = nodeOf(lab, node)?.disk ?? lab.config.disk;
+        const before = nodeStateOf(lab, node)?.disk ?? lab.config.disk;
         await lab.setDisk(node, { latency: [minMs, maxMs] });
         faultHistory.push(lab, `set the disk latency of ${node}`, () =>
           lab.setDisk(node, { latency: [before.minMs, before.maxMs] }),

@@ -3,7 +3,7 @@ import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
-import { endsStep, findNextStep, findPreviousStep, type StepMode } from '../state/step-modes';
+import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useUiStore } from '../state/ui-store';
 import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
@@ -13,9 +13,9 @@ export const PAUSED_TOAST = 'paused';
 export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
   const position = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const endsStride = (stride: Exclude<StepMode, 'event'>) => {
+  const stepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
     const { selectedKey } = useUiStore.getState();
-    return (event: LabEvent) => endsStep(event, stride, selectedKey);
+    return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
   const seekToStart = async (playing?: true): Promise<void> => {
     if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
@@ -39,10 +39,10 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (shown !== 'live') {
         const index = traceIndexOf(lab, shown);
         const next =
-          stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, endsStride(stride));
+          stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, stepEndPredicate(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
-      } else if (stride === 'event') await withErrorToast(() => stepVisibly(lab));
-      else await withErrorToast(() => stepUntil(lab, endsStride(stride)));
+      } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
+      else await withErrorToast(() => stepUntil(lab, stepEndPredicate(stride)));
     },
     /** Pauses the lab and steps back in the current step mode. */
     back: async () => {
@@ -50,7 +50,9 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
       const index = traceIndexOf(lab, position());
       const before =
-        stride === 'event' ? previousStepIndex(lab, index) : findPreviousStep(lab.trace, index, endsStride(stride));
+        stride === 'event'
+          ? previousStepIndex(lab, index)
+          : findPreviousStep(lab.trace, index, stepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },
@@ -65,7 +67,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
 const MAX_SILENT_STEPS = 50;
 
 /** Steps until the trace grows, skipping a bounded number of steps that emit nothing, such as obsolete timers. */
-async function stepVisibly(lab: ObservableLab): Promise<void> {
+async function stepUntilTraceGrows(lab: ObservableLab): Promise<void> {
   const before = lab.trace.length;
   for (let i = 0; i < MAX_SILENT_STEPS && lab.trace.length === before; i++) await lab.step();
 }

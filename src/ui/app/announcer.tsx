@@ -34,7 +34,7 @@ const ANNOUNCED_EVENTS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']
   'CorruptionFound',
 ]);
 const BACK = 'Back to now';
-const historyText = (at: LabTime): string =>
+const viewingHistoryMessage = (at: LabTime): string =>
   `Viewing the past at ${clockText(at)}. Press Escape to return to now and enable actions`;
 const MAX_PER_ANNOUNCEMENT = 3;
 const INTERVAL_MS = 1000;
@@ -67,7 +67,7 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
     const stops = [
       lab.on('events', announce),
       useUiStore.subscribe(({ viewPosition: now }, { viewPosition: before }) => {
-        if ((now === 'live') !== (before === 'live')) enqueue([now === 'live' ? BACK : historyText(now.at)]);
+        if ((now === 'live') !== (before === 'live')) enqueue([now === 'live' ? BACK : viewingHistoryMessage(now.at)]);
       }),
     ];
     return () => {

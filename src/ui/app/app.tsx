@@ -4,7 +4,7 @@
 import { useEffect } from 'react';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
-import { useRemoveShell } from '../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { Button } from '../components/button';
 import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
@@ -18,7 +18,7 @@ import { useTeaching } from '../state/teaching';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
-import { OpeningProgress } from './top-bar/run-strip';
+import { ReplayProgress } from './top-bar/run-strip';
 import { useAppearance } from './use-appearance';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
@@ -74,9 +74,9 @@ export function App() {
 
 /** Loading page shown while a run is replayed and no other cluster is open. */
 function RunLoadingPage() {
-  useRemoveShell();
+  useRemovePlaceholder();
   return (
-    <NoticePage title="Loading a run" actions={<OpeningProgress />}>
+    <NoticePage title="Loading a run" actions={<ReplayProgress />}>
       <p>The run is replayed from the beginning in a separate cluster.</p>
     </NoticePage>
   );
@@ -93,7 +93,7 @@ interface OtherTabPageProps {
  * over.
  */
 function OtherTabPage({ busy, onWatch, onTakeOver }: OtherTabPageProps) {
-  useRemoveShell();
+  useRemovePlaceholder();
   return (
     <NoticePage
       title="This cluster runs in another tab"
@@ -124,7 +124,7 @@ interface StartupErrorPageProps {
 
 /** Error page for a lab that cannot start on workers. Offers a retry or the in-process simulation. */
 function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErrorPageProps) {
-  useRemoveShell();
+  useRemovePlaceholder();
   return (
     <NoticePage
       title="The lab could not start in Web Workers"

@@ -81,7 +81,9 @@ const NODE_DIALOGS: ReadonlySet<Dialog | undefined> = new Set<Dialog>(['replace-
 /** Clears the selection and closes any node dialog when the selected node leaves the cluster. */
 function useDeselectRemovedNode(): void {
   const selected = useUiStore((ui) => ui.selectedNode);
-  const hasLeft = useViewSelector(({ view, live }) => live && selected !== undefined && isGone(view.nodes, selected));
+  const hasLeft = useViewSelector(
+    ({ view, live }) => live && selected !== undefined && hasLeftCluster(view.nodes, selected),
+  );
   useEffect(() => {
     if (!hasLeft) return;
     const { dialog, choose, select } = useUiStore.getState();
@@ -91,4 +93,5 @@ function useDeselectRemovedNode(): void {
 }
 
 /** The node map is empty before the first event, which does not mean that the node has left. */
-const isGone = (nodes: ReadonlyMap<string, unknown>, node: string): boolean => nodes.size > 0 && !nodes.has(node);
+const hasLeftCluster = (nodes: ReadonlyMap<string, unknown>, node: string): boolean =>
+  nodes.size > 0 && !nodes.has(node);

@@ -1,7 +1,7 @@
 // The page for an open lab: top bar, banners, responsive layout, dialogs, shortcuts and screen-reader announcements.
 import { useEffect, useInsertionEffect, useState } from 'react';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
-import { useRemoveShell } from '../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnRequest } from '../context/use-first-screen';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
@@ -31,7 +31,7 @@ const ComparisonLayout = prefetchedComponent(async () => (await import('./layout
 const ClassBar = lazyComponent(async () => (await import('../features/live-class/class-bar')).ClassBar);
 
 export function LabPage() {
-  useRemoveShell();
+  useRemovePlaceholder();
   useShortcuts();
   useDialogRoute();
   useEndFirstScreenOnRequest();
@@ -85,14 +85,13 @@ function useLargeType(enabled: boolean): void {
   }, [enabled]);
 }
 
-const dialogInAddress = (): Dialog | undefined =>
-  ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
+const dialogFromUrl = (): Dialog | undefined => ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
 
 /** Syncs the URL hash with dialogs that have their own route, such as `#placement`. */
 function useDialogRoute(): void {
   useEffect(() => {
     const openRoutedDialog = (): void => {
-      const dialog = dialogInAddress();
+      const dialog = dialogFromUrl();
       if (dialog !== undefined) useUiStore.getState().choose({ dialog });
     };
     openRoutedDialog();
@@ -100,7 +99,7 @@ function useDialogRoute(): void {
     const stop = useUiStore.subscribe(({ dialog }, before) => {
       if (dialog === before.dialog) return;
       const { hash, pathname, search } = window.location;
-      if (hash !== '' && dialogInAddress() === undefined) return; // do not overwrite a run or lesson link
+      if (hash !== '' && dialogFromUrl() === undefined) return; // do not overwrite a run or lesson link
       const routed = ROUTED_DIALOGS.find((each) => each === dialog);
       window.history.replaceState(null, '', pathname + search + (routed === undefined ? '' : `#${routed}`));
     });

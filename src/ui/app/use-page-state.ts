@@ -30,14 +30,14 @@ const LOCKED_MESSAGE =
   'Another tab is running this cluster. Close that tab, or reload this one to take the cluster back.';
 
 let generations = 0;
-const openState = (lab: ObservableLab, watching?: LockedLab): PageState => {
+const activateMainLab = (lab: ObservableLab, watching?: LockedLab): PageState => {
   setMainLab(lab);
   generations += 1;
   return { is: 'open', lab, watching, generation: `cluster ${generations}` };
 };
 
 const OPENING: PageState = { is: 'opening' };
-const runState = ({ id, lab }: OpenRun): PageState => ({ is: 'open', lab, watching: undefined, generation: id });
+const pageStateForRun = ({ id, lab }: OpenRun): PageState => ({ is: 'open', lab, watching: undefined, generation: id });
 
 const errorState = (thrown: unknown): PageState => ({
   is: 'refused',
@@ -45,11 +45,11 @@ const errorState = (thrown: unknown): PageState => ({
   message: thrownMessage(thrown),
 });
 
-const stateOf = (opened: PageLab): PageState => {
+const toPageState = (opened: PageLab): PageState => {
   switch (opened.state) {
     case 'open':
       if (opened.notice !== undefined) toast(opened.notice, { duration: NOTICE_MS });
-      return openState(opened.lab);
+      return activateMainLab(opened.lab);
     case 'taken':
       return { is: 'taken', taken: opened, busy: false };
     case 'refused':
@@ -62,7 +62,7 @@ export function usePageState() {
   const open = useCallback(
     () =>
       openMainLab().then(
-        (opened) => setState(stateOf(opened)),
+        (opened) => setState(toPageState(opened)),
         (thrown: unknown) => setState(errorState(thrown)),
       ),
     [],
@@ -70,7 +70,7 @@ export function usePageState() {
   useEffect(() => {
     void open();
     return onLabReplaced((lab) => {
-      setState(openState(lab));
+      setState(activateMainLab(lab));
       showRun(MAIN_RUN);
     });
   }, [open]);
@@ -79,7 +79,7 @@ export function usePageState() {
     setState((now) => (now.is === 'taken' ? { ...now, busy: true } : now));
     try {
       const lab = await taken[how]();
-      setState(openState(lab, how === 'watch' ? taken : undefined));
+      setState(activateMainLab(lab, how === 'watch' ? taken : undefined));
     } catch (thrown) {
       if (how === 'watch') toast.error(thrownMessage(thrown), { duration: NOTICE_MS });
       setState(how === 'watch' ? { is: 'taken', taken, busy: false } : errorState(thrown));
@@ -132,7 +132,7 @@ export function usePageState() {
   }, [taken, retry]);
 
   return {
-    state: run === undefined ? (isOpening && state.is !== 'open' ? OPENING : state) : runState(run),
+    state: run === undefined ? (isOpening && state.is !== 'open' ? OPENING : state) : pageStateForRun(run),
     page,
     watch: () => taken !== undefined && void join(taken, 'watch'),
     takeOver: () => taken !== undefined && void join(taken, 'takeOver'),

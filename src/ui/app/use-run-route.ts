@@ -15,38 +15,47 @@ import {
   startLesson,
   useLessonPlayer,
 } from '../state/lesson-player';
-import { labOf, MAIN_RUN, openRun, restoreAddress, shownRun, showRun, useRuns, whenOpened } from '../state/runs';
+import {
+  labOf,
+  MAIN_RUN,
+  openRun,
+  restoreRunUrl,
+  shownRun,
+  showRun,
+  useRuns,
+  waitUntilNoRunOpening,
+} from '../state/runs';
 import { parseStage, type Stage, useUiStore } from '../state/ui-store';
 
 const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
 
-const stageInAddress = (): Stage | undefined =>
+const stageFromUrl = (): Stage | undefined =>
   parseStage(/^#stage=(\w+)$/.exec(window.location.hash)?.[1]?.toLowerCase());
 
 export function useRunRoute(): void {
   useEffect(() => {
     const { choose } = useUiStore.getState();
     let navigation = new AbortController();
-    const followAddress = (): void => {
+    const openCurrentUrl = (): void => {
       navigation.abort();
       navigation = new AbortController();
-      void followLink(window.location.hash, navigation.signal);
+      void openLinkOrRestoreUrl(window.location.hash, navigation.signal);
     };
     const onHashChange = ({ oldURL }: HashChangeEvent): void => {
       const { hash } = window.location;
       const leavesRun = OPENS_A_RUN.test(oldURL) || (shownRun(useRuns.getState())?.route ?? '') !== '';
-      const stage = stageInAddress() ?? (hash === '' && oldURL.includes('#stage=') ? 'ring' : undefined);
+      const stage = stageFromUrl() ?? (hash === '' && oldURL.includes('#stage=') ? 'ring' : undefined);
       if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
       if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
-      followAddress();
+      openCurrentUrl();
     };
-    const linked = stageInAddress();
+    const linked = stageFromUrl();
     if (linked !== undefined) choose({ stage: linked });
-    followAddress();
+    openCurrentUrl();
     window.addEventListener('hashchange', onHashChange);
     const subscriptions = [
-      useUiStore.subscribe(({ stage }, before) => stage !== before.stage && writeStageAddress()),
-      useRuns.subscribe(({ shown }, before) => shown !== before.shown && queueMicrotask(writeStageAddress)),
+      useUiStore.subscribe(({ stage }, before) => stage !== before.stage && writeStageToUrl()),
+      useRuns.subscribe(({ shown }, before) => shown !== before.shown && queueMicrotask(writeStageToUrl)),
     ];
     return () => {
       window.removeEventListener('hashchange', onHashChange);
@@ -56,16 +65,16 @@ export function useRunRoute(): void {
 }
 
 /** Writes `#stage=…` to the URL, unless the URL names a lesson, a run or a dialog. */
-function writeStageAddress(): void {
+function writeStageToUrl(): void {
   const { hash, pathname, search } = window.location;
   const { stage } = useUiStore.getState();
-  const isMainAddress = hash === '' || hash === CLUSTER_ROUTE || stageInAddress() !== undefined;
-  if (!isMainAddress || useRuns.getState().shown !== MAIN_RUN || (stageInAddress() ?? 'ring') === stage) return;
+  const isMainAddress = hash === '' || hash === CLUSTER_ROUTE || stageFromUrl() !== undefined;
+  if (!isMainAddress || useRuns.getState().shown !== MAIN_RUN || (stageFromUrl() ?? 'ring') === stage) return;
   window.history.replaceState(null, '', pathname + search + (stage === 'ring' ? '' : `#stage=${stage}`));
 }
 
 /** `signal` aborts at the next navigation. */
-async function followLink(hash: string, signal: AbortSignal): Promise<void> {
+async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<void> {
   try {
     if (await openLink(hash, signal)) return;
   } catch (thrown) {
@@ -77,14 +86,14 @@ async function followLink(hash: string, signal: AbortSignal): Promise<void> {
     }
     toast.error(thrownMessage(thrown), { duration: Number.POSITIVE_INFINITY, closeButton: true });
   }
-  await whenOpened();
-  if (!signal.aborted && window.location.hash === hash) restoreAddress();
+  await waitUntilNoRunOpening();
+  if (!signal.aborted && window.location.hash === hash) restoreRunUrl();
 }
 
 /** Resolves to false if the link's run was cancelled. Rejects with a LabError. */
 async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   const builtIn = parseLessonRoute(hash);
-  if (isActiveLesson(hash)) returnToLesson();
+  if (isActiveLessonLink(hash)) returnToLesson();
   else if (builtIn !== undefined) return startBuiltInLesson(builtIn);
   else if (/[#&]exercise=/.test(hash)) {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
@@ -98,7 +107,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
 }
 
 /** Whether the URL hash names the lesson step that is already open, as it does after the browser's Back button. */
-function isActiveLesson(hash: string): boolean {
+function isActiveLessonLink(hash: string): boolean {
   const { active } = useLessonPlayer.getState();
   if (active === undefined || hash === '') return false;
   const { name, step } = parseLessonRoute(hash) ?? {};

@@ -57,7 +57,7 @@ class FrameClock {
   }
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
-  follow(source: FrameSource): void {
+  setSource(source: FrameSource): void {
     this.advance(); // catch up using the old `source` first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;

@@ -13,7 +13,7 @@ const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
   );
 
 /** Reports an error if the frame blocks forms. It submits a test form: a blocked one fires no `submit` event. */
-export function checkForms(): void {
+export function reportIfFormsBlocked(): void {
   if (!isFramed()) return;
   const form = document.body.appendChild(document.createElement('form'));
   let isAllowed = false;
@@ -30,7 +30,7 @@ export function checkForms(): void {
 export const warnOnBlockedForms = (): void =>
   document.addEventListener('click', ({ target }) => {
     const button = target instanceof Element ? target.closest('button') : null;
-    if (button?.type === 'submit' && button.form !== null) checkForms();
+    if (button?.type === 'submit' && button.form !== null) reportIfFormsBlocked();
   });
 
 /** Call before starting a download. Detects a blocked download by its missing `navigate` event, where supported. */

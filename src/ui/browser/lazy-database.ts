@@ -28,7 +28,7 @@ export function lazyDatabase(name: string, version: number, stores: readonly str
 }
 
 /** Passes every record of an obsolete database to `keep`, and deletes the database once all calls have resolved. */
-export async function takeRecords(
+export async function drainObsoleteDatabase(
   name: string,
   store: string,
   keep: (key: string, record: unknown) => Promise<void>,

@@ -1,6 +1,6 @@
 // Registers the service worker and offers updates (docs/hosting.md). Loaded after the first render.
 import { create } from 'zustand';
-import { buildName, type CacheStatus } from '../service-worker/build-name';
+import { buildCacheName, type CacheStatus } from '../service-worker/build-name';
 import { IS_EMBED } from './embedding';
 import { toast } from './toast';
 
@@ -14,13 +14,13 @@ export const useCacheStatus = create<CacheStatus>()(() => ({ cachedBuild: undefi
 export async function enableOffline(): Promise<void> {
   const build = document.querySelector<HTMLMetaElement>('meta[name=ringside-build]')?.content;
   if (build === undefined || !('serviceWorker' in navigator)) return;
-  await retainBuild(build);
+  await retainBuildCache(build);
   if (window.top !== window || IS_EMBED) return;
 
   const { serviceWorker } = navigator;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<CacheStatus>) => {
     useCacheStatus.setState(data);
-    if (data.cachedBuild === undefined) reinstall();
+    if (data.cachedBuild === undefined) reinstallServiceWorker();
   });
   useCacheStatus.subscribe(({ cachedBuild }, previous) => {
     if (cachedBuild === undefined || cachedBuild === build) toast.dismiss(UPDATE_TOAST);
@@ -33,8 +33,8 @@ export async function enableOffline(): Promise<void> {
 }
 
 /** Keeps this build's cache until the page closes: its workers and lazy chunks may load long after an update. */
-function retainBuild(build: string): Promise<void> {
-  const name = buildName(siteUrl(), build);
+function retainBuildCache(build: string): Promise<void> {
+  const name = buildCacheName(siteUrl(), build);
   return new Promise((resolve, reject) => {
     navigator.locks.request(name, { mode: 'shared' }, () => new Promise(() => resolve())).catch(reject);
   });
@@ -55,7 +55,7 @@ async function checkForUpdate(): Promise<void> {
  * Refills a deleted cache by registering a new script URL, which forces an installation. Unregistering would not: a
  * browser may revive the old worker while it controls a page. After a failure, the next check tries again.
  */
-function reinstall(): void {
+function reinstallServiceWorker(): void {
   navigator.serviceWorker.register(`sw.js?reinstall=${Date.now()}`).catch(() => undefined);
 }
 

@@ -16,12 +16,12 @@ const CARET_MOVES: Readonly<Record<string, readonly [direction: string, granular
 
 const isCharacter = (key: string): boolean => [...key].length === 1;
 /** Whether Ctrl or Meta is held. Ctrl+Alt does not count, because that is how Windows reports AltGr. */
-const isChord = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => metaKey || (ctrlKey && !altKey);
+const hasCtrlOrMeta = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => metaKey || (ctrlKey && !altKey);
 
 /** False for the browser's own shortcuts, such as reload and paste, and during IME composition. */
 export function isReplayable(event: KeyboardEvent): boolean {
   if (event.isComposing) return false;
-  if (isChord(event)) return event.key === 'a' || event.key === 'k';
+  if (hasCtrlOrMeta(event)) return event.key === 'a' || event.key === 'k';
   return isCharacter(event.key) || (NAMED_KEYS.test(event.key) && !event.altKey);
 }
 
@@ -51,7 +51,7 @@ function editText(event: KeyboardEvent): void {
   else if (key === 'Backspace') document.execCommand('delete');
   else if (key === 'Delete') document.execCommand('forwardDelete');
   else if (key === 'Enter') document.execCommand('insertLineBreak');
-  else if (isChord(event) && key === 'a') document.execCommand('selectAll');
+  else if (hasCtrlOrMeta(event) && key === 'a') document.execCommand('selectAll');
   else if (isCharacter(key)) document.execCommand('insertText', false, key);
 }
 

@@ -39,14 +39,14 @@ export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: H
 
 const OVERLAY = '[role=dialog],[role=menu]';
 const always = (): boolean => true;
-const isBlocked = (input: BufferedInput): boolean => [...holds].some((hold) => hold.blocks(input));
+const shouldBufferInput = (input: BufferedInput): boolean => [...holds].some((hold) => hold.blocks(input));
 const isErrorShown = (): boolean => document.querySelector('dialog[open]') !== null;
 
 function onKeyDown(event: KeyboardEvent): void {
   if (!event.isTrusted || isErrorShown() || !isReplayable(event)) return;
   if (event.key === 'Escape' && holds.size > 0) {
     consumeEvent(event);
-    cancelHolds();
+    cancelBuffering();
   } else bufferInput(event, event);
 }
 
@@ -55,11 +55,12 @@ function onPaste(event: ClipboardEvent): void {
 }
 
 function onPointerDown({ target }: PointerEvent): void {
-  if (holds.size > 0 && !isErrorShown() && target instanceof Element && target.closest(OVERLAY) === null) cancelHolds();
+  if (holds.size > 0 && !isErrorShown() && target instanceof Element && target.closest(OVERLAY) === null)
+    cancelBuffering();
 }
 
 function bufferInput(event: Event, input: BufferedInput): void {
-  if (buffer.length === 0 && !isBlocked(input)) return;
+  if (buffer.length === 0 && !shouldBufferInput(input)) return;
   consumeEvent(event);
   if (buffer.length < MAX_BUFFERED) buffer.push(input);
 }
@@ -69,7 +70,7 @@ function consumeEvent(event: Event): void {
   event.stopImmediatePropagation();
 }
 
-function cancelHolds(): void {
+function cancelBuffering(): void {
   buffer.length = 0;
   for (const hold of holds) hold.cancel();
 }
@@ -80,7 +81,7 @@ function scheduleReplay(hasTarget = always): void {
   replayTimer = setTimeout(() => {
     if (!hasTarget() || isErrorShown()) buffer.length = 0;
     const [input] = buffer;
-    if (input === undefined || isBlocked(input)) return;
+    if (input === undefined || shouldBufferInput(input)) return;
     buffer.shift();
     replayInput(input);
     scheduleReplay();

@@ -6,7 +6,7 @@ import { firstPaint, markFirstPaint } from './lazy-component';
 // Errors are ignored: offline use is optional, and the help dialog says whether it is available.
 firstPaint.then(async () => (await import('./offline')).enableOffline()).catch(() => undefined);
 
-export function useRemoveShell(): void {
+export function useRemovePlaceholder(): void {
   useEffect(() => {
     document.getElementById('shell')?.remove();
     markFirstPaint();

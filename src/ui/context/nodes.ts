@@ -15,11 +15,11 @@ export const currentNodes = (lab: ObservableLab): readonly NodeId[] => nodesInVi
 export function colourIndexOf(lab: ObservableLab, node: string): number {
   const numbers: ReadonlyMap<string, number> = lab.trace.latest().cluster.numbers;
   if (numbers.size === 0) return lab.config.nodes.findIndex(({ id }) => id === node);
-  return numbers.get(node) ?? formerNumber(node);
+  return numbers.get(node) ?? colourIndexFromName(node);
 }
 
 /** Derives a colour index from the node's name (`n3` → 2). Used for nodes that left before the last page load. */
-const formerNumber = (node: string): number => Number(/^n(\d+)$/.exec(node)?.[1] ?? 0) - 1;
+const colourIndexFromName = (node: string): number => Number(/^n(\d+)$/.exec(node)?.[1] ?? 0) - 1;
 
 /** Returns the nodes at the displayed time. The array keeps its identity until membership changes. */
 export function useNodes(): readonly NodeId[] {

@@ -22,12 +22,12 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
   );
   useEffect(() => {
     if (source === undefined) return;
-    const followView = (): void => {
+    const syncWithPlayhead = (): void => {
       const shown = views.snapshot();
       const { viewPosition } = useUiStore.getState();
       const live = at === undefined && shown.live;
       const time = at ?? shown.at;
-      source.moveTo({
+      source.setPosition({
         at: time,
         index: live ? lab.trace.length : lab.trace.indexAfter(time),
         live,
@@ -35,8 +35,8 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
         hasLoad: [...shown.view.loads.all.values()].some(({ endedAt }) => endedAt === undefined),
       });
     };
-    followView();
-    const unsubscribe = at === undefined ? views.subscribe(followView) : undefined;
+    syncWithPlayhead();
+    const unsubscribe = at === undefined ? views.subscribe(syncWithPlayhead) : undefined;
     return () => {
       unsubscribe?.();
       source.stop();

@@ -7,7 +7,7 @@ import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
 import { useAppearance } from '../app/use-appearance';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
-import { useRemoveShell } from '../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
@@ -18,7 +18,7 @@ import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer } from '../
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
 import { EmbedPage } from './embed-page';
-import { returnToContent } from './run-caption';
+import { returnToEmbeddedRun } from './run-caption';
 import { useIsVisible } from './visibility';
 
 const Toaster = prefetchedComponent(async () => (await import('../components/toaster')).Toaster);
@@ -28,14 +28,14 @@ const PAGE: Page = {
   replacing: false,
   create: () => Promise.reject(new Error(UNAVAILABLE)),
   openRun,
-  showMainRun: returnToContent,
+  showMainRun: returnToEmbeddedRun,
   takeOver: undefined,
 };
 
 export function EmbedApp({ hash }: { readonly hash: string }) {
-  useRemoveShell();
+  useRemovePlaceholder();
   const theme = useAppearance();
-  const error = useContent(hash);
+  const error = useOpenEmbedContent(hash);
   const run = useRuns(shownRun);
   const isLoading = useIsLessonLoading();
   const link = <FullPageLink hash={hash} />;
@@ -57,7 +57,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
 }
 
 /** Returns an error message if the content could not be opened. */
-function useContent(hash: string): string | undefined {
+function useOpenEmbedContent(hash: string): string | undefined {
   const isVisible = useIsVisible();
   const hasStarted = useRef(false);
   const [error, setError] = useState<string>();

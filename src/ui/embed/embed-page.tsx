@@ -14,7 +14,7 @@ import { useSize } from '../browser/use-size';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
 import { Menu } from '../components/menu';
-import { ActionItem, MenuItem } from '../components/menu-item';
+import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
 import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { SideBySide } from '../features/branching/side-by-side';
@@ -158,15 +158,15 @@ function CompactClusterMenu() {
   const areSettingsHidden = useAreSettingsHidden();
   return (
     <Menu trigger={<IconButton icon={EllipsisVertical} label="Cluster menu" framed />} align="start">
-      <ActionItem onSelect={() => void loadSamples()}>Load sample data</ActionItem>
-      <ActionItem onSelect={() => openDialog('cut')} hint="c">
+      <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => openDialog('cut')} hint="c">
         Cut a link…
-      </ActionItem>
-      <ActionItem onSelect={() => openDialog('partition')} hint="p">
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => openDialog('partition')} hint="p">
         Make a partition…
-      </ActionItem>
-      <ActionItem onSelect={() => void healAll()}>Heal every link</ActionItem>
-      <ActionItem onSelect={() => openDialog('add-node')}>Add a node…</ActionItem>
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => void healAll()}>Heal every link</ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => openDialog('add-node')}>Add a node…</ClusterActionMenuItem>
       <MenuItem disabled={areSettingsHidden} onSelect={() => openDialog('settings')}>
         All settings
       </MenuItem>

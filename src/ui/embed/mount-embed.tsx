@@ -11,7 +11,7 @@ export function mountEmbed(root: HTMLElement): void {
   const theme = new URLSearchParams(window.location.search).get('theme');
   if (theme === 'light' || theme === 'dark') useUiStore.getState().choose({ theme });
   trackVisibility(root);
-  shareScrolling();
+  letHostPageScroll();
   warnOnBlockedForms();
   // Changing only the fragment of the frame's `src` does not reload the frame, so handle that change here.
   window.addEventListener('hashchange', () => window.location.reload());
@@ -24,12 +24,12 @@ export function mountEmbed(root: HTMLElement): void {
 }
 
 /** Lets the mouse wheel scroll the host page. The rules for panels and for touch are in embed.css. */
-function shareScrolling(): void {
+function letHostPageScroll(): void {
   // Keep the wheel from zooming the timeline, unless Ctrl is held. A touchpad pinch also sets `ctrlKey`.
-  const hideFromDiagrams = (event: WheelEvent): void => {
+  const stopWheelUnlessCtrl = (event: WheelEvent): void => {
     if (!event.ctrlKey) event.stopPropagation();
   };
-  window.addEventListener('wheel', hideFromDiagrams, { capture: true, passive: true });
+  window.addEventListener('wheel', stopWheelUnlessCtrl, { capture: true, passive: true });
   const setActive = (isActive: boolean) => () => void document.documentElement.toggleAttribute('data-active', isActive);
   window.addEventListener('focus', setActive(true));
   window.addEventListener('click', setActive(true), true); // a tap does not always focus a frame

@@ -7,12 +7,12 @@ import { returnToLesson, useLessonPlayer } from '../state/lesson-player';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';
 
 /** Returns the id of the exercise's run (each restart creates a new one), or else the id of the first run. */
-const contentRun = ({ runs }: Runs): string | undefined => useExercise.getState().open?.run ?? runs[0]?.id;
+const embeddedRunId = ({ runs }: Runs): string | undefined => useExercise.getState().open?.run ?? runs[0]?.id;
 
 /** Shows the embed's lesson, exercise or run again, and closes the runs that were opened from it. */
-export function returnToContent(): void {
+export function returnToEmbeddedRun(): void {
   const lesson = useLessonPlayer.getState().active;
-  const kept = [contentRun(useRuns.getState()) ?? '', ...(lesson?.beside ?? [])];
+  const kept = [embeddedRunId(useRuns.getState()) ?? '', ...(lesson?.beside ?? [])];
   if (lesson === undefined) showRun(kept[0] ?? '');
   else returnToLesson();
   for (const { id } of useRuns.getState().runs) if (!kept.includes(id)) closeRun(id);
@@ -20,7 +20,7 @@ export function returnToContent(): void {
 
 export function RunCaption({ run }: { readonly run: OpenRun }) {
   const { playFromStart } = useActions();
-  const isContent = useRuns(contentRun) === run.id;
+  const isContent = useRuns(embeddedRunId) === run.id;
   const isLesson = useLessonPlayer(({ active }) => active !== undefined);
   const isExercise = useExercise(({ open }) => open !== undefined);
   return (
@@ -32,7 +32,7 @@ export function RunCaption({ run }: { readonly run: OpenRun }) {
       {isContent ? (
         <Button onClick={() => void playFromStart()}>Play from the beginning</Button>
       ) : (
-        <Button look="primary" onClick={returnToContent}>
+        <Button look="primary" onClick={returnToEmbeddedRun}>
           Back to the {isLesson ? 'lesson' : isExercise ? 'exercise' : 'run'}
         </Button>
       )}

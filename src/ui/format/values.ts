@@ -84,9 +84,9 @@ const hexText = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 
 /** Formats a value preview on one line. Undefined means a tombstone. */
-export const summaryText = (value: ValueSummary | undefined): string =>
+export const valuePreviewText = (value: ValueSummary | undefined): string =>
   value === undefined ? 'deleted' : value.type === 'string' ? `"${value.preview}"` : value.preview;
 
 /** Formats a vector clock as `n2:2 n4:1`, or `none` if it is empty. */
-export const contextText = (clock: Clock): string =>
+export const vectorClockText = (clock: Clock): string =>
   clock.length === 0 ? 'none' : clock.map((pair) => `${pair.actor}:${pair.counter}`).join(' ');

@@ -13,7 +13,7 @@ export const hasLiveNode = (view: ClusterView, dc: string): boolean =>
   nodesOfDatacenter(view, dc).some((node) => view.nodes.get(node)?.state === 'live');
 
 /** Whether every link between `dc` and the other datacenters is cut in both directions. */
-export function isIsolated(view: ClusterView, dc: string): boolean {
+export function isDatacenterIsolated(view: ClusterView, dc: string): boolean {
   const { cut } = view.links;
   const inside = nodesOfDatacenter(view, dc);
   const outside = [...view.nodes.keys()].filter((node) => !inside.includes(node));

@@ -2,7 +2,7 @@
 
 import type { KeyNote, KeyView, VersionNode } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
-import { contextText, summaryText } from '../format/values';
+import { valuePreviewText, vectorClockText } from '../format/values';
 
 const versionName = (key: KeyView, id: string): string => key.versions.get(id)?.label ?? id;
 
@@ -19,7 +19,7 @@ export function describeKeyNote(key: KeyView, note: KeyNote): string {
       return `Last-write-wins permanently discarded ${lost.join(', ')} in favour of the concurrent write ${versionName(key, winner.id)} (${timestampText(winner, note)})`;
     }
     case 'truncated':
-      return `${note.node} truncated the vector clock to ${note.kept.length} entries and dropped ${contextText(note.dropped)}: versions covered only by the dropped entries can return as false siblings`;
+      return `${note.node} truncated the vector clock to ${note.kept.length} entries and dropped ${vectorClockText(note.dropped)}: versions covered only by the dropped entries can return as false siblings`;
     case 'reaped':
       return `${note.node} purged the tombstone ${versionNames(key, note.ids)}: its grace period had expired${note.because === 'confirmed' ? ' and every replica is known to have it' : ''}`;
     case 'resurrected':
@@ -41,7 +41,7 @@ function describeMerge(key: KeyView, note: Extract<KeyNote, { readonly kind: 'me
     note.ancestor.length === 0 ? 'with no ancestor' : `with their ancestor ${versionNames(key, note.ancestor)}`;
   switch (note.outcome) {
     case 'merged':
-      return `${note.node} merged ${what} ${against}: ${summaryText(note.value)}`;
+      return `${note.node} merged ${what} ${against}: ${valuePreviewText(note.value)}`;
     case 'conflict':
       return `${note.node} could not merge ${what} ${against}, so they stay siblings: ${note.conflicts.map(conflictText).join('; ')}`;
     case 'no-ancestor':

@@ -66,25 +66,25 @@ function winningVersion(
   concurrent: readonly VersionNode[],
   settings: Settings | undefined,
 ) {
-  if (settings?.consistency === 'cp') return concurrent.toSorted((a, b) => compareRegisterDots(a.dot, b.dot)).at(-1);
+  if (settings?.consistency === 'cp') return concurrent.toSorted((a, b) => compareCpVersions(a.dot, b.dot)).at(-1);
   if (settings?.conflicts !== 'last-write-wins') return undefined;
-  return latestOf(held) ?? latestOf(concurrent);
+  return lastWriteWinsWinner(held) ?? lastWriteWinsWinner(concurrent);
 }
 
 /** Orders versions as `cp` does: by counter, then by actor name (rule 18). */
-export const compareRegisterDots = (a: Dot, b: Dot): number => a.counter - b.counter || (a.actor < b.actor ? -1 : 1);
+export const compareCpVersions = (a: Dot, b: Dot): number => a.counter - b.counter || (a.actor < b.actor ? -1 : 1);
 
 /** Returns the last-write-wins winner, or undefined if the trace lacks a timestamp needed to decide. */
-function latestOf(versions: readonly VersionNode[]): VersionNode | undefined {
+function lastWriteWinsWinner(versions: readonly VersionNode[]): VersionNode | undefined {
   if (versions.length > 1 && versions.some(({ writtenMs }) => writtenMs === undefined)) return undefined;
   return versions.reduce<VersionNode | undefined>(
-    (latest, one) => (latest === undefined || isLater(one, latest) ? one : latest),
+    (latest, one) => (latest === undefined || isWrittenLater(one, latest) ? one : latest),
     undefined,
   );
 }
 
 /** Compares as the nodes do: by timestamp, then actor name, then counter. */
-export function isLater(one: VersionNode, other: VersionNode): boolean {
+export function isWrittenLater(one: VersionNode, other: VersionNode): boolean {
   const [a, b] = [one.writtenMs ?? 0, other.writtenMs ?? 0];
   if (a !== b) return a > b;
   return one.dot.actor === other.dot.actor ? one.dot.counter > other.dot.counter : one.dot.actor > other.dot.actor;
@@ -107,7 +107,7 @@ function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[
 }
 
 /** Returns labels such as `D3 D4` in creation order, using ids for versions evicted from the view. */
-export function labelsOf(key: KeyView, ids: readonly string[]): string {
+export function versionLabelsText(key: KeyView, ids: readonly string[]): string {
   if (ids.length === 0) return 'nothing';
   const versionNumber = (id: string) => Number(key.versions.get(id)?.label.slice(1) ?? 0);
   return [...ids]

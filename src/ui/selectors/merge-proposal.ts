@@ -2,7 +2,7 @@
 // resurrect removed items.
 
 import type { SiblingAncestry } from '../../analysis/merging/common-ancestor';
-import { findIdentityField, itemIdentity } from '../../base/identity-field';
+import { findIdentityField, itemIdOf } from '../../base/identity-field';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { truncateMiddle } from '../format/truncate';
@@ -55,19 +55,21 @@ export function findResurrected(
   if (Array.isArray(base) && Array.isArray(merged) && siblings.every(Array.isArray)) {
     const arrays = siblings as readonly (readonly unknown[])[];
     const field = findIdentityField([base, merged, ...arrays]);
-    const nameOf = (item: unknown): string => (field === undefined ? JSON.stringify(item) : itemIdentity(item, field));
+    const nameOf = (item: unknown): string => (field === undefined ? JSON.stringify(item) : itemIdOf(item, field));
     const inEach = arrays.map((items) => new Set(items.map(nameOf)));
     const there = new Set(merged.map(nameOf));
-    return base.map(nameOf).filter((name) => there.has(name) && isInSome(inEach.map((names) => names.has(name))));
+    return base
+      .map(nameOf)
+      .filter((name) => there.has(name) && isInSomeButNotAll(inEach.map((names) => names.has(name))));
   }
   if (!isJsonObject(base) || !isJsonObject(merged) || !siblings.every(isJsonObject)) return [];
   return Object.keys(base).flatMap((field) => {
     const part = merged[field];
     if (part === undefined) return [];
     const parts = siblings.map((fields) => fields[field]);
-    if (isInSome(parts.map((part) => part !== undefined))) return [field];
+    if (isInSomeButNotAll(parts.map((part) => part !== undefined))) return [field];
     return parts.includes(undefined) ? [] : findResurrected(base[field] ?? null, parts as readonly PlainValue[], part);
   });
 }
 
-const isInSome = (there: readonly boolean[]): boolean => there.includes(true) && there.includes(false);
+const isInSomeButNotAll = (there: readonly boolean[]): boolean => there.includes(true) && there.includes(false);

@@ -14,23 +14,23 @@ export function clockOffsetText({ offsetMs, driftPpm }: Pick<Clock, 'offsetMs' |
 }
 
 /** Formats disk latency, e.g. `50–80 ms`. */
-export const diskText = ({ minMs, maxMs }: Disk): string =>
+export const diskLatencyText = ({ minMs, maxMs }: Disk): string =>
   minMs === maxMs ? durationText(minMs) : `${minMs}–${durationText(maxMs)}`;
 
 /** Returns a short label for each clock or disk override. */
-export const conditionsOf = ({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): readonly string[] => [
+export const clockAndDiskLabels = ({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): readonly string[] => [
   ...(clock === undefined ? [] : [`clock ${clockOffsetText(clock)}`]),
-  ...(disk === undefined ? [] : [`disk ${diskText(disk)}`]),
+  ...(disk === undefined ? [] : [`disk ${diskLatencyText(disk)}`]),
 ];
 
 /** Returns the first clock or disk override, abbreviated to fit in the node's circle. */
-export function briefCondition({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): string | undefined {
+export function shortClockOrDiskLabel({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): string | undefined {
   if (clock !== undefined) return clockOffsetText({ offsetMs: clock.offsetMs, driftPpm: 0 });
   return disk === undefined ? undefined : `disk ${durationText(disk.maxMs)}`;
 }
 
 /** Formats the key count, e.g. `12 keys`, or `2,000+ keys` if the trace omits some. */
-export const keysText = ({ keys, hasMoreKeys }: Pick<NodeView, 'keys' | 'hasMoreKeys'>): string =>
+export const keyCountText = ({ keys, hasMoreKeys }: Pick<NodeView, 'keys' | 'hasMoreKeys'>): string =>
   countText(keys, 'key').replace(' ', hasMoreKeys ? '+ ' : ' ');
 
 type Rebuilding = NonNullable<NodeView['rebuilding']>;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import type { ClusterView } from '../../trace/views/views';
 import { countText } from '../format/numbers';
 import { hintsWaitingFor } from './held-hints';
-import { conditionsOf, keysText, ringRole } from './node-conditions';
+import { clockAndDiskLabels, keyCountText, ringRole } from './node-conditions';
 import type { Tone } from './request-summary';
 
 export interface NodeSummary {
@@ -15,8 +15,8 @@ export function summarizeNode(view: ClusterView, node: NodeId): NodeSummary {
   const state = view.nodes.get(node);
   if (state === undefined) return { text: 'starting', tone: 'running' };
   if (state.state === 'crashed') return { text: `crashed: ${state.reason ?? 'reason unknown'}`, tone: 'bad' };
-  if (state.state === 'dead') return { text: `down${waitingText(view, node)}`, tone: 'bad' };
-  if (state.paused) return { text: ['paused: unresponsive', ...conditionsOf(state)].join(' · '), tone: 'warn' };
+  if (state.state === 'dead') return { text: `down${pendingHintsText(view, node)}`, tone: 'bad' };
+  if (state.paused) return { text: ['paused: unresponsive', ...clockAndDiskLabels(state)].join(' · '), tone: 'warn' };
   if (state.selfDoubt) return { text: 'up, but isolated', tone: 'warn' };
   const belief = suspicionSummary(view, node);
   if (belief !== undefined) return belief;
@@ -26,15 +26,15 @@ export function summarizeNode(view: ClusterView, node: NodeId): NodeSummary {
     ...(state.rebuilding === undefined ? [] : ['rebuilding']),
     ...(role === 'member' ? [] : [role]),
     ...(state.capacity === 1 ? [] : [`cap ${state.capacity}×`]),
-    keysText(state),
+    keyCountText(state),
     ...(state.hintsHeld === 0 ? [] : [`${state.hintsHeld} ◆`]),
-    ...conditionsOf(state),
+    ...clockAndDiskLabels(state),
   ];
   const isHealthy = state.full === undefined && state.rebuilding === undefined;
   return { text: parts.join(' · '), tone: isHealthy ? 'running' : 'warn' };
 }
 
-const waitingText = (view: ClusterView, node: NodeId): string => {
+const pendingHintsText = (view: ClusterView, node: NodeId): string => {
   const waiting = hintsWaitingFor(view.hints, node).reduce((sum, { count }) => sum + count, 0);
   return waiting === 0 ? '' : ` · ${waiting} ◆ pending`;
 };
@@ -49,19 +49,19 @@ function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefi
   const all = [...doubters.down, ...doubters.suspected];
   if (all.length === 0) return undefined;
   if (all.every((observer) => view.links.cut.has(`${node}>${observer}`)))
-    return { text: `up, cut off from ${countText(countCutOff(view, node), 'node')}`, tone: 'warn' };
+    return { text: `up, cut off from ${countText(countCutLinksFrom(view, node), 'node')}`, tone: 'warn' };
   const { length } = doubters.down;
   const text = length > 0 ? `${length} think${length === 1 ? 's' : ''} it is down` : `suspected by ${all.length}`;
   return { text: `up, but ${text}`, tone: 'warn' };
 }
 
-const countCutOff = ({ nodes, links }: ClusterView, node: NodeId): number =>
+const countCutLinksFrom = ({ nodes, links }: ClusterView, node: NodeId): number =>
   [...nodes.keys()].filter((other) => links.cut.has(`${node}>${other}`)).length;
 
 const MAX_NAMES = 3;
 
 /** Lists nodes as `n1`, `n1 and n2` or `n1, n2 and n3`, and counts a longer list: `4 nodes`. */
-export function namesText(nodes: readonly string[]): string {
+export function nodeListText(nodes: readonly string[]): string {
   if (nodes.length > MAX_NAMES) return countText(nodes.length, 'node');
   return nodes.length < 2 ? nodes.join('') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
 }

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { TWO_REGIONS } from '../../lab/settings/region-presets';
-import { shortfallOf } from './quorum-shortfall';
+import { diagnoseMissedQuorum } from './quorum-shortfall';
 import { anomalyOf } from './request-anomalies';
 
 function explain(lab: ObservableLab, result: OperationResult) {
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
   if (request === undefined) throw new Error('the request is not in the trace');
-  return { ...request, anomaly: anomalyOf(request, view), shortfall: shortfallOf(request, view) };
+  return { ...request, anomaly: anomalyOf(request, view), shortfall: diagnoseMissedQuorum(request, view) };
 }
 
 it('a stale read is explained by the quorums of the read and the write, not the cluster’s defaults', async () => {

@@ -11,7 +11,7 @@ interface Condition {
 }
 
 /** Returns the quorum conditions that the request must meet. The local datacenter is that of the node `via`. */
-export function conditionsOf(request: RequestView, view: ClusterView, via = request.via): readonly Condition[] {
+export function quorumConditionsOf(request: RequestView, view: ClusterView, via = request.via): readonly Condition[] {
   const { op, quorum, preference } = request;
   const { settings } = view.cluster;
   if (quorum === undefined || settings === undefined || via === 'lab')
@@ -25,11 +25,13 @@ export function conditionsOf(request: RequestView, view: ClusterView, via = requ
   }));
 }
 
-export const isMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
+export const isConditionMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
   [...nodes].filter(counts).length >= needed;
 
 /**
  * Whether both requests need a majority of the same datacenter, in which case their quorums overlap even if R + W ≤ N.
  */
-export const shareDatacenter = (a: RequestView, b: RequestView, view: ClusterView): boolean =>
-  conditionsOf(a, view).some(({ dc }) => dc !== undefined && conditionsOf(b, view).some((other) => other.dc === dc));
+export const needSameDatacenterQuorum = (a: RequestView, b: RequestView, view: ClusterView): boolean =>
+  quorumConditionsOf(a, view).some(
+    ({ dc }) => dc !== undefined && quorumConditionsOf(b, view).some((other) => other.dc === dc),
+  );

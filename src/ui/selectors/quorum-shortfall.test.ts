@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
-import { shortfallOf } from './quorum-shortfall';
+import { diagnoseMissedQuorum } from './quorum-shortfall';
 
 async function lastShortfall(lab: Awaited<ReturnType<typeof create>>) {
   const request = [...lab.trace.latest().requests.recent.values()].at(-1);
-  return request === undefined ? undefined : shortfallOf(request, lab.trace.latest());
+  return request === undefined ? undefined : diagnoseMissedQuorum(request, lab.trace.latest());
 }
 
 describe('advice for a missed quorum', () => {

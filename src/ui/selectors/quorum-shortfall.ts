@@ -1,7 +1,7 @@
 // Diagnoses a missed quorum: which replicas were unreachable, and how to fix that in the current cluster state.
 import type { NodeId } from '../../base/ids';
 import type { ClusterView, RequestView } from '../../trace/views/views';
-import { conditionsOf, isMetBy } from './quorum-conditions';
+import { isConditionMetBy, quorumConditionsOf } from './quorum-conditions';
 import { rejectionText } from './request-summary';
 
 export interface Shortfall {
@@ -13,10 +13,10 @@ export interface Shortfall {
 }
 
 /** Returns undefined unless the request failed, or has an unknown outcome, for lack of replicas. */
-export function shortfallOf(request: RequestView, view: ClusterView): Shortfall | undefined {
+export function diagnoseMissedQuorum(request: RequestView, view: ClusterView): Shortfall | undefined {
   if (request.outcome === 'ok' || request.outcome === 'running' || request.preference.length === 0) return undefined;
   const reached = nodesReachedBy(request);
-  const unmet = conditionsOf(request, view).find((condition) => !isMetBy(condition, reached));
+  const unmet = quorumConditionsOf(request, view).find((condition) => !isConditionMetBy(condition, reached));
   if (unmet === undefined) return undefined;
   const replicas = request.preference.filter(unmet.counts);
   const missing = replicas.filter((node) => !reached.has(node));
@@ -52,7 +52,7 @@ function adviceFor(request: RequestView, missing: readonly NodeId[], view: Clust
   const cutOff = missing.filter(
     (node) => !dead.includes(node) && coordinator !== undefined && isCut(view, coordinator, node),
   );
-  const full = missing.filter((node) => !dead.includes(node) && isFull(view, node) && request.op !== 'get');
+  const full = missing.filter((node) => !dead.includes(node) && isDiskFull(view, node) && request.op !== 'get');
   const rebuilding = missing.filter((node) => !dead.includes(node) && isRebuilding(view, node));
   const remedies = [
     ...(dead.length > 0 ? [`start ${dead.join(' and ')}`] : []),
@@ -79,15 +79,15 @@ function adviceFor(request: RequestView, missing: readonly NodeId[], view: Clust
  */
 function findAlternativeCoordinator(request: RequestView, view: ClusterView): NodeId | undefined {
   const { op, preference, coordinator } = request;
-  const isLive = (node: NodeId) =>
-    view.nodes.get(node)?.state === 'live' && !isRebuilding(view, node) && (op === 'get' || !isFull(view, node));
+  const isUsableReplica = (node: NodeId) =>
+    view.nodes.get(node)?.state === 'live' && !isRebuilding(view, node) && (op === 'get' || !isDiskFull(view, node));
   const reachableFrom = (node: NodeId) =>
-    preference.filter((other) => other === node || (isLive(other) && !isCut(view, node, other)));
+    preference.filter((other) => other === node || (isUsableReplica(other) && !isCut(view, node, other)));
   return preference.find(
     (node) =>
       node !== coordinator &&
-      isLive(node) &&
-      conditionsOf(request, view, node).every((condition) => isMetBy(condition, reachableFrom(node))),
+      isUsableReplica(node) &&
+      quorumConditionsOf(request, view, node).every((condition) => isConditionMetBy(condition, reachableFrom(node))),
   );
 }
 
@@ -97,7 +97,7 @@ function isRebuilding(view: ClusterView, node: NodeId): boolean {
   return because !== undefined && because !== 'disk-replaced';
 }
 
-const isFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.full !== undefined;
+const isDiskFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.full !== undefined;
 
 const isCut = (view: ClusterView, a: NodeId, b: NodeId): boolean =>
   view.links.cut.has(`${a}>${b}`) || view.links.cut.has(`${b}>${a}`);

@@ -2,7 +2,7 @@
 // deletes.
 import type { ClusterView, ReplicaView, RequestView } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
-import { shareDatacenter } from './quorum-conditions';
+import { needSameDatacenterQuorum } from './quorum-conditions';
 
 export interface Anomaly {
   readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
@@ -52,7 +52,7 @@ function explainStaleRead(request: RequestView, view: ClusterView): string {
   const { settings } = view.cluster;
   const write = view.requests.recent.get(missed.request);
   if (settings === undefined || write === undefined) return notHeard; // the write's quorum is no longer known
-  if (needed + write.needed <= settings.n && !shareDatacenter(request, write, view))
+  if (needed + write.needed <= settings.n && !needSameDatacenterQuorum(request, write, view))
     return request.quorum === undefined && write.quorum === undefined
       ? `R + W ≤ N: ${notHeard}`
       : `With per-request quorums, the read waited for ${needed} and the write for ${write.needed} of ${settings.n} replicas, so the two need not overlap: ${notHeard}`;

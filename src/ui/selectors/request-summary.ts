@@ -41,7 +41,7 @@ export function verdictOf(request: RequestView): Verdict {
 
 function okVerdict(request: RequestView): Verdict {
   if (request.op !== 'get') return { text: `ok · ${quorumText(request)}`, tone: 'ok' };
-  const found = valuesFound(request);
+  const found = countReturnedValues(request);
   if (found > 1 && request.merged !== undefined) return { text: `ok · merged ${found} siblings`, tone: 'ok' };
   if (found > 1) return { text: `${found} siblings`, tone: 'warn' };
   if (found === 1 && request.merged === undefined && hasDeletion(request))
@@ -50,7 +50,7 @@ function okVerdict(request: RequestView): Verdict {
 }
 
 /** Counts the values that a get returned, excluding tombstones. */
-export const valuesFound = (request: RequestView): number =>
+export const countReturnedValues = (request: RequestView): number =>
   request.siblings?.filter((sibling) => sibling.value !== undefined).length ?? 0;
 
 /** Whether a get returned a tombstone. Alongside a value, this means a concurrent put and delete. */

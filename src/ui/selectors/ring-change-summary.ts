@@ -20,7 +20,7 @@ function withModuloPlacement(settings: Settings): Settings {
 }
 
 /** Returns the fraction of sample keys whose first replica changes. */
-export function movedShare(before: Ring, after: Ring): number {
+export function movedKeyFraction(before: Ring, after: Ring): number {
   const moved = sampleKeys.filter((key) => ownerOfKey(before, key) !== ownerOfKey(after, key)).length;
   return moved / SAMPLES;
 }
@@ -29,7 +29,7 @@ const ownerOfKey = (ring: Ring, key: string): NodeId => ring.ownerOf(ring.tokenO
 
 /** Describes the share of keys that `change` moves and the share that modulo placement would move. */
 export function describeKeyMovement(settings: Settings, changes: readonly RingChange[], change: RingChange): string {
-  const movedShareWith = (s: Settings) => movedShare(ringOf(s, changes), ringOf(s, [...changes, change]));
+  const movedShareWith = (s: Settings) => movedKeyFraction(ringOf(s, changes), ringOf(s, [...changes, change]));
   const share = `${percent(movedShareWith(settings))} of the keys change owner`;
   if (change.kind === 'replace') return `${share}.`; // under any placement, a replacement inherits the old ranges
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;

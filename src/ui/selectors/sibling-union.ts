@@ -1,6 +1,6 @@
 // Computes the union of siblings as an editable suggestion. Arrays merge as sets and objects field by field; objects in
 // arrays are matched by id field.
-import { findIdentityField, itemIdentity } from '../../base/identity-field';
+import { findIdentityField, itemIdOf } from '../../base/identity-field';
 import type { PlainValue } from '../../lab/api/lab-api';
 
 type Fields = Readonly<Record<string, PlainValue>>;
@@ -20,8 +20,8 @@ function mergeArrays(arrays: readonly (readonly PlainValue[])[]): PlainValue | u
   const field = findIdentityField(arrays);
   const items = arrays.flat();
   if (field === undefined) return union(items);
-  const names = [...new Set(items.map((item) => itemIdentity(item, field)))];
-  const merged = names.map((name) => unionOf(items.filter((item) => itemIdentity(item, field) === name)));
+  const names = [...new Set(items.map((item) => itemIdOf(item, field)))];
+  const merged = names.map((name) => unionOf(items.filter((item) => itemIdOf(item, field) === name)));
   return merged.includes(undefined) ? undefined : (merged as unknown as PlainValue);
 }
 

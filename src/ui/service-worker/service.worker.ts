@@ -3,7 +3,7 @@
 import { clientsClaim, type WorkboxPlugin } from 'workbox-core';
 import { PrecacheController } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
-import { buildName, type CacheStatus } from './build-name';
+import { buildCacheName, type CacheStatus } from './build-name';
 
 declare const self: ServiceWorkerGlobalScope;
 /** Defined by scripts/vite/service-worker.ts. The files are relative to the scope. */
@@ -11,8 +11,8 @@ declare const PRECACHE: { readonly build: string; readonly files: readonly strin
 
 const { build, files } = PRECACHE;
 const { scope } = self.registration;
-const cacheName = buildName(scope, build);
-const isHashed = (url: string): boolean => url.startsWith(`${scope}assets/`);
+const cacheName = buildCacheName(scope, build);
+const isContentHashedUrl = (url: string): boolean => url.startsWith(`${scope}assets/`);
 
 /** Fails the installation on a half-deployed site: a missing file, a page of another build, or HTML in place of a script. */
 const onlyThisBuild: WorkboxPlugin = {
@@ -25,13 +25,13 @@ const onlyThisBuild: WorkboxPlugin = {
 };
 
 const precache = new PrecacheController({ cacheName, plugins: [onlyThisBuild] });
-precache.precache(files.map((url) => ({ url, revision: isHashed(scope + url) ? null : build })));
+precache.precache(files.map((url) => ({ url, revision: isContentHashedUrl(scope + url) ? null : build })));
 self.addEventListener('install', () => void self.skipWaiting());
 clientsClaim();
 
 // Requests that match no route, such as the live class's, go to the network untouched.
 registerRoute(
-  ({ url }) => isHashed(url.href),
+  ({ url }) => isContentHashedUrl(url.href),
   ({ request }) => cacheFirst(request),
 );
 registerRoute(
@@ -56,7 +56,8 @@ async function deleteUnusedBuilds(): Promise<void> {
   // Delete nothing while a newer worker installs or waits: no page uses its cache yet, so it looks unused.
   if (self.registration.installing !== null || self.registration.waiting !== null) return;
   const inUse = new Set([cacheName, ...held.map(({ name }) => name)]);
-  for (const name of names) if (name.startsWith(buildName(scope, '')) && !inUse.has(name)) await caches.delete(name);
+  for (const name of names)
+    if (name.startsWith(buildCacheName(scope, '')) && !inUse.has(name)) await caches.delete(name);
 }
 
 /** How long a server may take to respond before the cached page is used. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
 import type { OperationResult, PlainValue } from '../../lab/api/lab-api';
-import { adoptLastValue, afterPut, afterRead, applyEdit, canAdoptLastValue, DEFAULT_FORM } from './client-form';
+import { adoptLastValue, applyEdit, canAdoptLastValue, DEFAULT_FORM, formAfterPut, formAfterRead } from './client-form';
 
 const responseWith = (...siblings: PlainValue[]): OperationResult =>
   ({ request: requestId('r1'), outcome: 'ok', siblings }) as unknown as OperationResult;
@@ -10,47 +10,47 @@ const valueField = ({ text, type }: typeof DEFAULT_FORM) => [text, type];
 
 describe('the client form’s value field', () => {
   it('shows the value read, formatted as the user would type it', () => {
-    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'])))).toEqual(['["pen"]', 'auto']);
-    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('Alice')))).toEqual(['Alice', 'auto']);
-    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith('30')))).toEqual(['30', 'string']);
-    expect(valueField(afterRead(DEFAULT_FORM, KEY, responseWith(new Uint8Array([222, 173]))))).toEqual([
+    expect(valueField(formAfterRead(DEFAULT_FORM, KEY, responseWith(['pen'])))).toEqual(['["pen"]', 'auto']);
+    expect(valueField(formAfterRead(DEFAULT_FORM, KEY, responseWith('Alice')))).toEqual(['Alice', 'auto']);
+    expect(valueField(formAfterRead(DEFAULT_FORM, KEY, responseWith('30')))).toEqual(['30', 'string']);
+    expect(valueField(formAfterRead(DEFAULT_FORM, KEY, responseWith(new Uint8Array([222, 173]))))).toEqual([
       'de ad',
       'bytes',
     ]);
   });
 
   it('shows merged siblings, but stays unchanged if a read returns unmerged siblings or nothing', () => {
-    expect(afterRead(DEFAULT_FORM, KEY, responseWith(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
-    expect(afterRead(DEFAULT_FORM, KEY, responseWith('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
-    expect(afterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);
+    expect(formAfterRead(DEFAULT_FORM, KEY, responseWith(['pen'], ['ink']), ['pen', 'ink']).text).toBe('["pen","ink"]');
+    expect(formAfterRead(DEFAULT_FORM, KEY, responseWith('pen', 'ink')).text).toBe(DEFAULT_FORM.text);
+    expect(formAfterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);
   });
 
   it('keeps unsaved input until it is written, and offers to replace it with the value read', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: 'mine' });
-    const read = afterRead(typed, KEY, responseWith('theirs'));
+    const read = formAfterRead(typed, KEY, responseWith('theirs'));
     expect(read.text).toBe('mine');
     expect(canAdoptLastValue(read)).toBe(true);
     expect(adoptLastValue(read).text).toBe('theirs');
-    const put = afterPut(read, KEY, 'mine', responseWith('mine'));
+    const put = formAfterPut(read, KEY, 'mine', responseWith('mine'));
     expect(canAdoptLastValue(put)).toBe(false);
-    expect(afterRead(put, KEY, responseWith('theirs')).text).toBe('theirs');
+    expect(formAfterRead(put, KEY, responseWith('theirs')).text).toBe('theirs');
   });
 
   it('shows the value written to resolve siblings, unless the field has unsaved input', () => {
-    expect(afterPut(DEFAULT_FORM, KEY, ['both'], responseWith(['both'])).text).toBe('["both"]');
-    expect(afterPut(applyEdit(DEFAULT_FORM, { text: 'mine' }), KEY, ['both'], responseWith(['both'])).text).toBe(
+    expect(formAfterPut(DEFAULT_FORM, KEY, ['both'], responseWith(['both'])).text).toBe('["both"]');
+    expect(formAfterPut(applyEdit(DEFAULT_FORM, { text: 'mine' }), KEY, ['both'], responseWith(['both'])).text).toBe(
       'mine',
     );
   });
 
   it('shows the merged value if a put was merged, and otherwise keeps the typed text', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: '[ "pen" ]' });
-    expect(afterPut(typed, KEY, ['pen'], responseWith(['pen'])).text).toBe('[ "pen" ]');
-    expect(afterPut(typed, KEY, ['pen'], responseWith(['pen', 'ink'])).text).toBe('["pen","ink"]');
+    expect(formAfterPut(typed, KEY, ['pen'], responseWith(['pen'])).text).toBe('[ "pen" ]');
+    expect(formAfterPut(typed, KEY, ['pen'], responseWith(['pen', 'ink'])).text).toBe('["pen","ink"]');
   });
 
   it('ignores responses for other keys', () => {
-    expect(afterRead(DEFAULT_FORM, 'other', responseWith('x')).text).toBe(DEFAULT_FORM.text);
-    expect(afterPut(DEFAULT_FORM, 'other', 'x', responseWith('x')).text).toBe(DEFAULT_FORM.text);
+    expect(formAfterRead(DEFAULT_FORM, 'other', responseWith('x')).text).toBe(DEFAULT_FORM.text);
+    expect(formAfterPut(DEFAULT_FORM, 'other', 'x', responseWith('x')).text).toBe(DEFAULT_FORM.text);
   });
 });

@@ -55,7 +55,7 @@ export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): Client
 });
 
 /** Fills the value field from a get of `key`, unless it has unsaved edits. `merged` is the merge of any siblings. */
-export function afterRead(form: ClientForm, key: string, result: OperationResult, merged?: PlainValue): ClientForm {
+export function formAfterRead(form: ClientForm, key: string, result: OperationResult, merged?: PlainValue): ClientForm {
   const read = withResponse(form, result, merged);
   return form.typed || form.key !== key ? read : withValue(read, singleValueOf(result, merged));
 }
@@ -64,7 +64,7 @@ export function afterRead(form: ClientForm, key: string, result: OperationResult
  * Updates the value field after a put or sibling resolution, so that the next put neither restores an old value nor
  * drops merged changes.
  */
-export function afterPut(
+export function formAfterPut(
   form: ClientForm,
   key: string,
   value: PlainValue,
@@ -76,7 +76,7 @@ export function afterPut(
   return { ...withValue(answered, singleValueOf(result, merged) ?? value), typed: false };
 }
 
-export const afterDelete = (form: ClientForm, result: OperationResult): ClientForm => withResponse(form, result);
+export const formAfterDelete = (form: ClientForm, result: OperationResult): ClientForm => withResponse(form, result);
 
 /** Replaces the value field with the value from the last response. */
 export const adoptLastValue = (form: ClientForm): ClientForm => ({

@@ -10,7 +10,7 @@ const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', '
 const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
 
 /** Returns the active client's form. */
-export const useForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
+export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
   const { forms, choose } = useUiStore.getState();

@@ -71,7 +71,7 @@ export class GuaranteeMonitor {
     [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [0, [], 0, undefined];
     const stops = [
       // While the lab is paused, new events come from manual steps, so check them at once.
-      this.#lab.trace.subscribe(() => (this.#isPlaying() ? this.#wakeIn(BATCH_PAUSE_MS) : this.#onSeek())),
+      this.#lab.trace.subscribe(() => (this.#isPlaying() ? this.#scheduleBatch(BATCH_PAUSE_MS) : this.#onSeek())),
       // During playback a result may lag, but once the cluster stops a lagging result must be marked stale.
       this.#lab.on('status', () => {
         if (!this.#isPlaying() && this.#isStale(this.#checkedCount)) this.#onSeek();
@@ -80,14 +80,14 @@ export class GuaranteeMonitor {
         if (now.viewPosition !== before.viewPosition) this.#onSeek();
       }),
     ];
-    this.#wakeIn(BATCH_PAUSE_MS);
+    this.#scheduleBatch(BATCH_PAUSE_MS);
     return () => {
       for (const stop of stops) stop();
       this.#shutDown(undefined);
     };
   }
 
-  #wakeIn(ms: number): void {
+  #scheduleBatch(ms: number): void {
     if (this.#checker !== undefined) this.#timer ??= setTimeout(() => this.#processBatch(), ms);
   }
 
@@ -97,10 +97,10 @@ export class GuaranteeMonitor {
     if (this.#checker === undefined) return;
     if (this.#checkedCount > 0 && !this.#shown.stale && this.#isStale(this.#checkedCount))
       this.#publish({ ...this.#shown, stale: true });
-    if (this.#next < this.#lab.trace.length) this.#wakeIn(BATCH_PAUSE_MS);
+    if (this.#next < this.#lab.trace.length) this.#scheduleBatch(BATCH_PAUSE_MS);
     if (this.#requestedAtMs !== undefined) return; // the loop resumes when the result arrives
     const cooldownMs = this.#cooldownUntilMs - performance.now();
-    if (cooldownMs > 0) this.#wakeIn(Math.min(cooldownMs, STALE_POLL_MS));
+    if (cooldownMs > 0) this.#scheduleBatch(Math.min(cooldownMs, STALE_POLL_MS));
     else this.#requestCheck();
   }
 
@@ -162,7 +162,7 @@ export class GuaranteeMonitor {
     const stale = this.#isStale(count);
     if (stale && !this.#isPlaying()) this.#cooldownUntilMs = 0;
     this.#publish({ guarantees, stale });
-    this.#wakeIn(0);
+    this.#scheduleBatch(0);
   }
 
   /**
@@ -173,8 +173,11 @@ export class GuaranteeMonitor {
     const index = traceIndexOf(this.#lab, useUiStore.getState().viewPosition);
     if (index <= this.#next && countUpTo(this.#traceIndexes, index) === count) return false;
     if (useUiStore.getState().viewPosition === 'live' && this.#lab.status().transport === 'on-demand') return true;
-    const timeBefore = (place: number): number => trace.eventAt(place - 1)?.at ?? 0;
-    return !this.#isPlaying() || timeBefore(index) - timeBefore(this.#traceIndexes[count - 1] ?? 0) > MAX_LAG_US;
+    const timeOfEventBefore = (place: number): number => trace.eventAt(place - 1)?.at ?? 0;
+    return (
+      !this.#isPlaying() ||
+      timeOfEventBefore(index) - timeOfEventBefore(this.#traceIndexes[count - 1] ?? 0) > MAX_LAG_US
+    );
   }
 
   /** Skips the cooldown when the user seeks. */
@@ -185,7 +188,7 @@ export class GuaranteeMonitor {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#publish({ ...this.#shown, stale: true });
-    this.#wakeIn(0);
+    this.#scheduleBatch(0);
   }
 
   /** Whether the displayed time is advancing, live or in replay. */

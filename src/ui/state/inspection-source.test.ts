@@ -26,7 +26,7 @@ function sourceOver(kind: LabEvent['kind']) {
   const source = new InspectionSource(lab as never, past as never, { kind: 'Records', key: 'k', nodes: [] });
   const moveTo = (at: number, how: Partial<InspectedPosition> = {}): void => {
     now = at;
-    source.moveTo({ at: labTime(at), index: at, live: true, isPlaying: false, hasLoad: false, ...how });
+    source.setPosition({ at: labTime(at), index: at, live: true, isPlaying: false, hasLoad: false, ...how });
   };
   const play = async (how: Partial<InspectedPosition> = {}): Promise<void> => {
     for (let at = 0; at < 25; at++) {

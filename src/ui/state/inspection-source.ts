@@ -57,10 +57,10 @@ export class InspectionSource<Q extends Query> {
     return () => this.#listeners.delete(listener);
   };
 
-  moveTo(position: InspectedPosition): void {
+  setPosition(position: InspectedPosition): void {
     this.#wanted = position;
     clearTimeout(this.#timer);
-    if (this.#asked !== undefined && !this.#mayDiffer(this.#asked, position)) {
+    if (this.#asked !== undefined && !this.#mayDataDiffer(this.#asked, position)) {
       this.#asked = position;
       return;
     }
@@ -68,11 +68,11 @@ export class InspectionSource<Q extends Query> {
     // keep every replay from finishing.
     if (this.#inFlight !== undefined && (position.isPlaying || this.#inFlight.live)) return;
     const waitMs = position.isPlaying ? this.#askedAtMs + PLAYING_INTERVAL_MS - performance.now() : 0;
-    if (waitMs > 0) this.#timer = setTimeout(() => this.moveTo(position), waitMs);
+    if (waitMs > 0) this.#timer = setTimeout(() => this.setPosition(position), waitMs);
     else void this.#requestInspection(position);
   }
 
-  /** Ignores the pending result and sends no query until the next `moveTo`. */
+  /** Ignores the pending result and sends no query until the next `setPosition`. */
   stop(): void {
     clearTimeout(this.#timer);
     this.#asked = undefined;
@@ -82,12 +82,12 @@ export class InspectionSource<Q extends Query> {
   async #requestInspection(position: InspectedPosition): Promise<void> {
     const request = { ...position };
     [this.#asked, this.#inFlight, this.#askedAtMs] = [request, request, performance.now()];
-    if (!position.isPlaying && !this.#state.pending) this.#set({ ...this.#state, pending: true });
+    if (!position.isPlaying && !this.#state.pending) this.#setState({ ...this.#state, pending: true });
     const answer = await this.#runInspection(position);
     if (this.#inFlight !== request) return;
     this.#inFlight = undefined;
-    this.#set(answer);
-    if (this.#wanted !== undefined) this.moveTo(this.#wanted);
+    this.#setState(answer);
+    if (this.#wanted !== undefined) this.setPosition(this.#wanted);
   }
 
   async #runInspection({ live, at }: InspectedPosition): Promise<Inspection<Q>> {
@@ -99,7 +99,7 @@ export class InspectionSource<Q extends Query> {
     }
   }
 
-  #mayDiffer(a: InspectedPosition, b: InspectedPosition): boolean {
+  #mayDataDiffer(a: InspectedPosition, b: InspectedPosition): boolean {
     if (a.live !== b.live) return true;
     if (a.at !== b.at && (a.hasLoad || b.hasLoad)) return true;
     const [from, to] = [Math.min(a.index, b.index), Math.max(a.index, b.index)];
@@ -108,7 +108,7 @@ export class InspectionSource<Q extends Query> {
     return false;
   }
 
-  #set(state: Inspection<Q>): void {
+  #setState(state: Inspection<Q>): void {
     this.#state = state;
     for (const listener of this.#listeners) listener();
   }

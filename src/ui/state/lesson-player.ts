@@ -106,13 +106,13 @@ export const startLesson = (
     const step = Math.max(0, Math.min(wanted, story.steps.length - 1));
     const at = story.steps[step]?.from ?? BEGINNING;
     // Replay only up to the start of the step. The remaining commands execute as the lesson advances.
-    const upToStep = (run: Run): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
+    const truncateRunAtStep = (run: Run): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
     const route = stepRoute({ step, hash });
-    await replay(upToStep(story.run), { name: story.here ?? story.title, route, onClose: leaveLesson });
+    await replay(truncateRunAtStep(story.run), { name: story.here ?? story.title, route, onClose: leaveLesson });
     const beside: string[] = [];
     // Comparison runs execute in-process to save CPU. Their traces are the same as on workers.
     for (const { title, run } of story.beside)
-      beside.push((await replay(upToStep(run), { name: title, executor: 'in-process' })).id);
+      beside.push((await replay(truncateRunAtStep(run), { name: title, executor: 'in-process' })).id);
     const { isPresenting } = useLessonPlayer.getState();
     const onShow = (run: string): void => {
       const phase = story.steps[step]?.ask === undefined ? 'playing' : 'asking';
@@ -147,7 +147,7 @@ export function leaveLesson(): void {
 }
 
 /** Moves the playhead, but only if the lesson is displayed, so that it never disturbs another run. */
-function goTo({ run }: ActiveLesson, position: ViewPosition): void {
+function seekIfLessonShown({ run }: ActiveLesson, position: ViewPosition): void {
   if (shownLesson()?.run === run) useUiStore.getState().goTo(position);
 }
 
@@ -161,7 +161,7 @@ async function enterStep(step: number): Promise<void> {
   await advanceRunsTo(active, next.from);
   if (useLessonPlayer.getState().active?.run !== active.run) return;
   updateActiveLesson({ step, phase: asks ? 'asking' : 'playing' });
-  goTo(active, { at: next.from });
+  seekIfLessonShown(active, { at: next.from });
   if (asks) showCurrentScene();
   else await playStep();
 }
@@ -173,14 +173,14 @@ async function playStep(): Promise<void> {
   const { from, to } = step;
   updateActiveLesson({ phase: 'playing' });
   showCurrentScene();
-  goTo(active, { at: from });
+  seekIfLessonShown(active, { at: from });
   const lab = await advanceRunsTo(active, to);
   const now = useLessonPlayer.getState().active;
   if (lab === undefined || now?.run !== active.run || now.step !== active.step) return;
   if (now.phase !== 'playing') return; // the user skipped the step while the runs were advancing
   const slowness = (slow ? SLOW_FACTOR : 1) * (active.autoplay ? AUTOPLAY_FACTOR : 1);
   const tempo = lessonTempo(lab.events({ from: from + 1, to }), from, to, slowness);
-  goTo(active, to > from ? { at: from, playing: true, stretch: { from, to, tempo } } : { at: to });
+  seekIfLessonShown(active, to > from ? { at: from, playing: true, stretch: { from, to, tempo } } : { at: to });
   completeStepIfAtEnd();
 }
 
@@ -230,7 +230,7 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   await lab.play();
 }
 
-const asHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
+const withErrorToastHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
 /**
  * Whether the user must choose an answer before continuing. Never in presentation mode, where the audience answers
@@ -240,19 +240,21 @@ export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting:
   phase === 'asking' && !answers.has(step) && !isPresenting;
 
 /** Handles the card's main button: plays after a question, skips a playing step, or moves to the next step. */
-export const continueLesson = asHandler(async () => {
+export const continueLesson = withErrorToastHandler(async () => {
   const active = shownLesson();
   if (active === undefined || isLessonFinished(active)) return;
   if (active.phase === 'asking')
     return mustAnswer(active, useLessonPlayer.getState().isPresenting) ? undefined : playStep();
   if (active.phase === 'finished') return enterStep(active.step + 1);
   const { to } = active.story.steps[active.step] ?? {};
-  const hasReached = (id: string): boolean => to !== undefined && (labOf(id)?.now() ?? Number.POSITIVE_INFINITY) > to;
-  if (to !== undefined && [active.run, ...active.beside].every(hasReached)) useUiStore.getState().goTo({ at: to });
+  const hasPassedStepEnd = (id: string): boolean =>
+    to !== undefined && (labOf(id)?.now() ?? Number.POSITIVE_INFINITY) > to;
+  if (to !== undefined && [active.run, ...active.beside].every(hasPassedStepEnd))
+    useUiStore.getState().goTo({ at: to });
 });
 
 /** Seeks to the end of the previous step. */
-export function previousStep(): void {
+export function goToPreviousStep(): void {
   const active = shownLesson();
   const before = active?.story.steps[active.step - 1];
   if (active === undefined || before === undefined) return;
@@ -263,9 +265,9 @@ export function previousStep(): void {
 
 export const setAutoplay = (autoplay: boolean): void => updateActiveLesson({ autoplay });
 
-export const replayStep = asHandler(playStep);
+export const replayStep = withErrorToastHandler(playStep);
 
-export const toggleSlowPlayback = asHandler(async () => {
+export const toggleSlowPlayback = withErrorToastHandler(async () => {
   useLessonPlayer.setState(({ slow }) => ({ slow: !slow }));
   await playStep();
 });
@@ -304,7 +306,7 @@ export function returnToLesson(): void {
   showCurrentScene();
   const step = active.story.steps[active.step];
   // Replace the playhead position that was carried over from the other run.
-  if (step !== undefined) goTo(active, { at: active.phase === 'asking' ? step.from : step.to });
+  if (step !== undefined) seekIfLessonShown(active, { at: active.phase === 'asking' ? step.from : step.to });
 }
 
 /** Moves the playhead from the live view back to the current step. An unfinished lesson has no live view. */

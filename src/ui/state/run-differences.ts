@@ -14,7 +14,7 @@ export function compareRuns(first: string, id: string): Difference | undefined {
   const [one, other] = [labOf(first)?.trace, labOf(id)?.trace];
   if (one === undefined || other === undefined || one === other) return undefined;
   const withOne = getOrInsert(comparisons, one, () => new WeakMap());
-  return getOrInsert(withOne, other, () => new Comparison(one, other)).first();
+  return getOrInsert(withOne, other, () => new Comparison(one, other)).firstDifference();
 }
 
 /** Returns the earliest time at which the two runs responded differently to the same request. */

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ExecutorName, ObservableLab } from '../../lab/api/lab-api';
-import { showOnPage } from '../../lab/browser-session/page-lab';
+import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
 import type { PageRun, PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -151,14 +151,14 @@ export async function openRuns(
   { activity, signal: outerSignal }: OpeningOptions,
   prepare: (replay: Replay, signal: AbortSignal) => Promise<ShowOptions>,
 ): Promise<boolean> {
-  const { signal, report, end } = beginOpening(name, activity, outerSignal);
-  const isReplaced = (run: OpenRun): boolean => activity !== undefined && run.activity !== undefined;
+  const { signal, report, end } = beginOpeningRun(name, activity, outerSignal);
+  const willBeReplaced = (run: OpenRun): boolean => activity !== undefined && run.activity !== undefined;
   const opened: OpenRun[] = [];
   let shown: ShowOptions;
   try {
     shown = await prepare(async (run, options) => {
       signal.throwIfAborted();
-      if (useRuns.getState().runs.filter((each) => !isReplaced(each)).length + opened.length >= MAX_RUNS)
+      if (useRuns.getState().runs.filter((each) => !willBeReplaced(each)).length + opened.length >= MAX_RUNS)
         throw new LabError(
           'too-many-runs',
           `${MAX_RUNS} runs are already open besides your cluster, which is the limit. Close one first.`,
@@ -175,10 +175,10 @@ export async function openRuns(
     throw thrown;
   }
   const [first] = opened;
-  const replaced = useRuns.getState().runs.filter(isReplaced);
+  const replaced = useRuns.getState().runs.filter(willBeReplaced);
   useRuns.setState(({ runs }) => ({ runs: [...runs, ...opened] }));
   if (first !== undefined) {
-    switchTo(first.id, shown.at === undefined || shown.at >= first.lab.now() ? 'live' : { at: shown.at });
+    switchToRun(first.id, shown.at === undefined || shown.at >= first.lab.now() ? 'live' : { at: shown.at });
     closeRun(...replaced.map(({ id }) => id));
     shown.onShow?.(first.id);
   }
@@ -187,7 +187,7 @@ export async function openRuns(
 }
 
 /** Cancels any run that is being opened and registers a new opening. `end` unregisters it and aborts its signal. */
-function beginOpening(name: string, activity: Activity | undefined, outerSignal: AbortSignal | undefined) {
+function beginOpeningRun(name: string, activity: Activity | undefined, outerSignal: AbortSignal | undefined) {
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
   const { signal } = controller;
@@ -199,7 +199,7 @@ function beginOpening(name: string, activity: Activity | undefined, outerSignal:
     if (useRuns.getState().opening?.cancel === end) useRuns.setState({ opening: undefined });
   };
   report(0);
-  previous?.cancel(); // must follow `report`, or `whenOpened` would resolve between the two openings
+  previous?.cancel(); // after `report`, or `waitUntilNoRunOpening` would resolve between the two openings
   const { hash } = window.location;
   window.addEventListener('hashchange', () => window.location.hash !== hash && end(), { signal });
   outerSignal?.addEventListener('abort', end, { signal });
@@ -250,7 +250,7 @@ export function waitFor<Value>(store: { subscribe(listener: () => void): () => v
 }
 
 /** Resolves when no run is being opened. */
-export const whenOpened = (): Promise<true> =>
+export const waitUntilNoRunOpening = (): Promise<true> =>
   waitFor(useRuns, () => useRuns.getState().opening === undefined || undefined);
 
 /** Displays a run, keeping the playhead position if the run has reached that time. */
@@ -258,7 +258,7 @@ export function showRun(id: string): void {
   const { viewPosition } = useUiStore.getState();
   const now = labOf(id)?.now() ?? 0;
   const isPast = viewPosition !== 'live' && viewPosition.at < now;
-  switchTo(id, isPast ? { at: viewPosition.at } : 'live');
+  switchToRun(id, isPast ? { at: viewPosition.at } : 'live');
 }
 
 /** Stops runs and deletes their disks. If one was displayed, switches to its parent or the main cluster. */
@@ -268,7 +268,7 @@ export function closeRun(...ids: readonly string[]): void {
   const kept = runs.filter(({ id }) => !ids.includes(id));
   const shown = shownRun(useRuns.getState());
   if (shown !== undefined && closed.includes(shown))
-    switchTo(kept.find(({ id }) => id === shown.fork?.run)?.id ?? MAIN_RUN, 'live');
+    switchToRun(kept.find(({ id }) => id === shown.fork?.run)?.id ?? MAIN_RUN, 'live');
   useRuns.setState({ runs: kept });
   for (const run of closed) {
     discardRunUiState(run.id);
@@ -279,17 +279,17 @@ export function closeRun(...ids: readonly string[]): void {
 
 const routeOf = (id: string): string => useRuns.getState().runs.find((run) => run.id === id)?.route ?? '';
 
-function writeAddress(hash: string): void {
+function writeUrlHash(hash: string): void {
   const { pathname, search } = window.location;
   if (hash !== window.location.hash) window.history.replaceState(null, '', pathname + search + hash);
 }
 
 /** Resets the URL to that of the displayed run, after a link failed to open. */
-export const restoreAddress = (): void => writeAddress(routeOf(useRuns.getState().shown));
+export const restoreRunUrl = (): void => writeUrlHash(routeOf(useRuns.getState().shown));
 
 /** Changes a run's route. Also updates the URL, unless the user has navigated elsewhere. */
 export function setRunRoute(id: string, route: string): void {
-  if (useRuns.getState().shown === id && window.location.hash === routeOf(id)) writeAddress(route);
+  if (useRuns.getState().shown === id && window.location.hash === routeOf(id)) writeUrlHash(route);
   useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, route } : run)) }));
 }
 
@@ -311,18 +311,18 @@ function rootRunId(id: string): string {
 export const mainRunForms = (): UiState['forms'] =>
   rootRunId(useRuns.getState().shown) === MAIN_RUN ? useUiStore.getState().forms : savedForms(MAIN_RUN);
 
-function switchTo(id: string, viewPosition: ViewPosition): void {
+function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
   // Write the new run's route to the URL. If it has none, clear the URL only if it names the run being left, because it
   // may instead name another page or a link that is still opening.
-  if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeAddress(routeOf(id));
+  if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeUrlHash(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];
   const isCompared = comparedRunIds(useRuns.getState()).includes(id); // compared runs share one selection
   const before = labOf(shown);
   const next = labOf(id);
   if (before !== undefined && useUiStore.getState().viewPosition === 'live') autoPause(before);
-  showOnPage(id === MAIN_RUN ? undefined : next);
+  exposeDisplayedRun(id === MAIN_RUN ? undefined : next);
   // A comparison of specific runs ends when another run is shown.
   useRuns.setState(({ compares }) => ({ shown: id, compares: compares === true || (isCompared && compares) }));
   if (from !== to && !isCompared) swapRunUiState(from, to);

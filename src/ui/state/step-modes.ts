@@ -22,7 +22,7 @@ const DECISIONS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']>([
 ]);
 
 /** Whether a step in this mode stops at the event. The `event` mode is handled in view-at.ts. */
-export function endsStep(event: LabEvent, mode: Exclude<StepMode, 'event'>, key: string | undefined): boolean {
+export function stepStopsAt(event: LabEvent, mode: Exclude<StepMode, 'event'>, key: string | undefined): boolean {
   const kind = classOf(event);
   switch (mode) {
     case 'key':

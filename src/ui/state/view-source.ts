@@ -79,7 +79,7 @@ export class ViewSource {
   }
 
   private onEvents(events: readonly LabEvent[]): void {
-    this.recent = { events: this.recentEvents() + events.length, atMs: performance.now() };
+    this.recent = { events: this.decayedEventCount() + events.length, atMs: performance.now() };
     for (const event of events) {
       if (classOf(event) === 'fault') this.pending = 'fault';
       else if (this.pending === 'background' && severityOf(event) !== 'noise') this.pending = 'activity';
@@ -87,12 +87,12 @@ export class ViewSource {
     this.onStatus(this.lab.status());
   }
 
-  private recentEvents(): number {
+  private decayedEventCount(): number {
     return this.recent.events * 2 ** ((this.recent.atMs - performance.now()) / HALF_LIFE_MS);
   }
 
   private isUnderLoad(): boolean {
-    return this.recentEvents() > LOADED_EVENTS;
+    return this.decayedEventCount() > LOADED_EVENTS;
   }
 
   private onStatus(status: LabStatus): void {
@@ -146,17 +146,17 @@ export class ViewSource {
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
       const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // a load has too many messages to show individually
-      frameClock.follow({
+      frameClock.setSource({
         motion: moves ? 'live' : 'still',
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,
         now,
       });
     } else if (position.playing === true && position.stretch !== undefined) {
       const { to, tempo } = position.stretch;
-      frameClock.follow({ motion: 'past', pace: 1, now: to, from: position.at, tempo });
+      frameClock.setSource({ motion: 'past', pace: 1, now: to, from: position.at, tempo });
     } else if (position.playing === true) {
-      frameClock.follow({ motion: 'past', pace: replayPace(speed, this.shown.view), now, from: position.at });
-    } else frameClock.follow({ motion: 'still', pace: 0, now: position.at });
+      frameClock.setSource({ motion: 'past', pace: replayPace(speed, this.shown.view), now, from: position.at });
+    } else frameClock.setSource({ motion: 'still', pace: 0, now: position.at });
   }
 
   private takeSnapshot(tick: number): ShownView {

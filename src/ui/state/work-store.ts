@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { IS_EMBED } from '../browser/embedding';
-import { lazyDatabase, takeRecords } from '../browser/lazy-database';
+import { drainObsoleteDatabase, lazyDatabase } from '../browser/lazy-database';
 
 const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
 
@@ -36,7 +36,7 @@ export interface StoredCode {
  * rejects, but its record stays in memory until the page closes, so that a submission still includes it. A write
  * replaces the stored record unless `merge` is given.
  */
-function recordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
+function createRecordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
   const unsaved = new Map<string, T>();
   const combine = (stored: T | undefined, written: T): T =>
     stored === undefined || merge === undefined ? written : merge(stored, written);
@@ -73,11 +73,11 @@ function recordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T,
   };
 }
 
-const attempts = recordStore('attempts', attemptSchema);
-const solutions = recordStore('solutions', solutionSchema, (best, next) =>
+const attempts = createRecordStore('attempts', attemptSchema);
+const solutions = createRecordStore('solutions', solutionSchema, (best, next) =>
   next.commands <= best.commands ? next : best,
 );
-const code = recordStore('code', codeSchema, (stored, change) => ({ ...stored, ...change }));
+const code = createRecordStore('code', codeSchema, (stored, change) => ({ ...stored, ...change }));
 
 export const readAttempt = attempts.read;
 export const writeAttempt = attempts.write;
@@ -99,7 +99,7 @@ let migration: Promise<void> | undefined;
  * tries again.
  */
 function migrateCode(): Promise<void> {
-  migration ??= takeRecords('ringside-code', 'code', async (name, record) => {
+  migration ??= drainObsoleteDatabase('ringside-code', 'code', async (name, record) => {
     const old = codeSchema.safeParse(record).data;
     if (old !== undefined) await code.write(name, { ...old, ...(await code.read(name)) });
   }).catch(() => undefined); // the records stay in the old database and remain readable from memory

@@ -20,7 +20,7 @@ import type { LoadedCode, MergeResult } from './user-code';
  * Returns the signature that the user chose, or else the default. For a function from a module, the default is inferred
  * from the function's parameter names.
  */
-export function statedSignature(
+export function initialSignature(
   { signature, siblings }: MergeCheck,
   { isDirect, isHandler, parameters, source }: LoadedCode,
 ): string {
@@ -36,7 +36,7 @@ const positionalRoles = (signature: string) =>
   parseSignature(signature)?.args.map((one) => ('role' in one ? one.role : '_')) ?? [];
 
 /** Returns an alternative signature that the function's parameter names suggest. */
-export function signatureByNames(check: MergeCheck, code: LoadedCode): string | undefined {
+export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode): string | undefined {
   const likely = likelySignature(code.parameters, code.source);
   if (check.signature === undefined)
     return code.isDirect || signatureWarning(code.source) === undefined ? undefined : likely;
@@ -70,7 +70,7 @@ export function distinguishesSides(signature: string, { parameters }: LoadedCode
 }
 
 /** True if the value has the JSON type of the user's data and, if it is an object, shares fields with that data. */
-function resemblesData(value: OptionalJson, { base, siblings }: Conflict): boolean {
+function resemblesUserData(value: OptionalJson, { base, siblings }: Conflict): boolean {
   const samples = [base, ...siblings].filter(isPresent);
   return (
     samples.length === 0 ||
@@ -122,13 +122,13 @@ export function* detectResultWrapper(signature: string, conflict: Conflict, code
     if ('error' in result || typeof result.value !== 'object' || result.value === null) continue;
     if (textOf(result.value) === textOf(probe.siblings[0])) return signature;
     const parts = Object.entries(result.value).filter(
-      ([name, part]) => !known.has(name) && resemblesData(part, conflict),
+      ([name, part]) => !known.has(name) && resemblesUserData(part, conflict),
     );
     const named = parts.filter(([name]) => WRAPPER_NAMES.test(name));
     const [name] =
       named[0] ??
       parts.find(([, part]) => textOf(part) === textOf(probe.siblings[0])) ??
-      (resemblesData(result.value, conflict)
+      (resemblesUserData(result.value, conflict)
         ? undefined
         : parts.find(([, part]) => Object.keys(part ?? {}).length > 0)) ??
       [];
@@ -139,13 +139,17 @@ export function* detectResultWrapper(signature: string, conflict: Conflict, code
 }
 
 /** Returns why the function cannot be checked with this signature, or undefined if the call works. */
-export function* callProblem(signature: string, check: MergeCheck, code: LoadedCode): Steps<string | undefined> {
+export function* findSignatureProblem(
+  signature: string,
+  check: MergeCheck,
+  code: LoadedCode,
+): Steps<string | undefined> {
   const { merge } = code.in(code.sandbox, signature);
   const [same, own] = probeConflicts(check);
   const results: MergeResult[] = [yield* wait(merge(same)), yield* wait(merge(own))];
   const [trivial, real] = results.map((result) => {
     if (!('error' in result))
-      return result.value === undefined || resemblesData(result.value, check)
+      return result.value === undefined || resemblesUserData(result.value, check)
         ? undefined
         : `it returned ${valueText(result.value)}, which does not look like your data`;
     return result.kind === 'declined' && mayDecline(signature, check) ? undefined : `it failed (${result.error})`;

@@ -1,7 +1,7 @@
 // The merge checker's entry point: runs the search and decides on a verdict.
 
 import { labTime, requestId, usFromMs } from '../../../base/ids';
-import { LabError, unlessLabError } from '../../../base/lab-error';
+import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
 import { runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
 import type { Command } from '../../../cluster/conductor/commands/command';
@@ -13,24 +13,24 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { consoleOutput } from '../../../sandbox/merge-function';
 import { isDate, zoneOf } from '../model/clock';
 import { editedPlaces } from '../model/edit-outcomes';
-import { allFields, type Conflict, type Field, isTime, isWithin } from '../model/field';
+import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { ALGEBRAIC_LAWS } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
 import {
-  callProblem,
   detectDateArguments,
   detectResultWrapper,
+  findSignatureProblem,
+  initialSignature,
   otherArgumentOrders,
-  signatureByNames,
-  statedSignature,
+  signatureFromParameterNames,
 } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
-import { deletesKey, omitsBase, runTrial, type Search, waivedLaws } from './search';
-import { zonesOf } from './timestamps';
+import { baseMayBeMissing, clientsMayDeleteKey, runTrial, type Search, waivedLaws } from './search';
+import { timeZonesForEdits } from './timestamps';
 import { loadUserCode } from './user-code';
 import { type Decision, decideVerdict } from './verdict';
 
@@ -61,8 +61,8 @@ export async function runMergeCheck(
   if (module === undefined ? exportName !== undefined : Object(module) !== module)
     throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
   const code = await loadUserCode(check, module && findModuleFunction(module, exportName, onCall));
-  const stated: Search = { check, code, signature: statedSignature(check, code), skipped: [], onProgress };
-  const { signature, decision, isCallSuggested } = await runSteps(decideWithCall(stated));
+  const stated: Search = { check, code, signature: initialSignature(check, code), skipped: [], onProgress };
+  const { signature, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
   const search = { ...stated, signature };
   const { trial, questions, model = isCallSuggested ? check.model : undefined } = decision;
   const { root, coverage } = trial;
@@ -103,11 +103,11 @@ interface CallDecision {
  * Decides the verdict and the signature that it applies to. A violation counts only if the function also fails under
  * every other plausible signature.
  */
-function* decideWithCall(search: Search): Steps<CallDecision> {
+function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const root = resolveModel(check, check.model);
   function* trySignature(signature: string): Steps<Decision> {
-    const problem = yield* callProblem(signature, check, code);
+    const problem = yield* findSignatureProblem(signature, check, code);
     const decision = problem === undefined ? yield* decideVerdict({ ...search, signature }) : undefined;
     const question = decision === undefined ? problem : code.missingFeature();
     if (question === undefined && decision !== undefined) return decision;
@@ -130,7 +130,7 @@ function* decideWithCall(search: Search): Steps<CallDecision> {
     };
   };
 
-  const named = signatureByNames(check, code);
+  const named = signatureFromParameterNames(check, code);
   const fails = named !== undefined && (yield* runTrial(search)).violation !== undefined;
   const signature = yield* detectResultWrapper(
     yield* detectDateArguments(fails ? named : search.signature, check, code),
@@ -167,7 +167,8 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
     const paths = fields.filter(matches).map(({ path }) => `"${path}"`);
     return paths.length === 0 ? [] : [`${label} ${paths.join(', ')}`];
   };
-  const isAtomic = ({ path }: Field) => fields.some((other) => other.spec.type === 'lww' && isWithin(path, other.path));
+  const isInsideLwwObject = ({ path }: Field) =>
+    fields.some((other) => other.spec.type === 'lww' && isPathWithin(path, other.path));
   const hasEdits = check.model.edits !== undefined;
   const recordFields = new Set(fields.flatMap(({ children }) => [...children.values()]));
   const isNeverCleared = (field: Field) =>
@@ -175,8 +176,8 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   const isUnbounded = ({ spec, samples }: Field, type: 'max' | 'min') =>
     spec.type === type && spec.values === undefined && typeof samples[0] !== 'boolean';
   return [
-    ...(deletesKey(check) ? [] : ['deletion of the key (set model.deletes)']),
-    ...(omitsBase(check) ? [] : ['siblings without a base (set model.missingBase)']),
+    ...(clientsMayDeleteKey(check) ? [] : ['deletion of the key (set model.deletes)']),
+    ...(baseMayBeMissing(check) ? [] : ['siblings without a base (set model.missingBase)']),
     ...describeMatching('changes to', ({ spec }) => spec.type === 'constant' || spec.type === 'ignore'),
     ...describeMatching(
       'the order of items in',
@@ -188,12 +189,14 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
     ...describeMatching(
       'different UTC offsets in',
       (field) =>
-        isTime(field.spec) && field.samples.some((one) => isDate(one) && zoneOf(one)) && zonesOf(field).length === 0,
+        isTimeType(field.spec) &&
+        field.samples.some((one) => isDate(one) && zoneOf(one)) &&
+        timeZonesForEdits(field).length === 0,
     ),
     ...describeMatching('sums below the minimum of', ({ spec }) => spec.min !== undefined),
     ...describeMatching(
       'whether a removal or a concurrent update wins in',
-      (field) => field.item !== undefined && !field.spec.growOnly && !field.spec.conflict && !isAtomic(field),
+      (field) => field.item !== undefined && !field.spec.growOnly && !field.spec.conflict && !isInsideLwwObject(field),
     ),
   ];
 }
@@ -210,7 +213,7 @@ async function toCounterexample(
       : withSignature(check.mergeFunction ?? '', signature);
   const replay = counterexampleRun(finding, source);
   const logs = await consoleOutput(source, finding.base, finding.siblings.slice(0, 2));
-  const link = unlessLabError(() => `${page}#${encodeRunLink(replay)}`);
+  const link = tryIgnoringLabError(() => `${page}#${encodeRunLink(replay)}`);
   return { ...finding, logs, runFile: runText(replay), link };
 }
 

@@ -4,10 +4,10 @@ import {
   allFields,
   type Conflict,
   type Field,
+  isPathWithin,
   isPresent,
   isRecord,
-  isTime,
-  isWithin,
+  isTimeType,
   ROOT,
   textOf,
 } from '../model/field';
@@ -58,7 +58,7 @@ export class Coverage {
       for (const other of sides.toSpliced(i, 1).flat())
         for (const change of changes) {
           if (change.field === other.field) this.#contested.add(change.field);
-          if (other.after === undefined || !isWithin(other.at, change.at)) continue;
+          if (other.after === undefined || !isPathWithin(other.at, change.at)) continue;
           if (change.after === undefined) seen.add('removal against update');
           else if (other.at === change.at)
             seen.add(isPresent(change.before) ? 'same field changed twice' : 'same item added twice');
@@ -93,7 +93,7 @@ export class Coverage {
 
 /** True for versions and maps of timestamps, which change only as a side effect of other edits. */
 const isMetadata = ({ spec, item }: Field): boolean =>
-  spec.type === 'version' || (spec.growOnly === true && item !== undefined && isTime(item.spec));
+  spec.type === 'version' || (spec.growOnly === true && item !== undefined && isTimeType(item.spec));
 
 function changeKind({ field, at, before, after, isReorder }: Change): string {
   if (isReorder) return 'move';

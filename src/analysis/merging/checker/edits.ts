@@ -2,11 +2,11 @@
 import { pick, type RandomStream, randomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isClock, isDate, isHlc, isWallTime } from '../model/clock';
-import { hasTombstone, isTombstoneOf, referenceTo } from '../model/designs';
+import { isDate, isHlc, isTimestampValue, isWallTime } from '../model/clock';
+import { hasTombstone, isTombstoneOf, tombstoneIdOf } from '../model/designs';
 import {
   clockPath,
-  compare,
+  compareFieldValues,
   distinct,
   entriesOf,
   type Field,
@@ -17,14 +17,14 @@ import {
   isObject,
   isPresent,
   isRecord,
-  isTime,
+  isTimeType,
   itemId,
   keyFields,
   propertyAt,
   textOf,
   withProperty,
 } from '../model/field';
-import { separatorOf, splitIntoUnits } from '../model/text-edits';
+import { separatorOf, splitLinesOrWords } from '../model/text-edits';
 import { decimalsOf, nthValue, roundTo } from './sample-values';
 import { advanceDate, advanceHlc, inTimeFormatOf } from './timestamps';
 
@@ -107,11 +107,11 @@ function assignRegister(
 function editText({ spec, samples }: Field, value: string, base: string, { where, what, client, round }: EditContext) {
   if (base !== '' && what.chance(0.05)) return '';
   const separator = separatorOf(samples.map(String));
-  const units = splitIntoUnits(value, separator);
+  const units = splitLinesOrWords(value, separator);
   const at = where.integer(0, Math.max(0, units.length - 1));
   const word = `${CLIENTS[client]}${round}x${what.integer(100, 999)}`;
   const operation = spec.inPlace ? 'rewrite' : pick(what, ['rewrite', 'rewrite', 'insert', 'append', 'remove']);
-  if (operation === 'remove' && splitIntoUnits(base, separator).includes(units[at] ?? '')) units.splice(at, 1);
+  if (operation === 'remove' && splitLinesOrWords(base, separator).includes(units[at] ?? '')) units.splice(at, 1);
   else if (operation === 'insert') units.splice(at, 0, word);
   else if (operation === 'append') units.push(word);
   else if (value !== '' || !spec.inPlace) units[at] = word;
@@ -136,7 +136,7 @@ function advanceValue(field: Field, value: Json, { what: random, client }: EditC
   const direction = spec.type === 'min' ? -1 : 1;
   const values = spec.values ?? (typeof value === 'boolean' ? [false, true] : undefined);
   if (values !== undefined) {
-    const further = values.filter((one) => compare(spec, one, value) === direction);
+    const further = values.filter((one) => compareFieldValues(spec, one, value) === direction);
     return further.length === 0 ? value : pick(random, further);
   }
   const step = direction * stepSize(field, random);
@@ -171,12 +171,12 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
     return withProperty(
       stamped,
       flag,
-      isClock(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true,
+      isTimestampValue(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true,
     );
   }
   // Prefer editing a content field, because timestamps normally advance only as a side effect of an edit. In a
   // last-write-wins object, a client may also change just the timestamp.
-  const content = editable.filter(([, child]) => spec.type === 'lww' || !isTime(child.spec));
+  const content = editable.filter(([, child]) => spec.type === 'lww' || !isTimeType(child.spec));
   if (editable.length === 0) return value;
   const [name, child] = pick(where, content.length > 0 ? content : editable);
   const parts = entriesOf(spec, value);
@@ -205,11 +205,11 @@ function advanceTimestamps(field: Field, value: Json, name: string, context: Edi
   const { spec, children } = field;
   if (!isObject(value)) return value;
   // True if `meta` is named after a field other than the edited one, as `titleUpdatedAt` is named after `title`.
-  const tracksOther = (meta: string) =>
+  const belongsToOtherField = (meta: string) =>
     spec.type === 'record' &&
     [...children.keys()].some((one) => one !== name && meta.startsWith(one) && /[A-Z_]/.test(meta.charAt(one.length)));
   const own = spec.by?.includes('*') ? clockPath(field, name) : spec.by;
-  const followers = [...children.keys()].filter((meta) => meta !== name && !tracksOther(meta));
+  const followers = [...children.keys()].filter((meta) => meta !== name && !belongsToOtherField(meta));
   const hasWallClock = isWallTime(latestTime(field, value));
   let stamped: Json = value;
   for (const path of new Set([...followers, ...(own === undefined || own === name ? [] : [own])])) {
@@ -217,7 +217,7 @@ function advanceTimestamps(field: Field, value: Json, name: string, context: Edi
     if (meta?.spec.type === 'writer') {
       const isShared = !(meta.spec.unique ?? !hasWallClock) && context.round % SHARED_WRITER_INTERVAL === 0;
       stamped = withProperty(stamped, path, writerId(meta, isShared ? { client: 0 } : context));
-    } else if (meta !== undefined && isTime(meta.spec))
+    } else if (meta !== undefined && isTimeType(meta.spec))
       stamped = withProperty(
         stamped,
         path,
@@ -230,19 +230,19 @@ function advanceTimestamps(field: Field, value: Json, name: string, context: Edi
 function latestTime(record: Field, value: Json): OptionalJson {
   const times = [...record.children].flatMap(([name, child]) => {
     const time = propertyAt(value, name);
-    return isPresent(time) && (isTime(child.spec) || isWallTime(time)) ? [time] : [];
+    return isPresent(time) && (isTimeType(child.spec) || isWallTime(time)) ? [time] : [];
   });
-  return times.sort((a, b) => compare(record.spec, a, b)).at(-1);
+  return times.sort((a, b) => compareFieldValues(record.spec, a, b)).at(-1);
 }
 
 /** Writes a tombstone in the same format as the user's. Its time, if it has one, is later than the item's last edit. */
 function addTombstone(record: Field, value: Json, list: Field, [id, item]: [string, Json], context: EditContext): Json {
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path) ?? record;
-  const reference = referenceTo(list.spec, id, item) ?? id;
+  const reference = tombstoneIdOf(list.spec, id, item) ?? id;
   const examples: readonly Json[] = field.samples.flatMap((one) => Object.values(one ?? {}));
   const references = list.samples.flatMap((one) =>
-    [...entriesOf(list.spec, one)].map((entry) => referenceTo(list.spec, ...entry)),
+    [...entriesOf(list.spec, one)].map((entry) => tombstoneIdOf(list.spec, ...entry)),
   );
   const example = examples.find((one) => references.some((known) => isTombstoneOf(one, known))) ?? examples[0];
   const nextTimestamp = (time: Json): Json => {
@@ -256,7 +256,7 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
   const [key] =
     parts.find(([, part]) => references.includes(part)) ?? parts.find(([name]) => /id$|key/i.test(name)) ?? [];
   const entry = Object.fromEntries(
-    parts.map(([name, part]) => [name, name === key ? reference : isClock(part) ? nextTimestamp(part) : part]),
+    parts.map(([name, part]) => [name, name === key ? reference : isTimestampValue(part) ? nextTimestamp(part) : part]),
   );
   const current = propertyAt(value, path) ?? (isArray(field.samples[0]) ? [] : {});
   if (isArray(current)) {
@@ -265,7 +265,7 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
   }
   const mark = isObject(example)
     ? entry
-    : example === undefined || isClock(example)
+    : example === undefined || isTimestampValue(example)
       ? nextTimestamp(example ?? 1)
       : example;
   return withProperty(value, path, { ...(isObject(current) && current), [String(reference)]: mark });
@@ -317,7 +317,7 @@ function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext
     const identity =
       spec.key !== undefined ? withKey({}) : spec.values ? pick(context.where, spec.values) : drawValue();
     const id = spec.type === 'map' ? String(identity) : itemId(spec, identity);
-    if (taken.has(id) || hasTombstone(context.tombstones, referenceTo(spec, id, identity))) continue;
+    if (taken.has(id) || hasTombstone(context.tombstones, tombstoneIdOf(spec, id, identity))) continue;
     if (item === undefined) return [id, identity];
     // Choose the sample from the id alone, so that clients who add the same item give it the same constant fields.
     const created = createValue(item, pick(randomStream(0, id), item.samples), context);

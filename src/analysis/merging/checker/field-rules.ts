@@ -1,12 +1,12 @@
 // Checks one merge result against what each field's type requires.
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { hasTombstone, referenceTo } from '../model/designs';
+import { hasTombstone, tombstoneIdOf } from '../model/designs';
 import { diff, hasEntries, inSameOrder, isEquivalent, locationText, valueText } from '../model/diff';
 import {
   allFields,
   clockPath,
-  compare,
+  compareFieldValues,
   emptyValueOf,
   entriesOf,
   entryField,
@@ -26,7 +26,7 @@ import {
   textOf,
 } from '../model/field';
 import type { RemovalPolicy } from '../model/model-spec';
-import { textProblem } from '../model/text-edits';
+import { findTextMergeProblem } from '../model/text-edits';
 
 /** The inputs and the result of a merge at one location. */
 interface Merge<T = OptionalJson> {
@@ -57,7 +57,7 @@ const fieldError = ({ path }: Field, at: string, problem: string): FieldError =>
 });
 
 function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson): boolean {
-  if (field.spec.type === 'version') return compare(field.spec, merged, expected) < 0;
+  if (field.spec.type === 'version') return compareFieldValues(field.spec, merged, expected) < 0;
   if (field.item === undefined && field.children.size === 0) return false;
   const result = entriesOf(field.spec, merged);
   return [...entriesOf(field.spec, expected)].some(([id, part]) => {
@@ -67,11 +67,11 @@ function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJso
 }
 
 /** Compares values but ignores version fields, which a merge may raise but not lower. */
-const matches = (field: Field, expected: OptionalJson, merged: OptionalJson): boolean =>
+const matchesExpected = (field: Field, expected: OptionalJson, merged: OptionalJson): boolean =>
   isEquivalent(field, expected, merged) && (expected === merged || !lowersVersion(field, expected, merged));
 
 function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: readonly OptionalJson[], reason: string) {
-  if (allowed.some((value) => matches(field, value, merged))) return undefined;
+  if (allowed.some((value) => matchesExpected(field, value, merged))) return undefined;
   const [first] = allowed;
   const [change] = allowed.length === 1 && isRecord(field.spec) ? diff(field, first, merged, at) : [];
   if (change !== undefined)
@@ -168,12 +168,12 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'text': {
       if (typeof base !== 'string' || typeof merged !== 'string' || base === ours || base === theirs)
         return typeof merged === 'string' && typeof base !== 'string' ? undefined : checkRegister(field, at, merge);
-      const problem = textProblem(base, String(ours), String(theirs), merged);
+      const problem = findTextMergeProblem(base, String(ours), String(theirs), merged);
       return problem === undefined ? undefined : fieldError(field, at, problem);
     }
     case 'version': {
-      const [latest] = winningSides(compare(spec, ours, theirs));
-      if (typeof merged === typeof latest && compare(spec, merged, latest) >= 0) return undefined;
+      const [latest] = winningSides(compareFieldValues(spec, ours, theirs));
+      if (typeof merged === typeof latest && compareFieldValues(spec, merged, latest) >= 0) return undefined;
       return fieldError(
         field,
         at,
@@ -182,18 +182,18 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     }
     case 'max':
     case 'timestamp':
-      return expectAllowed(winningSides(compare(spec, ours, theirs)), 'the greater value wins');
+      return expectAllowed(winningSides(compareFieldValues(spec, ours, theirs)), 'the greater value wins');
     case 'min':
-      return expectAllowed(winningSides(compare(spec, theirs, ours)), 'the smaller value wins');
+      return expectAllowed(winningSides(compareFieldValues(spec, theirs, ours)), 'the smaller value wins');
     case 'lww': {
       const times = mapMerge(merge, (value) => propertyAt(value, spec.by ?? ''));
-      const later = laterSides(field, merge, times);
+      const later = lastWriteWinners(field, merge, times);
       // The result may be the later sibling plus fields that only the earlier sibling added.
       const added = [ours, theirs]
         .flatMap((side) => Object.entries(side ?? {}))
         .filter(([name]) => propertyAt(base, name) === undefined && propertyAt(merged, name) !== undefined);
       const widened = later.map((side) => (isObject(side) ? { ...Object.fromEntries(added), ...side } : side));
-      if (widened.some((side) => matches(field, side, merged))) return undefined;
+      if (widened.some((side) => matchesExpected(field, side, merged))) return undefined;
       const isExtra = Object.keys(merged ?? {}).some((name) => !field.children.has(name)) && !field.rules.extraFields;
       const wrong = expectAllowed(later, `the sibling with the later ${spec.by} wins`);
       return wrong && { ...wrong, isExtra };
@@ -218,8 +218,8 @@ function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): read
   return winner === undefined ? [ours, theirs] : [winner === 'local' ? ours : theirs];
 }
 
-function laterSides(field: Field, merge: Merge, times: Merge): readonly OptionalJson[] {
-  const order = compare({ type: 'timestamp' }, times.ours, times.theirs);
+function lastWriteWinners(field: Field, merge: Merge, times: Merge): readonly OptionalJson[] {
+  const order = compareFieldValues({ type: 'timestamp' }, times.ours, times.theirs);
   if (order !== 0) return [order > 0 ? merge.ours : merge.theirs];
   // The timestamps tie. If one side equals the base, the other should win, but a merge function that ignores the base
   // cannot tell them apart, so accept either.
@@ -249,11 +249,11 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
  */
 function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
-  const isShown = ([id, item]: readonly [string, Json]) =>
+  const isCheckableItem = ([id, item]: readonly [string, Json]) =>
     known.has(id) ||
-    ![tombstones.ours, tombstones.theirs].some((side) => hasTombstone(side, referenceTo(list.spec, id, item)));
+    ![tombstones.ours, tombstones.theirs].some((side) => hasTombstone(side, tombstoneIdOf(list.spec, id, item)));
   return mapMerge(items, (value) =>
-    hasEntries(list, value) ? fromEntries(list, [...entriesOf(list.spec, value)].filter(isShown)) : value,
+    hasEntries(list, value) ? fromEntries(list, [...entriesOf(list.spec, value)].filter(isCheckableItem)) : value,
   );
 }
 
@@ -266,7 +266,7 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
     hasTombstone(propertyAt(side, path), reference);
   const kept = entriesOf(list.spec, propertyAt(merge.merged, name));
   for (const [id, item] of entriesOf(list.spec, propertyAt(merge.base, name))) {
-    const reference = referenceTo(list.spec, id, item);
+    const reference = tombstoneIdOf(list.spec, id, item);
     if (
       !kept.has(id) &&
       (sideHasTombstone(merge.ours, reference) || sideHasTombstone(merge.theirs, reference)) &&
@@ -288,7 +288,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
       child,
       path,
       parts.merged,
-      laterSides(child, parts, mergeAtPath(clock)),
+      lastWriteWinners(child, parts, mergeAtPath(clock)),
       `the later ${clock} wins`,
     );
     // If the whole record has one timestamp, also accept a three-way merge, which keeps more edits than LWW.
@@ -358,10 +358,10 @@ function keepsOrder({ base, ours, theirs, merged }: Merge<ReadonlyMap<string, Js
   const movers = [ours, theirs].filter((side) => !inSameOrder(base, side));
   const bothAdded = [...ours.keys()].some((id) => theirs.has(id) && !base.has(id));
   // An item that one sibling removed but the merge kept has no defined position.
-  const isShared = (id: string) => ours.has(id) && theirs.has(id);
+  const isInBothSiblings = (id: string) => ours.has(id) && theirs.has(id);
   // If a sibling moved items or both added the same item, the positions of new items are undefined.
   const checksNew = movers.length === 0 && !bothAdded;
-  const checked = new Map([...merged].filter(([id]) => (base.has(id) ? isShared(id) : checksNew)));
+  const checked = new Map([...merged].filter(([id]) => (base.has(id) ? isInBothSiblings(id) : checksNew)));
   if (movers.length === 2 && !inSameOrder(ours, theirs)) return true;
   return (movers.length > 0 ? movers : [ours, theirs]).every((side) => inSameOrder(side, checked));
 }

@@ -6,7 +6,7 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Conflict, isPresent, textOf } from '../model/field';
 import type { Coverage } from './coverage';
 import { CLIENTS, editValue } from './edits';
-import { checkConflict, isUsable, LAWS, type Subject, type Violation } from './laws';
+import { checkConflict, isUsableResult, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
 /** Once per this many histories, collections grow to dozens of items. */
@@ -50,7 +50,7 @@ export function* playHistory(
     const outcome = yield* checkConflict(subject, conflict);
     if ('law' in outcome) return yield* minimiseViolation(subject, round, start, outcome);
     coverage?.addConflict(conflict, outcome);
-    if (isPresent(outcome.merged) && isUsable(outcome)) base = outcome.merged;
+    if (isPresent(outcome.merged) && isUsableResult(outcome)) base = outcome.merged;
   }
   return undefined;
 }

@@ -2,7 +2,7 @@
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Change, diff, locationText, valueText } from '../model/diff';
-import { type Conflict, type Field, isPresent, isWithin, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, ROOT } from '../model/field';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
 import { checkField, fallsBelowMinimum } from './field-rules';
 import type { UserCode } from './user-code';
@@ -44,7 +44,7 @@ export interface Merged {
 export type Outcome = Violation | Merged;
 
 /** True if the result can be merged or edited further. */
-export const isUsable = ({ underflowed, declined, isInvalid }: Merged): boolean =>
+export const isUsableResult = ({ underflowed, declined, isInvalid }: Merged): boolean =>
   !(underflowed || declined || isInvalid);
 
 /**
@@ -53,14 +53,19 @@ export const isUsable = ({ underflowed, declined, isInvalid }: Merged): boolean 
 export function* checkConflict(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
   const [a, b, ...rest] = siblings;
   const ab = yield* checkPair(subject, base, a, b);
-  if ('law' in ab || !isUsable(ab) || rest.length === 0) return ab;
+  if ('law' in ab || !isUsableResult(ab) || rest.length === 0) return ab;
   return (
     (yield* checkAssociativity(subject, base, [a, b, rest[0]], ab.merged)) ??
     (yield* checkConflict(subject, { base, siblings: [ab.merged, ...rest] }))
   );
 }
 
-function* checkCall(subject: Subject, base: OptionalJson, ours: OptionalJson, theirs: OptionalJson): Steps<Outcome> {
+function* checkMergeCall(
+  subject: Subject,
+  base: OptionalJson,
+  ours: OptionalJson,
+  theirs: OptionalJson,
+): Steps<Outcome> {
   const { root, code, deletes, declines, skipped } = subject;
   const conflict = { base, siblings: [ours, theirs] };
   const result = yield* wait(code.merge(conflict));
@@ -93,9 +98,9 @@ function* checkCall(subject: Subject, base: OptionalJson, ours: OptionalJson, th
 
 function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: OptionalJson): Steps<Outcome> {
   const { root, code, skipped } = subject;
-  const ab = yield* checkCall(subject, base, a, b);
+  const ab = yield* checkMergeCall(subject, base, a, b);
   if ('law' in ab || ab.declined) return ab;
-  const ba = yield* checkCall(subject, base, b, a);
+  const ba = yield* checkMergeCall(subject, base, b, a);
   if ('law' in ba) return ba;
   if (ba.isInvalid && ALGEBRAIC_LAWS.every((law) => skipped.has(law))) return ba;
   const [swapped] = skipped.has('commutativity') || ba.declined ? [] : diff(root, ab.merged, ba.merged);
@@ -108,7 +113,7 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));
     if ('error' in again) {
-      const failure = yield* checkCall(subject, included, siblings[0], siblings[1]);
+      const failure = yield* checkMergeCall(subject, included, siblings[0], siblings[1]);
       return 'law' in failure ? failure : ab;
     }
     const [change] = again.reportsConflict ? [] : diff(root, ab.merged, again.value);
@@ -126,20 +131,24 @@ function* checkAssociativity(
   const { root, skipped } = subject;
   if (skipped.has('associativity')) return undefined;
   const [a, b, c] = siblings;
-  const bc = yield* checkCall(subject, base, b, c);
+  const bc = yield* checkMergeCall(subject, base, b, c);
   if ('law' in bc) return bc;
-  if (!isUsable(bc)) return undefined;
-  const [left, right] = [yield* checkCall(subject, base, ab, c), yield* checkCall(subject, base, a, bc.merged)];
+  if (!isUsableResult(bc)) return undefined;
+  const [left, right] = [
+    yield* checkMergeCall(subject, base, ab, c),
+    yield* checkMergeCall(subject, base, a, bc.merged),
+  ];
   if ('law' in left) return left;
   if ('law' in right) return right;
   // Without position identifiers, three concurrent insertions at one place of a list or text have no defined order.
   const change = diff(root, left.merged, right.merged).find(
     ({ isReorder, field }) => !isReorder && field.spec.type !== 'text',
   );
-  if (change === undefined || !isUsable(left) || !isUsable(right)) return undefined;
+  if (change === undefined || !isUsableResult(left) || !isUsableResult(right)) return undefined;
   // Two updates can cancel out (+1 and -1) in an intermediate merge. No function can then see that they conflict with a
   // removal, so this is not a violation.
-  const changesSamePath = (value: OptionalJson) => diff(root, base, value).some(({ at }) => isWithin(at, change.at));
+  const changesSamePath = (value: OptionalJson) =>
+    diff(root, base, value).some(({ at }) => isPathWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);
   if (isRemoval && changesSamePath(b) && !(changesSamePath(ab) && changesSamePath(bc.merged))) return undefined;
   return lawViolation('associativity', { base, siblings }, change);

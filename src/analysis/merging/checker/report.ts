@@ -1,7 +1,7 @@
 // The result of a merge check, as data and as text.
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { locationText, valueText } from '../model/diff';
-import { droppedFirst, type EditedPlace } from '../model/edit-outcomes';
+import { type EditedPlace, limitPreferringDropped } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
 import { type ModelSpec, specText } from '../model/model-spec';
 import type { Law } from './laws';
@@ -62,7 +62,7 @@ export interface MergeReport {
 
 type Findings = Omit<MergeReport, 'text'>;
 
-export function headline({ verdict, conflicts, counterexample }: Findings): string {
+export function verdictHeadline({ verdict, conflicts, counterexample }: Findings): string {
   if (verdict === 'passed')
     return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model.`;
   return verdict === 'inconclusive' ? 'Inconclusive.' : `Counterexample. ${counterexample?.message}.`;
@@ -85,7 +85,7 @@ const MAX_PRINTED_PLACES = 40;
 
 /** A three-way diff: for each place, the base, each sibling's edit with its outcome, and the result. */
 function editLines({ base, places, error }: MergedConflict, signature: string): readonly string[] {
-  const lines = droppedFirst(places, MAX_PRINTED_PLACES).flatMap(({ at, base: before, edits, merged }) => {
+  const lines = limitPreferringDropped(places, MAX_PRINTED_PLACES).flatMap(({ at, base: before, edits, merged }) => {
     const other = textOf(before) === textOf(merged) || before === undefined ? edits[0]?.value : before;
     const displayValue = (value: OptionalJson, against: OptionalJson, absent: string) =>
       value === undefined ? absent : valueText(value, against);
@@ -120,10 +120,10 @@ export const inputRows = ({ base, siblings }: Conflict, signature: string): read
   ...siblings.map((sibling, i) => [siblingName(i, signature), JSON.stringify(sibling) ?? '(deleted)'] as const),
 ];
 
-export const isOwnConflict = ({ conflict }: Findings, { base, siblings }: Conflict): boolean =>
+export const isUserConflict = ({ conflict }: Findings, { base, siblings }: Conflict): boolean =>
   [base, ...siblings].map(textOf).join('\n') === [conflict.base, ...conflict.siblings].map(textOf).join('\n');
 
-export function scopeLines({ laws, situations, notChecked, verdict, conflicts }: Findings): readonly string[] {
+export function coverageLines({ laws, situations, notChecked, verdict, conflicts }: Findings): readonly string[] {
   if (verdict === 'counterexample' || conflicts === 0) return [`Checked: ${laws.join(', ')}.`];
   const exercised = Object.entries(situations)
     .sort(([, a], [, b]) => b - a)
@@ -145,13 +145,13 @@ function alignColumns(rows: readonly (readonly [string, string])[]): readonly st
 
 export function reportText(findings: Findings): string {
   const { verdict, questions, counterexample, suggestion, call } = findings;
-  const lines = [headline(findings), ...questions];
+  const lines = [verdictHeadline(findings), ...questions];
   if (suggestion !== undefined)
     lines.push('', 'Suggestion (add it to the input, or run again with --accept):', `  ${JSON.stringify(suggestion)}`);
   if (counterexample !== undefined) {
     const { message, logs } = counterexample;
     if (verdict === 'inconclusive') lines.push('', `Possible counterexample. ${message}.`);
-    const isOwn = isOwnConflict(findings, counterexample);
+    const isOwn = isUserConflict(findings, counterexample);
     lines.push(isOwn ? 'In your own conflict:' : 'In this conflict:', ...editLines(counterexample, call.signature));
     const rows = [
       ...(isOwn ? [] : inputRows(counterexample, call.signature)),
@@ -160,7 +160,15 @@ export function reportText(findings: Findings): string {
     if (rows.length > 0) lines.push('To reproduce:', ...alignColumns(rows));
     lines.push(...otherViolationLines(findings));
   }
-  lines.push('', callLine(findings), '', 'Model:', ...alignColumns(modelRows(findings)), '', ...scopeLines(findings));
+  lines.push(
+    '',
+    callLine(findings),
+    '',
+    'Model:',
+    ...alignColumns(modelRows(findings)),
+    '',
+    ...coverageLines(findings),
+  );
   if (counterexample?.runFile)
     lines.push('', `Minimised run: ${counterexample.link ?? 'too long for a link; save it with --save FILE'}`);
   return lines.join('\n');

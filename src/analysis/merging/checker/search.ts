@@ -10,9 +10,9 @@ import {
   entriesOf,
   entryField,
   type Field,
+  isPathWithin,
   isPresent,
-  isTime,
-  isWithin,
+  isTimeType,
   textOf,
 } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
@@ -49,8 +49,8 @@ export interface Trial {
   readonly guesses: readonly Field[];
 }
 
-export const deletesKey = ({ model, siblings }: MergeCheck) => model.deletes ?? siblings.includes(undefined);
-export const omitsBase = ({ model, base }: MergeCheck): boolean =>
+export const clientsMayDeleteKey = ({ model, siblings }: MergeCheck) => model.deletes ?? siblings.includes(undefined);
+export const baseMayBeMissing = ({ model, base }: MergeCheck): boolean =>
   model.missingBase ?? (base === undefined && model.edits === undefined);
 
 export const ORDER_LAWS = ['commutativity', 'associativity'] as const;
@@ -67,7 +67,7 @@ function buildSubject({ check, code, signature, skipped }: Search, root: Field, 
   return {
     root,
     code: code.in(run, signature),
-    deletes: deletesKey(check),
+    deletes: clientsMayDeleteKey(check),
     declines: mayDecline(signature, check),
     hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(signature, code),
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
@@ -77,7 +77,7 @@ function buildSubject({ check, code, signature, skipped }: Search, root: Field, 
 function startingValues(check: MergeCheck, { root, code }: Subject): readonly OptionalJson[] {
   const { base, siblings, model } = check;
   const given = [base, ...siblings].filter(isPresent);
-  const missing = omitsBase(check) ? [undefined] : [];
+  const missing = baseMayBeMissing(check) ? [undefined] : [];
   if (model.edits !== undefined) return [...given, ...missing];
   const empty = given
     .slice(0, 1)
@@ -120,11 +120,11 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
     return outcome !== undefined && 'law' in outcome ? outcome : 'clean';
   }
   let seed = 1;
-  const isDone = () => coverage.conflicts >= check.conflicts || seed > check.conflicts;
-  while (!isDone()) {
+  const isSearchDone = () => coverage.conflicts >= check.conflicts || seed > check.conflicts;
+  while (!isSearchDone()) {
     const end = seed + HISTORIES_PER_BATCH;
     function* playBatch(run: Sandbox): Steps<Violation | 'clean'> {
-      while (seed < end && !isDone()) {
+      while (seed < end && !isSearchDone()) {
         const violation = yield* playSeed(run, seed);
         seed++;
         if (violation !== undefined) return violation;
@@ -176,12 +176,13 @@ function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isG
   const generated = fieldsWithNewValues(root, isGenerated ? [base, ...siblings] : []);
   // Also consider metadata fields, because an updated timestamp changes an enclosing object that is compared as a
   // whole.
-  const isMetadata = ({ spec, candidates }: Field) => isTime(spec) || candidates.some(({ type }) => type === 'ignore');
+  const isMetadata = ({ spec, candidates }: Field) =>
+    isTimeType(spec) || candidates.some(({ type }) => type === 'ignore');
   return allFields(root).filter(
     (field) =>
       field.candidates.length > 1 &&
-      (paths.some((one) => isWithin(one, field.path)) ||
-        ((generated.has(field) || isMetadata(field)) && (path === undefined || isWithin(field.path, path)))),
+      (paths.some((one) => isPathWithin(one, field.path)) ||
+        ((generated.has(field) || isMetadata(field)) && (path === undefined || isPathWithin(field.path, path)))),
   );
 }
 

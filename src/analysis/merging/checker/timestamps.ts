@@ -13,7 +13,7 @@ const isoText = (ms: number): string => new Date(ms).toISOString();
  * The time zones that generated edits use for this field. Empty if all times are UTC, because a function may then
  * compare them as text.
  */
-export function zonesOf({ spec, samples }: Field): readonly string[] {
+export function timeZonesForEdits({ spec, samples }: Field): readonly string[] {
   const seen = distinct(samples.filter(isDate).map(zoneOf)).filter(Boolean);
   const [first] = seen;
   if (first === undefined || !(spec.offsets ?? seen.some((zone) => offsetMinutes(zone) !== 0))) return [];
@@ -33,7 +33,7 @@ export function advanceDate(field: Field, date: string, step: number, random: Ra
   // Sometimes shift only the calendar date, so that times also cross day, month and year boundaries.
   const length = random.chance(0.25) ? 'YYYY-MM-DD'.length : date.length;
   const shifted = shiftDate(date.slice(0, length), step) + date.slice(length);
-  const zones = zonesOf(field);
+  const zones = timeZonesForEdits(field);
   return zones.length === 0 ? shifted : convertToZone(shifted, pick(random, zones));
 }
 

@@ -1,7 +1,7 @@
 // Runs the user's merge function, in the sandbox or directly, and their edit operations and invariant in the sandbox.
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
-import { parametersAt } from '../../../base/text/main-function';
+import { parseParameters } from '../../../base/text/main-function';
 import { WITH_DATES } from '../../../base/text/merge-signature';
 import { formatMergeError, type MergeError } from '../../../protocol/versions/custom-merge';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
@@ -177,7 +177,7 @@ export async function loadUserCode(
   };
   return {
     name,
-    parameters: parametersAt(source),
+    parameters: parseParameters(source),
     source: direct === undefined ? merge : source,
     isDirect: direct !== undefined,
     isHandler: direct?.isHandler === true,

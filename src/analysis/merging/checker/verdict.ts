@@ -1,8 +1,8 @@
 // Decides what the trials show: a violation under every plausible model, a pass, or a question for the user.
 
-import { unlessLabError } from '../../../base/lab-error';
+import { tryIgnoringLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
-import { allFields, type Field, isRecord, isWithin } from '../model/field';
+import { allFields, type Field, isPathWithin, isRecord } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
 import { distinguishesSides } from './calling';
@@ -54,12 +54,12 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   }
   if (best.violation !== undefined)
     return (
-      (isSided ? yield* explainByWinner(search, best) : undefined) ??
+      (isSided ? yield* tryWholeDocumentWinner(search, best) : undefined) ??
       (yield* counterexampleDecision(search, best, best.violation))
     );
 
   const ordered = isSided ? yield* runTrial(withModel(search, best.model), best.assumptions) : best;
-  const asymmetry = ordered.violation && (yield* explainOrder(search, best, ordered.violation));
+  const asymmetry = ordered.violation && (yield* suggestOrderSetting(search, best, ordered.violation));
   const passed = ordered.violation === undefined ? ordered : best;
   const assumptions = [...assumptionQuestions(search.check.model, passed), ...(asymmetry ? [asymmetry.question] : [])];
   return {
@@ -99,7 +99,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
 }
 
 /** Tests whether the function keeps one side's whole document on a conflict, as RxDB's default handler does. */
-function* explainByWinner(search: Search, failed: Trial): Steps<Decision | undefined> {
+function* tryWholeDocumentWinner(search: Search, failed: Trial): Steps<Decision | undefined> {
   const { model, root } = failed;
   if (model.fields !== undefined || !isRecord(root.spec)) return undefined;
   for (const winner of model.winner === undefined ? (['remote', 'local'] as const) : [model.winner]) {
@@ -114,7 +114,7 @@ function* explainByWinner(search: Search, failed: Trial): Steps<Decision | undef
 }
 
 /** Finds the `winner` or `waive` setting under which an order-dependent function passes. */
-function* explainOrder(
+function* suggestOrderSetting(
   search: Search,
   passed: Trial,
   { law }: Violation,
@@ -132,7 +132,7 @@ function* explainOrder(
   return { model: { waive }, question: `Set model.waive if the result may depend on the order of merging. ${risk}` };
 }
 
-const isAssumed = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
+const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
 
 /** Describes what accepting a type assumes about the user's data. */
 function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
@@ -155,7 +155,7 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
       source,
       candidates: [first = spec],
     } = field;
-    if (isAssumed(field))
+    if (hasAssumedType(field))
       return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.${describeAssumption(spec, first)}`;
     if (source !== 'ambiguous') return [];
     return `Specify the type of "${path}": the function passes if the field is ${spec.type}, but the data fits ${candidateTypesText(field)}.`;
@@ -171,9 +171,9 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
 /** Returns the trial's model with the assumed types made explicit, including the types of their containers. */
 function explicitModel({ root, model }: Trial): ModelSpec {
   const fields = allFields(root);
-  const open = fields.filter((field) => isAssumed(field) || field.source === 'ambiguous');
+  const open = fields.filter((field) => hasAssumedType(field) || field.source === 'ambiguous');
   const types = fields
-    .filter(({ path, source }) => source !== 'given' && open.some((one) => isWithin(one.path, path)))
+    .filter(({ path, source }) => source !== 'given' && open.some((one) => isPathWithin(one.path, path)))
     .map(({ path, spec }) => {
       const options = Object.entries(spec).filter(([, value]) => value !== undefined && value !== false);
       return [path, options.length === 1 ? spec.type : Object.fromEntries(options)];
@@ -199,12 +199,12 @@ interface Explored {
 }
 
 /** True for types that rule out some edits, such as `constant`. They are tried after all other candidates. */
-const isRestriction = ({ type, values, growOnly }: FieldSpec): boolean =>
+const isRestrictiveType = ({ type, values, growOnly }: FieldSpec): boolean =>
   type === 'constant' || values !== undefined || growOnly === true;
 
 /** Returns undefined if an assumed type contradicts a type that the user gave for a nested field. */
 function modelKey({ check }: Search, assumptions: Assumptions): string | undefined {
-  const model = unlessLabError(() => resolveModel(check, check.model, assumptions));
+  const model = tryIgnoringLabError(() => resolveModel(check, check.model, assumptions));
   return model && JSON.stringify(allFields(model).map(({ spec }) => spec));
 }
 
@@ -257,7 +257,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     return { trial: best ?? trial, causes };
   }
 
-  const design = yield* searchModels(failed, new Map(), (spec) => !isRestriction(spec));
+  const design = yield* searchModels(failed, new Map(), (spec) => !isRestrictiveType(spec));
   if (design !== undefined && design.trial.violation === undefined) return design.trial;
   budget = MAX_MODELS;
   return (yield* searchModels(failed, new Map(), () => true))?.trial;

@@ -60,5 +60,5 @@ export function clockParts(value: Json | undefined): readonly (number | string)[
   return [wall.includes('T') ? dateMs(wall) : Number.parseInt(wall, radixOf(wall)), Number.parseInt(counter, 36), node];
 }
 
-export const isClock = (value: Json | undefined): boolean => clockParts(value) !== undefined;
+export const isTimestampValue = (value: Json | undefined): boolean => clockParts(value) !== undefined;
 export const isHlc = (value: Json | undefined): boolean => (clockParts(value)?.length ?? 0) > 1;

@@ -1,7 +1,7 @@
 // Recognises designs that span several fields of a record: clocks, tombstone lists and soft deletion.
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isClock, isHlc, isWallTime } from './clock';
+import { isHlc, isTimestampValue, isWallTime } from './clock';
 import { entriesOf, isArray, isObject, isPresent, keyFields, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
 import {
@@ -31,7 +31,7 @@ function fieldPaths(seen: Occurrences): readonly string[] {
 /** True if the values are timestamps or numbers, and no sibling lowered them. */
 export function mayBeClock(seen: Occurrences): boolean {
   const samples = samplesOf(seen);
-  return samples.length > 0 && samples.every(isClock) && !hasMovedInDirection(seen, -1);
+  return samples.length > 0 && samples.every(isTimestampValue) && !hasMovedInDirection(seen, -1);
 }
 
 export interface Clock {
@@ -92,12 +92,12 @@ export const findDeletedFlag = (seen: Occurrences): string | undefined =>
   fieldNames(seen).find((name) => {
     const field = occurrencesAt(seen, name);
     const isCleared = field.some(({ base, siblings }) => base && siblings.some((one) => !one));
-    const isFlag = (one: Json) => typeof one === 'boolean' || isClock(one);
+    const isFlag = (one: Json) => typeof one === 'boolean' || isTimestampValue(one);
     return NAMES.deletion(name) && !isCleared && samplesOf(field).length > 0 && samplesOf(field).every(isFlag);
   });
 
 /** The value by which a tombstone refers to an entry of a collection. */
-export function referenceTo(spec: FieldSpec, id: string, item: Json): OptionalJson {
+export function tombstoneIdOf(spec: FieldSpec, id: string, item: Json): OptionalJson {
   const [key] = keyFields(spec);
   return spec.type === 'map' ? id : key === undefined ? item : propertyAt(item, key);
 }
@@ -128,7 +128,12 @@ export function findTombstones(
       return (isPresent(base) ? [base] : siblings).flatMap((before) =>
         [...entriesOf(spec, propertyAt(before, name))]
           .filter(([id]) => !kept.has(id))
-          .map(([id, item]) => ({ before, after, reference: referenceTo(spec, id, item), isCertain: before === base })),
+          .map(([id, item]) => ({
+            before,
+            after,
+            reference: tombstoneIdOf(spec, id, item),
+            isCertain: before === base,
+          })),
       );
     }),
   );
@@ -137,9 +142,9 @@ export function findTombstones(
     return path.split('.')[0] !== name && samples.length > 0 && samples.every((one) => typeof one === 'object');
   });
   const shown = others.find((path) => {
-    const isRecorded = ({ before, after, reference }: (typeof removals)[number]) =>
+    const gainedTombstone = ({ before, after, reference }: (typeof removals)[number]) =>
       hasTombstone(propertyAt(after, path), reference) && !hasTombstone(propertyAt(before, path), reference);
-    return removals.some(isRecorded) && removals.every((one) => !one.isCertain || isRecorded(one));
+    return removals.some(gainedTombstone) && removals.every((one) => !one.isCertain || gainedTombstone(one));
   });
   if (shown !== undefined) return { path: shown, isShown: true };
   const named = others.filter(NAMES.deletion);

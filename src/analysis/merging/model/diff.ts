@@ -3,7 +3,7 @@ import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isDate } from './clock';
 import {
-  compare,
+  compareFieldValues,
   entriesOf,
   entryField,
   entryPath,
@@ -37,7 +37,7 @@ export function diff(field: Field, before: OptionalJson, after: OptionalJson, at
       (spec.unordered || spec.type === 'tombstones') && value ? sortArrays(value) : value,
     );
     const isSameTime =
-      ['timestamp', 'max', 'min'].includes(spec.type) && isDate(a) && isDate(b) && compare(spec, a, b) === 0;
+      ['timestamp', 'max', 'min'].includes(spec.type) && isDate(a) && isDate(b) && compareFieldValues(spec, a, b) === 0;
     return isSameTime || isClose(a, b, tolerance) ? [] : [whole];
   }
   const [old, now] = [entriesOf(spec, before), entriesOf(spec, after)];
@@ -91,7 +91,7 @@ const CONTEXT_LENGTH = 20;
 /** A value's JSON, split around the part that differs from another value's. Long parts are cut. */
 export type Excerpt = readonly [before: string, changed: string, after: string];
 
-export function excerpt(value: OptionalJson, other: OptionalJson): Excerpt {
+export function excerptAroundDifference(value: OptionalJson, other: OptionalJson): Excerpt {
   const tokenise = (one: OptionalJson) => JSON.stringify(one)?.match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
   const [tokens, others] = [value === undefined ? ['missing'] : tokenise(value), tokenise(other)];
   const isComparable = typeof value === typeof other && typeof value !== 'number';
@@ -119,8 +119,9 @@ export function excerpt(value: OptionalJson, other: OptionalJson): Excerpt {
 
 /** Formats a value. A long value is truncated to the part that differs from `other`. */
 export const valueText = (value: OptionalJson, other?: OptionalJson): string =>
-  excerpt(value, textOf(value).length > MAX_SHOWN_LENGTH && textOf(value) !== textOf(other) ? other : undefined).join(
-    '',
-  );
+  excerptAroundDifference(
+    value,
+    textOf(value).length > MAX_SHOWN_LENGTH && textOf(value) !== textOf(other) ? other : undefined,
+  ).join('');
 
 export const locationText = (at: string): string => (at === ROOT ? 'the value' : at);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { excerpt } from './diff';
+import { excerptAroundDifference } from './diff';
 import { editedPlaces } from './edit-outcomes';
 
 const line = (sku: string, qty: number) => ({ sku, qty });
@@ -49,5 +49,9 @@ it.each<[OptionalJson, OptionalJson[], OptionalJson, string[]]>([
 
 it('excerpt truncates a long value to the part that differs', () => {
   const text = (word: string) => `${'lorem '.repeat(99)}${word}${' ipsum'.repeat(99)}`;
-  expect(excerpt(text('new'), text('old'))).toEqual(['…m lorem lorem lorem ', 'new', ' ipsum ipsum ipsum i…']);
+  expect(excerptAroundDifference(text('new'), text('old'))).toEqual([
+    '…m lorem lorem lorem ',
+    'new',
+    ' ipsum ipsum ipsum i…',
+  ]);
 });

@@ -1,13 +1,13 @@
 // Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isClock } from './clock';
+import { isTimestampValue } from './clock';
 import { findClocks } from './designs';
 import { inSameOrder } from './diff';
 import {
   type Conflict,
   childPath,
-  compare,
+  compareFieldValues,
   distinct,
   entriesOf,
   isArray,
@@ -16,7 +16,7 @@ import {
   ROOT,
   textOf,
 } from './field';
-import { findKeys } from './infer-type';
+import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
 import { containsEdit } from './text-edits';
 
@@ -74,9 +74,9 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
         // If the merge keeps a later timestamp than this sibling's, the edit counts as combined, not dropped.
         outcome:
           result &&
-          (isRecordClock && compare({ type: 'timestamp' }, merged, value) > 0
+          (isRecordClock && compareFieldValues({ type: 'timestamp' }, merged, value) > 0
             ? 'combined'
-            : outcomeOf(base, value, values, merged)),
+            : editOutcomeOf(base, value, values, merged)),
       }));
       return [{ at, base: edits.length === 0 ? siblings[0] : base, edits, merged }];
     }
@@ -110,7 +110,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
 }
 
 /** Returns at most `limit` places, preferring those with a dropped edit. */
-export function droppedFirst(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
+export function limitPreferringDropped(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
   const droppedRank = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
   return places.length > limit ? places.toSorted((a, b) => droppedRank(b) - droppedRank(a)).slice(0, limit) : places;
 }
@@ -119,7 +119,7 @@ export function droppedFirst(places: readonly EditedPlace[], limit: number): rea
 function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;
-  const [key] = findKeys(values);
+  const [key] = findItemKeyFields(values);
   if (key !== undefined) return { type: 'keyed-list', key };
   return values.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
 }
@@ -128,7 +128,7 @@ function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
  * Classifies one sibling's edit as kept, combined or dropped. `edits` has the values of all siblings that changed this
  * place, including `value`.
  */
-function outcomeOf(
+function editOutcomeOf(
   base: OptionalJson,
   value: OptionalJson,
   edits: readonly OptionalJson[],
@@ -139,7 +139,7 @@ function outcomeOf(
   const sum = edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
   if (typeof merged === 'number' && edits.length > 1 && Math.abs(merged - sum) < 1e-9) return 'combined';
   if ([base, ...edits].some((one) => textOf(one) === textOf(merged))) return 'dropped';
-  if (typeof merged === 'string' && typeof value === 'string' && /\s/.test(merged) && !isClock(merged))
+  if (typeof merged === 'string' && typeof value === 'string' && /\s/.test(merged) && !isTimestampValue(merged))
     return containsEdit(String(base ?? ''), value, merged) ? 'combined' : 'dropped';
   return edits.length > 1 || typeof merged === 'object' ? 'combined' : 'dropped';
 }

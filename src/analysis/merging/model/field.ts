@@ -31,7 +31,7 @@ export interface Field {
 export const ROOT = '$';
 export const childPath = (path: string, name: string): string => (path === ROOT ? name : `${path}.${name}`);
 export const itemPath = (path: string, id = ''): string => `${path === ROOT ? '' : path}[${id}]`;
-export const isWithin = (path: string, parent: string): boolean =>
+export const isPathWithin = (path: string, parent: string): boolean =>
   parent === ROOT || path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
 
 export const isObject = (value: unknown): value is Readonly<Record<string, Json>> =>
@@ -69,7 +69,7 @@ export function clockPath(record: Field, name: string): string | undefined {
   return record.spec.by?.endsWith('.*') || fieldAt(record, path) !== undefined ? path : undefined;
 }
 
-export const isTime = ({ type }: FieldSpec): boolean => type === 'timestamp' || type === 'version';
+export const isTimeType = ({ type }: FieldSpec): boolean => type === 'timestamp' || type === 'version';
 export const isList = ({ type }: FieldSpec): boolean =>
   type === 'set' || type === 'keyed-list' || type === 'ordered-list';
 export const isCollection = (spec: FieldSpec): boolean => isList(spec) || spec.type === 'map';
@@ -91,7 +91,7 @@ export function entriesOf(spec: FieldSpec, value: OptionalJson): Map<string, Jso
 export function fromEntries({ spec, samples }: Field, entries: Iterable<readonly [string, Json]>): Json {
   if (!isList(spec) && !isArray(samples[0])) return Object.fromEntries(entries);
   const items = [...entries].map(([, item]) => item);
-  return spec.sorted ? items.sort((a, b) => compare(spec, keyOf(spec, a)[0], keyOf(spec, b)[0])) : items;
+  return spec.sorted ? items.sort((a, b) => compareFieldValues(spec, keyOf(spec, a)[0], keyOf(spec, b)[0])) : items;
 }
 
 export const entryField = (field: Field, id: string): Field | undefined => field.item ?? field.children.get(id);
@@ -104,7 +104,7 @@ export const allFields = (field: Field): readonly Field[] => [
 ];
 
 /** Orders numbers, timestamps, strings and booleans, or the `values` of a maximum or minimum. */
-export function compare({ type, values }: FieldSpec, a: OptionalJson, b: OptionalJson): number {
+export function compareFieldValues({ type, values }: FieldSpec, a: OptionalJson, b: OptionalJson): number {
   const sortKey = (value: OptionalJson): readonly (number | string)[] => {
     if (values !== undefined && type !== 'set') return [values.map(textOf).indexOf(textOf(value))];
     return clockParts(value) ?? [typeof value === 'string' ? value : Number(value ?? -Infinity)];

@@ -4,7 +4,7 @@ import type { Json } from '../../../protocol/value';
 import { isDate, isHlc } from './clock';
 import { findClocks, findDeletedFlag, findFieldClocks, mayBeClock } from './designs';
 import { inSameOrder } from './diff';
-import { compare, distinct, entriesOf, isArray, isObject, isPresent, propertyAt, textOf } from './field';
+import { compareFieldValues, distinct, entriesOf, isArray, isObject, isPresent, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
 import {
   baseSiblingPairs,
@@ -115,7 +115,7 @@ const withGrowOnlyVariant = (spec: FieldSpec, seen: Occurrences): FieldSpec[] =>
 ];
 
 /** The candidate types for an object with fixed fields, starting with the one whose merge loses no edit. */
-export function recordDesigns(seen: Occurrences, isRoot: boolean): FieldSpec[] {
+export function recordTypeCandidates(seen: Occurrences, isRoot: boolean): FieldSpec[] {
   const samples = samplesOf(seen).filter(isObject);
   const clocks = findClocks(seen);
   const deletedFlag = findDeletedFlag(seen);
@@ -149,7 +149,7 @@ function inferObject(
   seen: Occurrences,
   isRoot: boolean,
 ): Inference {
-  const designs = recordDesigns(seen, isRoot);
+  const designs = recordTypeCandidates(seen, isRoot);
   if (findClocks(seen).some(({ isLikely }) => isLikely)) return { candidates: designs };
   const values = samples.flatMap((sample) => Object.values(sample));
   const shapes = values.filter(isPresent).map((value) => (isArray(value) ? 'array' : typeof value));
@@ -171,7 +171,7 @@ function inferObject(
 }
 
 /** Returns the fields that could identify these lists' items. A conventional id name rules out other fields. */
-export function findKeys(lists: readonly (readonly Json[])[]): readonly string[] {
+export function findItemKeyFields(lists: readonly (readonly Json[])[]): readonly string[] {
   const [first] = lists.flat();
   const fields = Object.entries(isObject(first) ? first : {});
   const nested = fields.flatMap(([name, part]) =>
@@ -201,7 +201,7 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
       isAmbiguous: true,
     };
   if (hasFixedLength && items.every(isNumber)) return { candidates: [SET, RECORD, REGISTER], isAmbiguous: true };
-  const keys = findKeys(lists);
+  const keys = findItemKeyFields(lists);
   const [key] = keys;
   const unordered = [
     ...keys.map((one): FieldSpec => ({ type: 'keyed-list', key: one })),
@@ -218,7 +218,9 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
   const isSorted = lists.every(
     (list) =>
       textOf(list) ===
-      textOf(list.toSorted((a, b) => compare(SET, key ? propertyAt(a, key) : a, key ? propertyAt(b, key) : b))),
+      textOf(
+        list.toSorted((a, b) => compareFieldValues(SET, key ? propertyAt(a, key) : a, key ? propertyAt(b, key) : b)),
+      ),
   );
   const isOrdered = NAMES.ordered(name) || moves || (inserts && !isSorted);
   const hasFlags = findDeletedFlag([{ base: undefined, siblings: items }]) !== undefined;

@@ -1,6 +1,6 @@
 // What the user's data shows about one field: its values, and how the siblings changed them.
 import type { Json } from '../../../protocol/value';
-import { type Conflict, compare, distinct, entriesOf, isPresent, propertyAt } from './field';
+import { type Conflict, compareFieldValues, distinct, entriesOf, isPresent, propertyAt } from './field';
 import type { FieldSpec } from './model-spec';
 
 /** One conflict per occurrence of the field: a field of a list item has one for each item. */
@@ -29,7 +29,7 @@ export const hasMovedInDirection = (
   seen: Occurrences,
   direction: 1 | -1,
   spec: FieldSpec = { type: 'register' },
-): boolean => baseSiblingPairs(seen).some(([before, after]) => compare(spec, after, before) === direction);
+): boolean => baseSiblingPairs(seen).some(([before, after]) => compareFieldValues(spec, after, before) === direction);
 
 /** Splits the occurrences of a container into those of each entry. */
 export function entryOccurrences(spec: FieldSpec, seen: Occurrences): ReadonlyMap<string, Occurrences> {

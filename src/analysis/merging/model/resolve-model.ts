@@ -1,6 +1,6 @@
 // Combines the user's field types with inferred ones into a tree, and rejects types that contradict the data.
 import { LabError } from '../../../base/lab-error';
-import { isClock, isDate, isWallTime } from './clock';
+import { isDate, isTimestampValue, isWallTime } from './clock';
 import { findClocks, findTombstones } from './designs';
 import {
   allFields,
@@ -13,14 +13,14 @@ import {
   isList,
   isObject,
   isRecord,
-  isTime,
+  isTimeType,
   itemPath,
   keyFields,
   propertyAt,
   ROOT,
   textOf,
 } from './field';
-import { findKeys, type Inference, inferType, recordDesigns } from './infer-type';
+import { findItemKeyFields, type Inference, inferType, recordTypeCandidates } from './infer-type';
 import { type FieldSpec, type ModelSpec, specText } from './model-spec';
 import {
   entryOccurrences,
@@ -90,7 +90,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
       ? { candidates: [completeSpec(given, position)] }
       : implied
         ? { candidates: implied }
-        : withTombstones(inferPosition(position, below, model), position);
+        : withTombstones(inferCandidateTypes(position, below, model), position);
     const candidates = inferred.candidates.map((one) => ({
       ...(position.record && !implied && absenceOptions(one, seen)),
       ...one,
@@ -128,7 +128,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
  * Infers a field's candidate types. `below` names the children that the user's model specifies, directly or through a
  * deeper path.
  */
-function inferPosition(
+function inferCandidateTypes(
   { path, name, seen, keys = [], clocks = [], inLww }: Position,
   below: readonly string[],
   model: ModelSpec,
@@ -142,12 +142,12 @@ function inferPosition(
   // In a last-write-wins object, any string field other than `value` may be the client id that breaks ties.
   if (inLww && hasTimestamp && name !== 'value' && typeof samplesOf(seen)[0] === 'string')
     return { candidates: [...inferred.candidates, { type: 'writer' }] };
-  if (below.length === 0) return keys.length > 0 ? { candidates: recordDesigns(seen, isRoot) } : inferred;
+  if (below.length === 0) return keys.length > 0 ? { candidates: recordTypeCandidates(seen, isRoot) } : inferred;
   const samples = samplesOf(seen);
   if (samples.some((value) => typeof value !== 'object')) return inferred;
   if (keys.length > 0 || below.some((segment) => segment !== '*')) {
     // If the user gave a type for any field of the record, its fields must be merged separately.
-    const separate = recordDesigns(seen, isRoot).filter(
+    const separate = recordTypeCandidates(seen, isRoot).filter(
       ({ type, by, atomic }) => type === 'record' && !atomic && (by ?? '*').includes('*'),
     );
     return { candidates: separate };
@@ -237,9 +237,10 @@ function itemPosition(spec: FieldSpec, { path, seen, inLww, implied }: Position)
 /** Fills in an omitted `key` or `by`, and validates the type against the data. */
 function completeSpec(given: FieldSpec, { path, seen, record = [] }: Position): FieldSpec {
   const spec = { ...given };
-  if (spec.type === 'keyed-list') spec.key ??= findKeys(samplesOf(seen).filter(isArray))[0];
+  if (spec.type === 'keyed-list') spec.key ??= findItemKeyFields(samplesOf(seen).filter(isArray))[0];
   if (spec.type === 'lww') spec.by ??= findClocks(seen)[0]?.path;
-  const mismatch = missingField(spec, seen, record) ?? shapeMismatch(spec, seen) ?? changeMismatch(spec, seen);
+  const mismatch =
+    describeMissingField(spec, seen, record) ?? describeShapeMismatch(spec, seen) ?? describeChangeMismatch(spec, seen);
   if (mismatch === undefined) return spec;
   throw new LabError(
     'bad-config',
@@ -247,7 +248,11 @@ function completeSpec(given: FieldSpec, { path, seen, record = [] }: Position): 
   );
 }
 
-function missingField({ type, by, deletedFlag, tombstones }: FieldSpec, seen: Occurrences, record: Occurrences) {
+function describeMissingField(
+  { type, by, deletedFlag, tombstones }: FieldSpec,
+  seen: Occurrences,
+  record: Occurrences,
+) {
   const lacksSamples = (within: Occurrences, path: string) => samplesOf(occurrencesAt(within, path)).length === 0;
   if (tombstones !== undefined && lacksSamples(record, tombstones))
     return `there is no field "${tombstones}" beside it`;
@@ -263,10 +268,10 @@ function missingField({ type, by, deletedFlag, tombstones }: FieldSpec, seen: Oc
       ),
     ),
   );
-  return clocks.length > 0 && clocks.every(isClock) ? undefined : `"${by}" is not a timestamp in it`;
+  return clocks.length > 0 && clocks.every(isTimestampValue) ? undefined : `"${by}" is not a timestamp in it`;
 }
 
-function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
+function describeShapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   const { type, by, values } = spec;
   const samples = samplesOf(seen);
   const errorUnless = (fits: boolean, message: string) => (fits ? undefined : message);
@@ -287,7 +292,8 @@ function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
       'it has a value that is not in the "values" option',
     );
   if (type === 'counter') return errorUnless(samples.every(Number.isFinite), 'it is not a number');
-  if (isTime(spec)) return errorUnless(samples.every(isClock), 'it is not a number, a date or a hybrid logical clock');
+  if (isTimeType(spec))
+    return errorUnless(samples.every(isTimestampValue), 'it is not a number, a date or a hybrid logical clock');
   if (type === 'text')
     return errorUnless(
       samples.every((one) => typeof one === 'string'),
@@ -308,11 +314,11 @@ function shapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   );
 }
 
-function changeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
+function describeChangeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   const { type, growOnly } = spec;
   if (type === 'constant' && isChanged(seen)) return 'a sibling changed it';
   if (isCollection(spec)) return growOnly && hasRemoval(spec, seen) ? 'a sibling removed an item' : undefined;
-  if ((growOnly || type === 'max' || isTime(spec)) && hasMovedInDirection(seen, -1, spec))
+  if ((growOnly || type === 'max' || isTimeType(spec)) && hasMovedInDirection(seen, -1, spec))
     return 'a sibling lowered it';
   return type === 'min' && hasMovedInDirection(seen, 1, spec) ? 'a sibling raised it' : undefined;
 }

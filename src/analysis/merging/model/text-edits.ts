@@ -1,7 +1,8 @@
 // Three-way comparison of text, by lines or, for a single line, by words.
 
 export const separatorOf = (texts: readonly string[]): string => (texts.some((one) => one.includes('\n')) ? '\n' : ' ');
-export const splitIntoUnits = (text: string, separator: string): string[] => (text === '' ? [] : text.split(separator));
+export const splitLinesOrWords = (text: string, separator: string): string[] =>
+  text === '' ? [] : text.split(separator);
 
 interface TextEdit {
   readonly added: readonly string[];
@@ -10,8 +11,8 @@ interface TextEdit {
   readonly positions: readonly number[];
 }
 
-function textEdit(base: string, edited: string, separator: string): TextEdit {
-  const [before, after] = [splitIntoUnits(base, separator), splitIntoUnits(edited, separator)];
+function diffText(base: string, edited: string, separator: string): TextEdit {
+  const [before, after] = [splitLinesOrWords(base, separator), splitLinesOrWords(edited, separator)];
   const inserted = after.flatMap((unit, i) => {
     const previous = after.slice(0, i).findLast((one) => before.includes(one));
     return before.includes(unit) ? [] : [(previous === undefined ? -1 : before.indexOf(previous)) + 0.5];
@@ -26,21 +27,21 @@ function textEdit(base: string, edited: string, separator: string): TextEdit {
 /** Compares words, so that a merge may also combine two edits of one line. */
 export function containsEdit(base: string, edited: string, merged: string): boolean {
   const normaliseSpaces = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
-  const { added, removed } = textEdit(normaliseSpaces(base), normaliseSpaces(edited), ' ');
-  const result = splitIntoUnits(normaliseSpaces(merged), ' ');
+  const { added, removed } = diffText(normaliseSpaces(base), normaliseSpaces(edited), ' ');
+  const result = splitLinesOrWords(normaliseSpaces(merged), ' ');
   if (added.length > 0) return added.every((word) => merged.includes(word));
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
 /** Returns a line or word that the merge of two edited texts got wrong, with the reason. */
-export function textProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
+export function findTextMergeProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
   if (ours === theirs) return merged === ours ? undefined : 'differs from the text that both siblings wrote';
   // Accept a result that contains both versions, as with conflict markers or concatenation.
   if (merged.includes(ours) && merged.includes(theirs) && ours !== '' && theirs !== '' && merged !== base)
     return undefined;
   const separator = separatorOf([base, ours, theirs]);
-  const [a, b] = [textEdit(base, ours, separator), textEdit(base, theirs, separator)];
-  const result = splitIntoUnits(merged, separator);
+  const [a, b] = [diffText(base, ours, separator), diffText(base, theirs, separator)];
+  const result = splitLinesOrWords(merged, separator);
   // As in diff3, edits of the same or adjacent lines conflict, and either may win.
   const overlaps = a.positions.some((i) => b.positions.some((j) => Math.abs(i - j) <= 1));
   if (overlaps || a.positions.length === 0 || b.positions.length === 0) {
@@ -55,7 +56,7 @@ export function textProblem(base: string, ours: string, theirs: string, merged: 
   const lost = [
     ...a.added,
     ...b.added,
-    ...splitIntoUnits(base, separator).filter((unit) => !removed.includes(unit)),
+    ...splitLinesOrWords(base, separator).filter((unit) => !removed.includes(unit)),
   ].find((unit) => !result.includes(unit));
   if (lost !== undefined) return `lacks ${JSON.stringify(lost)}, although the siblings edited different places`;
   const restored = removed.find((unit) => result.includes(unit));

@@ -22,7 +22,7 @@ export class CommandLog {
       last = at;
     }
     this.#upcoming = upcoming;
-    this.checkRoom(0);
+    this.checkCommandLimit(0);
   }
 
   /** When the next command of the replay takes effect. */
@@ -35,7 +35,7 @@ export class CommandLog {
   }
 
   /** Throws LabError `log-full` if `count` more commands would exceed the limit. */
-  checkRoom(count: number): void {
+  checkCommandLimit(count: number): void {
     const upcoming = this.#upcoming.length - this.#taken;
     if (this.#past.length + upcoming + count <= MAX_LOGGED_COMMANDS) return;
     throw new LabError(

@@ -17,9 +17,9 @@ import {
   FLOOR_KEY,
   IDENTITY_KEY,
   INCARNATION_KEY,
+  parseRecordKey,
   type RecordName,
   RING_KEY,
-  recordNameOf,
 } from '../../../protocol/records';
 import type { RingConfiguration } from '../../../protocol/ring/configuration';
 import type { Engine } from '../../../storage/engine/engine';
@@ -93,7 +93,7 @@ function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeI
  * stored) and returns true.
  */
 function applyOwnHint(engine: Engine, name: string, value: Uint8Array, node: NodeId): boolean {
-  const record = recordNameOf(name);
+  const record = parseRecordKey(name);
   if (record.kind !== 'hint' || record.owner !== node) return false;
   const key = utf8(dataKey(record.key));
   if (expectSync(engine.get(key)) === undefined)
@@ -111,7 +111,7 @@ function classifyRecord(
 ): { readonly kind: RecordName['kind']; readonly name: string } {
   try {
     const name = textOf(key);
-    const { kind } = recordNameOf(name);
+    const { kind } = parseRecordKey(name);
     if (kind === 'data') decodeSet(value);
     else if (kind === 'hint') decodeHint(value);
     else if (kind === 'reaped') decodePurged(value);

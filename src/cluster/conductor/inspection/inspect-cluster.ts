@@ -7,7 +7,7 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import type { Settings } from '../../../protocol/settings';
 import type { Executor } from '../../wire/executor';
 import { MAX_INSPECTED_NODES, type NodeRecords, type Query, type ResultOf } from '../../wire/inspection';
-import { type AskNode, surveyReplicas } from './merkle-survey';
+import { type AskNode, compareReplicaTrees } from './merkle-survey';
 
 /** REQUIRES: no node is processing events. */
 export function inspectCluster<Q extends Query>(executor: Executor, settings: Settings, query: Q): Steps<ResultOf<Q>> {
@@ -25,7 +25,7 @@ function* runQuery(ask: AskNode, settings: Settings, query: Query): Steps<Result
     case 'Engine':
       return yield* ask(query.node, query);
     case 'Merkle':
-      return yield* surveyReplicas(ask, settings, query);
+      return yield* compareReplicaTrees(ask, settings, query);
     default:
       return assertUnreachable(query);
   }

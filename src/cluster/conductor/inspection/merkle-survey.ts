@@ -30,7 +30,7 @@ interface Candidate extends ReplicaPair {
   readonly keys: number;
 }
 
-export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQuery): Steps<MerkleSurvey> {
+export function* compareReplicaTrees(ask: AskNode, settings: Settings, query: MerkleQuery): Steps<MerkleSurvey> {
   const { changes, nodes } = query;
   const roots = new Map<NodeId, ReadonlyMap<string, Root>>();
   const problems: string[] = [];
@@ -44,7 +44,7 @@ export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQ
   }
   const ring = sharedRing(settings, changes);
   const keyRange = query.key === undefined ? undefined : rangesOf(ring, settings.n).rangeOf(ring.tokenOf(query.key));
-  const candidates = rankCandidates(pairsOf(roots), query, keyRange?.name);
+  const candidates = rankCandidates(replicaPairsOf(roots), query, keyRange?.name);
   const ranges = new Map<string, MerkleSurvey['ranges'][number]>();
   for (const { range, differs } of candidates) if (differs || !ranges.has(range)) ranges.set(range, { range, differs });
   const differing = candidates.filter(({ differs }) => differs);
@@ -60,17 +60,17 @@ export function* surveyReplicas(ask: AskNode, settings: Settings, query: MerkleQ
     differingCount: differing.length,
     problems,
     comparison:
-      best && (yield* compareTrees(ask, query, best.range, isPair(best, query.pair) ? query.pair : best.pair)),
+      best && (yield* compareTrees(ask, query, best.range, matchesPair(best, query.pair) ? query.pair : best.pair)),
   };
 }
 
 const byName = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
-const isPair = (one: ReplicaPair, pair: MerkleQuery['pair']): pair is ReplicaPair['pair'] =>
+const matchesPair = (one: ReplicaPair, pair: MerkleQuery['pair']): pair is ReplicaPair['pair'] =>
   pair !== undefined && one.pair.every((node) => pair.includes(node));
 
 /** Returns every pair of inspected replicas, for each key range that is not empty. */
-function pairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candidate[] {
+function replicaPairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candidate[] {
   const ranges = new Set([...roots.values()].flatMap((own) => [...own.keys()]));
   return [...ranges].flatMap((range) => {
     const replicas = range
@@ -94,7 +94,7 @@ function pairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): Candida
 function rankCandidates(candidates: Candidate[], query: MerkleQuery, keyRange: string | undefined): Candidate[] {
   const criteria: readonly ((one: Candidate) => boolean | number)[] = [
     ({ range }) => range === query.range,
-    (one) => isPair(one, query.pair),
+    (one) => matchesPair(one, query.pair),
     ({ differs }) => differs,
     ({ range }) => range === keyRange,
     ({ pair }) => query.node !== undefined && pair.includes(query.node),

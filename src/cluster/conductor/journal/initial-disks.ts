@@ -80,7 +80,7 @@ export function unpackDiskCopy(node: NodeId, copy: Uint8Array): DiskCopy {
     const out = new Uint8Array(Math.min(maxBytes, MAX_DEFLATE_RATIO * copy.length) + 1);
     const bytes = inflateSync(copy, { out }); // output beyond the buffer is dropped
     if (bytes.length > maxBytes) throw new Error(`it holds more than ${MAX_MIB} MiB`);
-    return readParts(new ByteReader(bytes, 'the copy'));
+    return readDiskCopyWrites(new ByteReader(bytes, 'the copy'));
   } catch (cause) {
     throw new LabError(
       'bad-run',
@@ -90,7 +90,7 @@ export function unpackDiskCopy(node: NodeId, copy: Uint8Array): DiskCopy {
   }
 }
 
-function readParts(reader: ByteReader): DiskCopy {
+function readDiskCopyWrites(reader: ByteReader): DiskCopy {
   if (reader.varint() !== FORMAT) throw reader.truncationError();
   const parts: DiskCopy[number][] = [];
   while (reader.remaining > 0) {

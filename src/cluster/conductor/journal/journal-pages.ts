@@ -2,7 +2,13 @@
 import { concatBytes, textOf } from '../../../base/bytes';
 import { labTime } from '../../../base/ids';
 import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
-import { type DiskSession, type DiskWrite, deletionsOf, type FileStore, isDiskFull } from '../../../storage/disk/disk';
+import {
+  type DiskSession,
+  type DiskWrite,
+  deleteAllFilesWrites,
+  type FileStore,
+  isDiskFull,
+} from '../../../storage/disk/disk';
 import type { LoggedCommand } from '../commands/command';
 import {
   CLUSTER_PAGE,
@@ -46,7 +52,7 @@ export function* resetJournal(
   freeSpace: () => MaybePromise<void>,
 ): Steps<void> {
   const old: DiskWrite[] = [{ kind: 'DeleteFile', store: 'manifest', file: SNAPSHOT_PAGE }];
-  old.push(...(yield* deletionsOf(session, ['wal', 'sst'])));
+  old.push(...(yield* deleteAllFilesWrites(session, ['wal', 'sst'])));
   const first = [...clusterPageWrites(page), headWrite(INITIAL_HEAD)];
   try {
     yield* wait(session.commit([...old, ...first]));
@@ -71,7 +77,7 @@ export function* hasCompleteLog(
 
 /** Deletes a log that cannot be replayed. */
 export function* removeLog(session: DiskSession): Steps<void> {
-  const old = yield* deletionsOf(session, ['wal', 'sst']);
+  const old = yield* deleteAllFilesWrites(session, ['wal', 'sst']);
   if (old.length > 0) yield* wait(session.commit(old));
 }
 

@@ -49,8 +49,8 @@ describe('a journal', () => {
     const disk = memoryDisk();
     expect(pagesOf(disk)).toBeUndefined();
     const journal = journalOn(disk);
-    journal.begin(SESSION_START);
-    for (const one of COMMANDS) journal.log(one);
+    journal.logSessionStart(SESSION_START);
+    for (const one of COMMANDS) journal.logCommand(one);
     journal.setSnapshot(SNAPSHOT);
     expectSync(journal.flush());
     expect(pagesOf(disk)).toMatchObject({ first: FIRST, standing: READ });
@@ -66,7 +66,7 @@ describe('a journal', () => {
     });
     expectSync(journal.flush());
     journal.setSnapshot(SNAPSHOT);
-    journal.log(at(90, kill('n2')));
+    journal.logCommand(at(90, kill('n2')));
     expectSync(journal.flush());
     expect(pagesOf(disk)?.standing).toEqual({ ...SNAPSHOT, at: 90 });
   });
@@ -74,16 +74,16 @@ describe('a journal', () => {
   it('continues logging in a later session and records the initial state of the disks', () => {
     const disk = memoryDisk();
     const first = journalOn(disk);
-    first.begin(SESSION_START);
-    first.log(COMMANDS[3] as LoggedCommand);
+    first.logSessionStart(SESSION_START);
+    first.logCommand(COMMANDS[3] as LoggedCommand);
     first.setSnapshot(SNAPSHOT);
     expectSync(first.flush());
     const read = pagesOf(disk);
     const reach = { session: 1, start: 1, from: labTime(40), until: labTime(45), events: 0, commands: 1, flips: 0 };
     const found = [{ node: nodeId('n1'), incarnation: 3, ring: undefined, proposals: [], reach }] as const;
     const second = new Journal(FIRST, read?.now ?? INITIAL_HEAD, new RetryingWriter(disk, open(disk)));
-    second.begin({ session: 2, standing: SNAPSHOT, disks: found });
-    second.log({ ...(COMMANDS[3] as LoggedCommand), at: labTime(60) });
+    second.logSessionStart({ session: 2, standing: SNAPSHOT, disks: found });
+    second.logCommand({ ...(COMMANDS[3] as LoggedCommand), at: labTime(60) });
     second.setSnapshot(SNAPSHOT);
     expectSync(second.flush());
     expect(logOf(disk)).toMatchObject([
@@ -100,9 +100,9 @@ describe('a journal', () => {
   it('stops logging commands at its size limit but still saves snapshots', () => {
     const disk = memoryDisk();
     const journal = journalOn(disk, 2000);
-    journal.begin(SESSION_START);
-    for (let i = 1; i < 50; i++) journal.log(at(i, put(i, 'cart', 'x'.repeat(100))));
-    journal.log(at(50, kill('n1')));
+    journal.logSessionStart(SESSION_START);
+    for (let i = 1; i < 50; i++) journal.logCommand(at(i, put(i, 'cart', 'x'.repeat(100))));
+    journal.logCommand(at(50, kill('n1')));
     journal.setSnapshot(SNAPSHOT);
     expectSync(journal.flush());
     expect(logOf(disk)).toBeUndefined();
@@ -113,15 +113,15 @@ describe('a journal', () => {
   it('reports a full disk and writes the backlog once space is freed', () => {
     const disk = faultyDisk(memoryDisk());
     const journal = journalOn(disk);
-    journal.begin(SESSION_START);
+    journal.logSessionStart(SESSION_START);
     journal.setSnapshot(SNAPSHOT);
     expectSync(journal.flush());
     disk.inject({ kind: 'Full' });
-    for (const one of COMMANDS) journal.log(one);
+    for (const one of COMMANDS) journal.logCommand(one);
     expectSync(journal.flush());
     expect(journal.writeError).toMatch(/full/);
     disk.inject({ kind: 'Mend' });
-    journal.log(at(70, kill('n3')));
+    journal.logCommand(at(70, kill('n3')));
     expectSync(journal.flush());
     expect(journal.writeError).toBeUndefined();
     expect(logOf(disk)?.[0]?.commands).toEqual([...COMMANDS, at(70, kill('n3'))]);
@@ -131,13 +131,13 @@ describe('a journal', () => {
     const inner = memoryDisk();
     const disk = faultyDisk(inner);
     const journal = journalOn(disk);
-    journal.begin(SESSION_START);
+    journal.logSessionStart(SESSION_START);
     journal.setSnapshot(SNAPSHOT);
     expectSync(journal.flush());
     expectSync(inner.destroy());
     disk.inject({ kind: 'Disconnect' });
     for (const time of [60, 61]) {
-      journal.log(at(time, kill('n2')));
+      journal.logCommand(at(time, kill('n2')));
       expectSync(journal.flush());
     }
     expect(journal.writeError).toBeUndefined();
@@ -152,8 +152,8 @@ describe('resetting a journal for a new cluster', () => {
   function usedDisk(): ReturnType<typeof faultyDisk> {
     const disk = faultyDisk(memoryDisk());
     const journal = journalOn(disk);
-    journal.begin(SESSION_START);
-    journal.log(COMMANDS[3] as LoggedCommand);
+    journal.logSessionStart(SESSION_START);
+    journal.logCommand(COMMANDS[3] as LoggedCommand);
     journal.setSnapshot(SNAPSHOT);
     expectSync(journal.flush());
     return disk;

@@ -104,12 +104,12 @@ export class Journal {
     if (this.#head.isLogging) this.#head = { ...this.#head, isLogging: false };
   }
 
-  begin(beginning: SessionStart): void {
+  logSessionStart(beginning: SessionStart): void {
     this.#file = beginning.session;
     this.#writeLineWithDisks((put) => encodeSessionStart(beginning, put));
   }
 
-  log(logged: LoggedCommand): void {
+  logCommand(logged: LoggedCommand): void {
     this.#writeLineWithDisks((put) => encodeCommandLine(logged, put));
     this.#head = { ...this.#head, at: logged.at };
   }
@@ -123,7 +123,7 @@ export class Journal {
   /** Resolves when all earlier writes are durable, or when `writeError` explains why they are not. */
   flush(): MaybePromise<void> {
     if (this.#writer.hasDroppedLog) this.abandonLog();
-    if (this.#head !== this.#sentHead) this.#send();
+    if (this.#head !== this.#sentHead) this.#queuePendingWrites();
     return this.#writer.flush();
   }
 
@@ -143,13 +143,13 @@ export class Journal {
   #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
     const disks: Uint8Array[] = [];
     const { imports } = this.#head;
-    this.#write(
+    this.#appendLogLine(
       lineWith((disk) => imports + disks.push(disk)),
       disks,
     );
   }
 
-  #write(line: string, imported: readonly Uint8Array[]): void {
+  #appendLogLine(line: string, imported: readonly Uint8Array[]): void {
     const bytes = utf8(`${line}\n`);
     const logBytes = [bytes, ...imported].reduce((sum, { length }) => sum + length, this.#head.logBytes);
     if (!this.#head.isLogging || this.#writer.hasDroppedLog || logBytes > this.#maxLogBytes) {
@@ -158,32 +158,32 @@ export class Journal {
     }
     this.#lines.push(bytes);
     let { imports } = this.#head;
-    for (const zip of imported) this.#writer.put(chunksOf('sst', ++imports, 0, zip));
+    for (const zip of imported) this.#writer.queueWrites(chunkWrites('sst', ++imports, 0, zip));
     this.#head = { ...this.#head, logBytes, imports };
   }
 
-  #send(): void {
-    const log = chunksOf('wal', this.#file, this.#nextChunk, concatBytes(this.#lines));
+  #queuePendingWrites(): void {
+    const log = chunkWrites('wal', this.#file, this.#nextChunk, concatBytes(this.#lines));
     this.#lines = [];
     this.#nextChunk += log.length;
-    this.#writer.put(log);
+    this.#writer.queueWrites(log);
     // Write the cluster parameters on the first write, because a migrated cluster has not stored them yet. Write them
     // again after an error, because the browser may have cleared the disk.
     const isIntact = this.#sentSnapshot !== '' && this.writeError === undefined;
-    if (!isIntact) this.#writer.put(clusterPageWrites(this.#clusterPage));
+    if (!isIntact) this.#writer.queueWrites(clusterPageWrites(this.#clusterPage));
     if (!isIntact || this.#snapshot !== this.#sentSnapshot) {
       const bytes = utf8(this.#snapshot);
-      this.#writer.put(chunksOf('manifest', SNAPSHOT_PAGE, 0, bytes));
+      this.#writer.queueWrites(chunkWrites('manifest', SNAPSHOT_PAGE, 0, bytes));
       this.#head = { ...this.#head, standingBytes: bytes.length };
       this.#sentSnapshot = this.#snapshot;
     }
-    this.#writer.put([headWrite(this.#head)]);
+    this.#writer.queueWrites([headWrite(this.#head)]);
     this.#sentHead = this.#head;
   }
 }
 
 export const clusterPageWrites = (first: ClusterPage): PutChunk[] =>
-  chunksOf('manifest', CLUSTER_PAGE, 0, utf8(JSON.stringify({ format: FORMAT, ...first })));
+  chunkWrites('manifest', CLUSTER_PAGE, 0, utf8(JSON.stringify({ format: FORMAT, ...first })));
 
 export const headWrite = (head: JournalHead): PutMeta => ({
   kind: 'PutMeta',
@@ -192,7 +192,7 @@ export const headWrite = (head: JournalHead): PutMeta => ({
 });
 
 /** Returns the writes that store `bytes` in a file, starting at chunk `first`. */
-function chunksOf(store: FileStore, file: number, first: number, bytes: Uint8Array): PutChunk[] {
+function chunkWrites(store: FileStore, file: number, first: number, bytes: Uint8Array): PutChunk[] {
   return Array.from({ length: Math.ceil(bytes.length / MAX_CHUNK_BYTES) }, (_, i) => {
     const value = bytes.subarray(i * MAX_CHUNK_BYTES, (i + 1) * MAX_CHUNK_BYTES);
     return { kind: 'PutChunk', store, file, chunk: first + i, value };

@@ -31,14 +31,14 @@ export class RetryingWriter {
     this.#session = session;
   }
 
-  put(writes: readonly Put[]): void {
+  queueWrites(writes: readonly Put[]): void {
     if (this.#isClosed) return;
     for (const write of writes) this.#pending.set(writeKey(write), write);
   }
 
   /** Resolves when all earlier writes are durable, or when `lastError` explains why they are not. */
   flush(): MaybePromise<void> {
-    return this.#order.run(() => (this.#pending.size === 0 ? undefined : runSteps(this.#send())));
+    return this.#order.run(() => (this.#pending.size === 0 ? undefined : runSteps(this.#commitPending())));
   }
 
   /** Reads the disk without blocking writes. Returns undefined if it is not open. */
@@ -53,14 +53,14 @@ export class RetryingWriter {
 
   // Drops the buffered log once it exceeds the limit, because retrying ever larger writes would slow the lab. The
   // snapshot is small and is kept.
-  #dropLongLog(): void {
+  #dropLogIfTooLarge(): void {
     const log = [...this.#pending].filter(([, write]) => write.kind === 'PutChunk' && write.store !== 'manifest');
     if (log.reduce((sum, [, { value }]) => sum + value.length, 0) <= MAX_PENDING_LOG_BYTES) return;
     for (const [place] of log) this.#pending.delete(place);
     this.hasDroppedLog = true;
   }
 
-  *#send(): Steps<void> {
+  *#commitPending(): Steps<void> {
     const sent = this.#pending;
     this.#pending = new Map();
     let isOpen = this.#session !== undefined;
@@ -73,7 +73,7 @@ export class RetryingWriter {
       this.lastError = thrown as LabError; // disks throw only LabError
       this.#pending = new Map([...sent, ...this.#pending]);
       if (isDiskFull(thrown)) {
-        this.#dropLongLog();
+        this.#dropLogIfTooLarge();
         return;
       }
       this.#session = undefined; // the browser may have closed the connection, so reopen next time

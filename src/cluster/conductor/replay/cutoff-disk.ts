@@ -30,8 +30,8 @@ export class CutoffDisk implements Disk {
   }
 
   /** Starts checking each write against the watermark, because later writes may not have reached the real disk. */
-  startWatching(): void {
-    this.#lastDurable = stateOf(this.#disk);
+  startCheckingWatermark(): void {
+    this.#lastDurable = copyWithWatermark(this.#disk);
   }
 
   /** The disk as the session left it. */
@@ -71,7 +71,7 @@ export class CutoffDisk implements Disk {
 
   #checkWatermark(): void {
     if (this.#lastDurable === undefined) return;
-    const state = stateOf(this.#disk);
+    const state = copyWithWatermark(this.#disk);
     if (this.#wasDurable(state.reach)) {
       this.#lastDurable = state;
       this.firstLostPosition = Number.POSITIVE_INFINITY;
@@ -87,7 +87,7 @@ export class CutoffDisk implements Disk {
   }
 }
 
-function stateOf(disk: CopyableDisk): { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } {
+function copyWithWatermark(disk: CopyableDisk): { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } {
   const copy = disk.copy();
   const mark = (copy.open() as DiskSession).readMeta(MARK) as Uint8Array | undefined;
   return { disk: copy, reach: mark?.length ? decodeWatermark(mark) : undefined };

@@ -45,7 +45,7 @@ export function* replayEarlierSessions(
     const cutoff = new SessionCutoff(session, standing?.at ?? 0, next, disks);
     const executor = yield* wait(ports.executorFor(cutoff.diskOf));
     const run = new ClusterRun({ settings, seed, standing, hashing: false }, executor, commands);
-    yield* playToEnd(run, cutoff, commands.length, (events) => ports.events(session, events));
+    yield* replaySessionToCutoff(run, cutoff, commands.length, (events) => ports.events(session, events));
     disks = cutoff.finalDisks;
   }
   return disks;
@@ -109,10 +109,10 @@ class SessionCutoff {
     this.at = (standing as ClusterSnapshot).at;
     this.#session = session;
     this.#watermarks = new Map(disks.map(({ node, reach }) => [node, reach]));
-    for (const [node, disk] of initialDisks) this.#add(node, disk);
+    for (const [node, disk] of initialDisks) this.#addDisk(node, disk);
   }
 
-  readonly diskOf = (node: NodeId): Disk => this.#disks.get(node) ?? this.#add(node, copyableDisk());
+  readonly diskOf = (node: NodeId): Disk => this.#disks.get(node) ?? this.#addDisk(node, copyableDisk());
 
   get finalDisks(): ReadonlyMap<NodeId, CopyableDisk> {
     return new Map(Array.from(this.#disks, ([node, disk]) => [node, disk.finalDisk]));
@@ -127,15 +127,15 @@ class SessionCutoff {
     return [...this.#disks.values()].some(({ isBehind }) => isBehind);
   }
 
-  startWatching(): void {
+  startCheckingWatermarks(): void {
     if (this.#isWatching) return;
     this.#isWatching = true;
-    for (const disk of this.#disks.values()) disk.startWatching();
+    for (const disk of this.#disks.values()) disk.startCheckingWatermark();
   }
 
-  #add(node: NodeId, disk: CopyableDisk): CutoffDisk {
+  #addDisk(node: NodeId, disk: CopyableDisk): CutoffDisk {
     const cutoff = new CutoffDisk(disk, this.#session, this.#watermarks.get(node), () => this.position);
-    if (this.#isWatching) cutoff.startWatching();
+    if (this.#isWatching) cutoff.startCheckingWatermark();
     this.#disks.set(node, cutoff);
     return cutoff;
   }
@@ -144,7 +144,7 @@ class SessionCutoff {
 // Replays one session to its end. A window starts only after the previous one is durable on all disks, so earlier
 // windows run whole. From the last window with a write, the replay steps event by event and checks whether each write
 // reached the real disk.
-function* playToEnd(
+function* replaySessionToCutoff(
   run: ClusterRun,
   cutoff: SessionCutoff,
   commands: number,
@@ -161,11 +161,11 @@ function* playToEnd(
     emitted += events.length;
     yield* wait(emit(events));
   }
-  if (cutoff.durableUntil <= run.now) cutoff.startWatching();
+  if (cutoff.durableUntil <= run.now) cutoff.startCheckingWatermarks();
   yield* wait(run.open());
   yield* emitDurableEvents();
   while (yield* wait(run.advance(cutoff.durableUntil as LabTime))) yield* emitDurableEvents();
-  cutoff.startWatching();
+  cutoff.startCheckingWatermarks();
   while (run.nextAt < cutoff.lastWrite || (run.nextAt === cutoff.lastWrite && cutoff.isBehind)) {
     yield* wait(run.step());
     yield* emitDurableEvents();

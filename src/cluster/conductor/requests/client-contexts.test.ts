@@ -18,7 +18,7 @@ const SECOND = 1_000_000;
 type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 function apply(run: ClusterRun, ...commands: Command[]): void {
-  expectSync(run.check(commands));
+  expectSync(run.checkCanApply(commands));
   expectSync(run.apply(commands));
 }
 

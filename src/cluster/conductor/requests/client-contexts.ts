@@ -27,12 +27,12 @@ export class ClientContexts {
     if (siblings === undefined) return;
     this.#responses.set(request, { key, context });
     dropOldest(this.#responses, MAX_RESPONSES);
-    setNewest(this.#requestByContext, contextKey(key, context), request, MAX_RESPONSES);
-    if (client !== undefined) setNewest(this.#known, clientKey(client, key), context, MAX_KNOWN);
+    setWithEviction(this.#requestByContext, contextKey(key, context), request, MAX_RESPONSES);
+    if (client !== undefined) setWithEviction(this.#known, clientKey(client, key), context, MAX_KNOWN);
   }
 
   /** Resolves the request's context to the vector clock to send. Returns undefined for a get or a blind write. */
-  clockOf(request: ClientRequest<GivenContext>): Clock | undefined {
+  resolveContext(request: ClientRequest<GivenContext>): Clock | undefined {
     const { key, client } = request;
     const given = request.op === 'get' ? undefined : request.context;
     if (given === undefined || isClock(given)) return given;
@@ -57,7 +57,7 @@ const contextKey = (key: string, context: Clock): string =>
 /** Unambiguous, because client names cannot contain line breaks. */
 const clientKey = (client: string, key: string): string => `${client}\n${key}`;
 
-function setNewest<V>(memory: Map<string, V>, name: string, value: V, limit: number): void {
+function setWithEviction<V>(memory: Map<string, V>, name: string, value: V, limit: number): void {
   memory.delete(name);
   memory.set(name, value);
   dropOldest(memory, limit);

@@ -33,7 +33,7 @@ export class ClientOrder {
   }
 
   /** Whether a named client is waiting for a response. */
-  isBusy(client: string | undefined): boolean {
+  isAwaitingResponse(client: string | undefined): boolean {
     return client !== undefined && this.#unanswered.has(client);
   }
 
@@ -46,7 +46,7 @@ export class ClientOrder {
    * Holds the request if it depends on a pending response; returns false if it can be sent now. `isOpen` identifies
    * unanswered requests.
    */
-  hold(command: RequestCommand, isOpen: (request: RequestId) => boolean): boolean {
+  holdIfDependent(command: RequestCommand, isOpen: (request: RequestId) => boolean): boolean {
     const { request, meanwhile } = command;
     const before = new Set(meanwhile === true ? [] : this.#unanswered.get(request.client ?? ''));
     const context = request.op === 'get' ? undefined : request.context;

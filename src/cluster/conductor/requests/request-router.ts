@@ -73,7 +73,7 @@ export class RequestRouter {
   }
 
   /** True if a request is open at a node for which `isAwake` holds. */
-  hasOpenVia(isAwake: (node: NodeId) => boolean): boolean {
+  hasOpenRequestAt(isAwake: (node: NodeId) => boolean): boolean {
     for (const { via } of this.#open.values()) if (isAwake(via)) return true;
     return false;
   }
@@ -98,7 +98,7 @@ export class RequestRouter {
   }
 
   /** The paused node, if any, that blocks a request. */
-  pausedFor(request: RequestId): NodeId | undefined {
+  blockingPausedNode(request: RequestId): NodeId | undefined {
     const via = this.#open.get(request)?.via;
     return via !== undefined && this.#roster.isPaused(via) ? via : undefined;
   }
@@ -113,7 +113,7 @@ export class RequestRouter {
    */
   toLoggedForm(command: RequestCommand): RequestCommand {
     const { request } = command;
-    const busy = this.#order.isBusy(request.client) ? ({ meanwhile: true } as const) : undefined;
+    const busy = this.#order.isAwaitingResponse(request.client) ? ({ meanwhile: true } as const) : undefined;
     const context = request.op === 'get' ? undefined : this.#contexts.toReference(request.key, request.context);
     if (request.op === 'get' || context === request.context)
       return busy === undefined ? command : { ...command, ...busy };
@@ -122,7 +122,7 @@ export class RequestRouter {
 
   /** Sends a request. In a replay, holds it until its client has received the responses that originally preceded it. */
   submit(command: RequestCommand, at: LabTime): void {
-    if (!this.#order.hold(command, (request) => !this.isAnswered(request))) this.#send(command, at);
+    if (!this.#order.holdIfDependent(command, (request) => !this.isAnswered(request))) this.#send(command, at);
   }
 
   /** Sends the next held request due at `at`. */
@@ -132,7 +132,8 @@ export class RequestRouter {
   }
 
   #send({ request: original, via: wanted }: RequestCommand, at: LabTime): void {
-    const request = original.op === 'get' ? original : { ...original, context: this.#contexts.clockOf(original) };
+    const request =
+      original.op === 'get' ? original : { ...original, context: this.#contexts.resolveContext(original) };
     const via = wanted ?? this.#firstAwakeNode(request.key);
     if (via !== undefined && this.#roster.isLive(via)) {
       this.#open.set(request.request, { request, via, received: false, answer: undefined });
@@ -161,7 +162,7 @@ export class RequestRouter {
       this.#open.set(request, { request: original, via, received: true, answer: undefined });
     } else if (event.kind === 'RequestAnswered' && open !== undefined) {
       open.answer = emptyReply(event.request, event.node, { outcome: event.outcome, reason: event.reasonData });
-    } else this.#forget(event.request);
+    } else this.#removeOpenRequest(event.request);
   }
 
   /** Passes a node's reply on to the client. */
@@ -169,7 +170,7 @@ export class RequestRouter {
     const open = this.#open.get(timed.reply.request);
     if (open === undefined) return;
     if (open.answer === undefined) this.#recordResponse(open.request, timed.reply, timed.at);
-    if (timed.reply.closed) this.#forget(timed.reply.request);
+    if (timed.reply.closed) this.#removeOpenRequest(timed.reply.request);
     else open.answer ??= timed.reply;
     this.#replies.push(timed);
   }
@@ -177,7 +178,7 @@ export class RequestRouter {
   /**
    * Answers and closes the open requests of a node that went down. `undelivered` lists those that had not reached it.
    */
-  nodeGone(node: NodeId, undelivered: ReadonlySet<RequestId>, at: LabTime): void {
+  closeRequestsOfDownNode(node: NodeId, undelivered: ReadonlySet<RequestId>, at: LabTime): void {
     for (const { request, via, received, answer } of this.#open.values()) {
       if (via !== node) continue;
       if (!received) this.#traceReceived(request, at);
@@ -237,12 +238,12 @@ export class RequestRouter {
   }
 
   #close({ request }: ClientRequest, answer: ClientReply, at: LabTime): void {
-    this.#forget(request);
+    this.#removeOpenRequest(request);
     this.#recorder.recordLabEvent(at, { kind: 'RequestClosed', request, replicas: answer.replicas });
     this.#replies.push({ at, reply: { ...answer, closed: true } });
   }
 
-  #forget(request: RequestId): void {
+  #removeOpenRequest(request: RequestId): void {
     if (this.#open.delete(request)) this.#closed++;
   }
 }

@@ -21,16 +21,16 @@ describe('a run rejects', () => {
   it('too many open requests, and a duplicate request', () => {
     const run = openRun();
     const requests = Array.from({ length: 100_001 }, (_, i) => get(i, 'cart'));
-    expect(codeOf(() => run.check(requests))).toBe('too-many-requests');
-    expect(codeOf(() => run.check(requests.slice(1)))).toBe('accepted');
-    expect(codeOf(() => run.check([get(1, 'a'), get(1, 'a')]))).toBe('duplicate-request');
+    expect(codeOf(() => run.checkCanApply(requests))).toBe('too-many-requests');
+    expect(codeOf(() => run.checkCanApply(requests.slice(1)))).toBe('accepted');
+    expect(codeOf(() => run.checkCanApply([get(1, 'a'), get(1, 'a')]))).toBe('duplicate-request');
     expectSync(run.apply([get(1, 'a')]));
-    expect(codeOf(() => run.check([get(1, 'a')]))).toBe('duplicate-request');
+    expect(codeOf(() => run.checkCanApply([get(1, 'a')]))).toBe('duplicate-request');
   });
 
   it('a command log that is too long, is out of order or names an unknown node', () => {
     const log = Array.from({ length: 1_000_000 }, () => ({ at: labTime(5), command: kill('n1') }));
-    expect(codeOf(() => openRun(OPTIONS, log).check([kill('n1')]))).toBe('log-full');
+    expect(codeOf(() => openRun(OPTIONS, log).checkCanApply([kill('n1')]))).toBe('log-full');
     expect(codeOf(() => openRun(OPTIONS, [...log, ...log]))).toBe('log-full');
     expect(codeOf(() => openRun(OPTIONS, [...log, { at: labTime(4), command: kill('n1') }]))).toBe('bad-log');
     expect(codeOf(() => openRun(OPTIONS, [{ at: labTime(4), command: kill('n9') }]))).toBe('no-such-node');

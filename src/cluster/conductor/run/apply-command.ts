@@ -16,7 +16,7 @@ import { checkQuorum } from '../../../protocol/quorum-levels';
 import type { DiskLatency } from '../../../protocol/settings';
 import type { LinkChange } from '../../wire/link';
 import type { LoadPlan } from '../../wire/load';
-import { ACCURATE_CLOCK, type ClockChange, changedClock } from '../../wire/node-clock';
+import { ACCURATE_CLOCK, applyClockChange, type ClockChange } from '../../wire/node-clock';
 import type { Command, Link, MessageFate } from '../commands/command';
 import type { DiskImage } from '../disk-images/disk-image';
 import { loadDiskImageModule } from '../disk-images/lazy-disk-image';
@@ -44,7 +44,7 @@ export function* checkCommands(state: ClusterState, commands: readonly Command[]
     }
     requestIds.add(request);
   }
-  state.ring.check(commands, state.roster);
+  state.ring.checkRingCommands(commands, state.roster);
   if (state.router.openCount + requestIds.size > MAX_OPEN_REQUESTS) {
     throw new LabError(
       'too-many-requests',
@@ -74,7 +74,7 @@ function* readDiskImage({ ring }: ClusterState, { node, zip }: ImportDisk): Step
 export function checkArguments({ roster, options }: ClusterState, command: Command, addedNodes: Set<NodeId>): void {
   if (command.kind === 'Request') checkQuorum(options.settings, command.request.quorum);
   if (command.kind === 'Load') checkQuorum(options.settings, command.plan.quorum);
-  for (const node of nodesOf(command)) {
+  for (const node of nodesNamedIn(command)) {
     if (!addedNodes.has(node) && !roster.has(node)) {
       throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
     }
@@ -158,7 +158,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
 function beginLoad({ roster, recorder, loads }: ClusterState, plan: LoadPlan, at: LabTime): void {
   const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
   recorder.recordLabEvent(at, { kind: 'LoadStarted', ...plan });
-  for (const [node, load] of loads.begin(plan, nodes, at))
+  for (const [node, load] of loads.startLoad(plan, nodes, at))
     roster.enqueue(roster.recordOf(node), { kind: 'Load', at, load });
 }
 
@@ -176,7 +176,7 @@ function setDisk(state: ClusterState, node: NodeId, latency: DiskLatency, at: La
 }
 
 function setClock(state: ClusterState, node: NodeId, change: ClockChange, at: LabTime): void {
-  const clock = changedClock(state.clocks.get(node) ?? ACCURATE_CLOCK, change, at);
+  const clock = applyClockChange(state.clocks.get(node) ?? ACCURATE_CLOCK, change, at);
   state.clocks.set(node, clock);
   state.roster.enqueue(state.roster.recordOf(node), { kind: 'Clock', clock });
   const { offsetMs, driftPpm } = clock;
@@ -195,7 +195,7 @@ function notifyEndpoints({ roster }: ClusterState, change: LinkChange): void {
   roster.enqueue(roster.recordOf(change.to), { kind: 'Link', change });
 }
 
-function nodesOf(command: Command): NodeId[] {
+function nodesNamedIn(command: Command): NodeId[] {
   switch (command.kind) {
     case 'Message':
     case 'StopLoad':
@@ -235,13 +235,13 @@ function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate
   const message = inFlight.find(id);
   if (message === undefined) return;
   const arrives = !inFlight.isUndeliverable(message);
-  const arrivals = arrivalsOf(state, message, fate, at);
+  const arrivals = traceFaultAndGetArrivals(state, message, fate, at);
   for (const arrival of arrivals) if (arrival !== message) inFlight.add(arrival, arrives);
   if (arrives) redirectMessage(state, message, arrivals);
 }
 
 /** Traces the fault and returns the deliveries that replace the original one. */
-function arrivalsOf(
+function traceFaultAndGetArrivals(
   state: ClusterState,
   message: InFlightMessage,
   fate: MessageFate,
@@ -250,7 +250,7 @@ function arrivalsOf(
   const { inFlight, recorder } = state;
   const { id } = message;
   if (fate === 'drop') {
-    inFlight.end(id);
+    inFlight.stopTracking(id);
     recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
     return [];
   }
@@ -261,7 +261,7 @@ function arrivalsOf(
     return [message, copy];
   }
   const due = fate === 'deliver' ? at : addTime(message.due < at ? at : message.due, usFromMs(fate.delayMs));
-  inFlight.end(id);
+  inFlight.stopTracking(id);
   recorder.recordLabEvent(at, { kind: 'MessageRetimed', ...messageFields(message), due });
   return [{ ...message, due }];
 }

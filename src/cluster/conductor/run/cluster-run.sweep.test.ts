@@ -58,7 +58,7 @@ function live(
   for (const { at, command } of log) {
     move(run, at);
     runTo(run, at);
-    expectSync(run.check([command]));
+    expectSync(run.checkCanApply([command]));
     expectSync(run.apply([command]));
   }
   move(run, until);

@@ -25,8 +25,8 @@ import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot'
 import { type LoggedSession, readLog } from '../journal/journal-pages';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
 import { ClusterState, type RunOptions } from './cluster-state';
-import { restartNext, startNodes } from './lifecycle';
-import { describePendingWork, isIdle, isWorking } from './pending-work';
+import { runScheduledRestart, startNodes } from './lifecycle';
+import { describePendingWork, hasPendingWork, isIdle } from './pending-work';
 import { emitNodeAdded } from './ring-changes';
 import { runWindow, windowEnd } from './window';
 
@@ -84,7 +84,7 @@ export class ClusterRun {
    * Whether a request, message, storage access, hint delivery or automatic restart is pending. Gossip does not count.
    */
   get working(): boolean {
-    return isWorking(this.#state);
+    return hasPendingWork(this.#state);
   }
 
   /** Whether no work is pending and no stored hint can be delivered. */
@@ -116,7 +116,7 @@ export class ClusterRun {
       .map(({ node, to }) => links.meanLatencyMs(node as NodeId, to));
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
-      busy: inFlight.hasWorkFor(isAwake) || router.hasOpenVia(isAwake),
+      busy: inFlight.hasWorkFor(isAwake) || router.hasOpenRequestAt(isAwake),
       unsettled: links.someCut || roster.someUnavailable,
     };
   }
@@ -136,9 +136,9 @@ export class ClusterRun {
   }
 
   /** The paused node, if any, that keeps a request or load from finishing. */
-  pausedFor(request: RequestId): NodeId | undefined {
+  blockingPausedNode(request: RequestId): NodeId | undefined {
     const { router, loads, roster } = this.#state;
-    return router.pausedFor(request) ?? loads.waitsFor(request, this.#now, (node) => roster.isPaused(node));
+    return router.blockingPausedNode(request) ?? loads.waitsFor(request, this.#now, (node) => roster.isPaused(node));
   }
 
   /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */
@@ -147,8 +147,8 @@ export class ClusterRun {
   }
 
   /** Resolves once the journal has saved all state that the trace so far depends on. */
-  settled(): MaybePromise<void> {
-    return this.#state.settled(this.#now);
+  flushJournal(): MaybePromise<void> {
+    return this.#state.flushJournal(this.#now);
   }
 
   /** The error message if the cluster's state could not be saved to the journal. */
@@ -204,8 +204,8 @@ export class ClusterRun {
   }
 
   /** Throws a LabError if any of the commands would be rejected now. */
-  check(commands: readonly Command[]): MaybePromise<void> {
-    this.#log.checkRoom(commands.length);
+  checkCanApply(commands: readonly Command[]): MaybePromise<void> {
+    this.#log.checkCommandLimit(commands.length);
     return runSteps(checkCommands(this.#state, commands));
   }
 
@@ -257,14 +257,14 @@ export class ClusterRun {
       const one = this.#log.append(this.#now, command);
       logged.push(one);
       this.#state.logged++;
-      this.#state.options.journal?.log(one);
+      this.#state.options.journal?.logCommand(one);
       // Make the command durable first, so that the journal explains every change to a disk.
       if (DISK_CHANGING_COMMANDS.has(command.kind)) yield* wait(this.#state.options.journal?.flush());
       yield* applyCommand(this.#state, command, this.#now);
     }
     // Not awaited here: the driver waits for this write before it notifies listeners.
     if (commands.some(({ kind }) => kind !== 'Request')) void this.#state.saveSnapshot(this.#now);
-    else void this.#state.settled(this.#now);
+    else void this.#state.flushJournal(this.#now);
     return logged;
   }
 
@@ -273,14 +273,14 @@ export class ClusterRun {
     const from = this.nextAt;
     if (from >= limit) {
       this.#state.emitDueEvents(limit, limit);
-      this.#moveTo(limit);
+      this.#advanceClockTo(limit);
       return false;
     }
-    if (this.#isActionDue(from)) return yield* this.#runAction(from);
+    if (this.#isConductorActionDue(from)) return yield* this.#runConductorAction(from);
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, router.nextAt);
     const until = windowEnd(from, links.lookaheadUs, barrier);
     yield* runWindow(this.#state, roster.dueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
-    this.#moveTo(until);
+    this.#advanceClockTo(until);
     return true;
   }
 
@@ -288,16 +288,16 @@ export class ClusterRun {
     const { roster, crashes } = this.#state;
     const at = this.nextAt;
     if (at === Number.POSITIVE_INFINITY) return false;
-    this.#moveTo(at);
+    this.#advanceClockTo(at);
     this.#state.emitLoadCounts(at);
     if (crashes[0]?.at === at) {
       this.#state.emitDueEvents(at, at);
       return true;
     }
-    if (this.#isActionDue(at)) return yield* this.#runAction(at);
+    if (this.#isConductorActionDue(at)) return yield* this.#runConductorAction(at);
     this.#insideInstant = true;
     if (this.#state.emitUndeliverable(at + 1)) return true;
-    const next = roster.next();
+    const next = roster.nodeWithNextEvent();
     if (next !== undefined) {
       yield* runWindow(this.#state, [next], { from: at, until: addTime(at, 1), maxEvents: 1 }, this.#awaited);
     }
@@ -308,7 +308,7 @@ export class ClusterRun {
     const { at, command } = this.#log.takeNext();
     this.#state.logged++;
     this.#state.emitDueEvents(at, at);
-    this.#moveTo(at);
+    this.#advanceClockTo(at);
     yield* applyCommand(this.#state, command, at);
   }
 
@@ -316,7 +316,7 @@ export class ClusterRun {
     return this.#state.restarts[0]?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  #isActionDue(at: number): boolean {
+  #isConductorActionDue(at: number): boolean {
     return this.#log.nextAt === at || this.#restartAt === at || this.#state.router.nextAt === at;
   }
 
@@ -324,26 +324,26 @@ export class ClusterRun {
    * Runs the next action due at `at` that is not a node's event. In order of priority: a replayed command, an automatic
    * restart, a held request.
    */
-  *#runAction(at: number): Steps<true> {
+  *#runConductorAction(at: number): Steps<true> {
     if (this.#log.nextAt === at) yield* this.#replayNext();
-    else if (this.#restartAt === at) yield* this.#restart();
-    else this.#sendNext();
+    else if (this.#restartAt === at) yield* this.#runNextRestart();
+    else this.#sendNextHeldRequest();
     return true;
   }
 
-  *#restart(): Steps<void> {
+  *#runNextRestart(): Steps<void> {
     const at = labTime(this.#restartAt);
     this.#state.emitDueEvents(at, at);
-    this.#moveTo(at);
+    this.#advanceClockTo(at);
     this.#insideInstant = true;
-    yield* restartNext(this.#state);
+    yield* runScheduledRestart(this.#state);
   }
 
-  #sendNext(): void {
+  #sendNextHeldRequest(): void {
     const { router } = this.#state;
     const at = labTime(router.nextAt);
     this.#state.emitDueEvents(at, at);
-    this.#moveTo(at);
+    this.#advanceClockTo(at);
     this.#insideInstant = true;
     router.sendNext(at);
   }
@@ -351,14 +351,14 @@ export class ClusterRun {
   /** Time of the next event in the cluster, or Infinity if there is none. */
   get nextAt(): LabTime {
     const { roster, inFlight, crashes, router } = this.#state;
-    const nodesAt = roster.next()?.nextAt ?? Number.POSITIVE_INFINITY;
+    const nodesAt = roster.nodeWithNextEvent()?.nextAt ?? Number.POSITIVE_INFINITY;
     const crashAt = crashes[0]?.at ?? Number.POSITIVE_INFINITY;
     return labTime(
       Math.min(nodesAt, inFlight.nextUndeliverableAt, crashAt, this.#log.nextAt, this.#restartAt, router.nextAt),
     );
   }
 
-  #moveTo(time: LabTime): void {
+  #advanceClockTo(time: LabTime): void {
     if (time <= this.#now) return;
     this.#now = time;
     this.#insideInstant = false;

@@ -36,7 +36,7 @@ export interface RunOptions {
 }
 
 /** The options of a new cluster, whose disks are empty. */
-export const newCluster = (settings: Settings, seed: number, hashing: boolean): RunOptions => ({
+export const newClusterOptions = (settings: Settings, seed: number, hashing: boolean): RunOptions => ({
   settings,
   seed,
   standing: undefined,
@@ -123,7 +123,7 @@ export class ClusterState {
   }
 
   /** Resolves when all state that the trace depends on is durable. */
-  settled(at: LabTime): MaybePromise<void> {
+  flushJournal(at: LabTime): MaybePromise<void> {
     return this.#isDirty ? this.saveSnapshot(at) : this.options.journal?.flush();
   }
 
@@ -132,7 +132,7 @@ export class ClusterState {
     this.recorder.record(event);
     this.ring.observe(event);
     this.hints.observe(event);
-    const resurrection = this.resurrections.take(event);
+    const resurrection = this.resurrections.detectResurrection(event);
     if (resurrection !== undefined) this.recorder.recordDerivedEvent(event, resurrection);
     for (const subject of this.dataLoss.observe(event, this.ring.ring)) {
       this.#isDirty = true;
@@ -144,7 +144,7 @@ export class ClusterState {
         return;
       case 'MessageDelivered':
       case 'MessageLost':
-        this.inFlight.end(event.id);
+        this.inFlight.stopTracking(event.id);
         return;
       case 'SuspicionRefuted':
         // Track incarnations, so that a node restarted on an empty disk never reuses one.
@@ -205,7 +205,7 @@ export class ClusterState {
 
   /** Emits the loss of one message due at a dead node before `time`. Returns false if there is none. */
   emitUndeliverable(time: number): boolean {
-    const lost = this.inFlight.endUndeliverableBefore(time);
+    const lost = this.inFlight.dropNextUndeliverable(time);
     if (lost !== undefined) this.#emitMessageLost(lost, lost.due);
     return lost !== undefined;
   }
@@ -214,14 +214,14 @@ export class ClusterState {
    * Handles a node going down: drops in-flight messages to it and ends its open requests. REQUIRES: the kill or crash
    * event has been recorded.
    */
-  nodeGone(record: NodeRecord, at: LabTime): void {
+  handleNodeDown(record: NodeRecord, at: LabTime): void {
     const undelivered = record.pending.flatMap((command) =>
       command.kind === 'Client' ? [command.request.request] : [],
     );
     this.roster.markGone(record, 'down');
     this.#isDirty = true;
-    for (const message of this.inFlight.endAllTo(record.node)) this.#emitMessageLost(message, at);
-    this.router.nodeGone(record.node, new Set(undelivered), at);
+    for (const message of this.inFlight.dropAllTo(record.node)) this.#emitMessageLost(message, at);
+    this.router.closeRequestsOfDownNode(record.node, new Set(undelivered), at);
     this.loads.markLost(record.node, at);
     for (const command of record.pending) if (command.kind === 'ChangeRing') this.submitRingChange(command.change, at);
   }
@@ -237,7 +237,7 @@ export class ClusterState {
     const via = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes].find(isAwake);
     if (via !== undefined) roster.enqueue(roster.recordOf(via), { kind: 'ChangeRing', at, change });
     else {
-      ring.forget(change);
+      ring.dropRequest(change);
       this.recorder.recordLabEvent(at, {
         kind: 'RingChangeRefused',
         change,
@@ -277,10 +277,10 @@ export class ClusterState {
     const { code, reason } = failure;
     if (code === LEFT) this.recorder.recordLabEvent(at, { kind: 'NodeLeft', subject });
     else this.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
-    this.nodeGone(record, at);
+    this.handleNodeDown(record, at);
     if (code !== LEFT) return;
     this.roster.markGone(record, 'left');
-    this.links.forget(subject);
+    this.links.removeLinksOf(subject);
     this.dataLoss.forgetHints(subject);
   }
 

@@ -5,7 +5,7 @@ import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { LabError, thrownReason } from '../../../base/lab-error';
 import { type Steps, wait } from '../../../base/maybe-promise';
 import { describeReason, type Reason, reasonFields, reasonFor } from '../../../base/reasons';
-import { lossBudget } from '../../../protocol/loss-budget';
+import { toleratedDiskLosses } from '../../../protocol/loss-budget';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
 import type { FileStore } from '../../../storage/disk/disk';
 import { CORRUPT } from '../../../storage/format/corruption';
@@ -36,14 +36,14 @@ export function* startNodes(
   const replaced: NodeRecord[] = [];
   for (const { record, damage } of damaged) {
     const subject = record.node;
-    if (lost.length > lossBudget(options.settings, false)) {
+    if (lost.length > toleratedDiskLosses(options.settings, false)) {
       recorder.recordLabEvent(at, {
         kind: 'DiskKept',
         subject,
         ...damageFields(damage),
         lost: lost.filter((node) => node !== subject),
       });
-    } else if (yield* replaceDisk(state, subject, damage, at)) {
+    } else if (yield* quarantineCorruptDisk(state, subject, damage, at)) {
       replaced.push(record);
     }
   }
@@ -65,11 +65,11 @@ function* tryToStart(
 ): Steps<CorruptNode[]> {
   state.window++;
   for (const record of records) state.roster.markStarting(record);
-  const specs = records.map((record) => ({ ...startSpec(state, record, at), neededBytes }));
+  const specs = records.map((record) => ({ ...buildStartSpec(state, record, at), neededBytes }));
   yield* wait(state.saveSnapshot(at)); // save the new incarnation numbers first, so none is reused
   const reports = yield* wait(state.executor.start(specs));
   for (const [i, report] of reports.entries()) state.roster.applyReport(records[i] as NodeRecord, report);
-  for (const report of reports) state.roster.countSent(report);
+  for (const report of reports) state.roster.expectSentMessages(report);
   for (const [i, report] of reports.entries()) yield* recordStart(state, records[i] as NodeRecord, report, at);
   return reports.flatMap(({ failure, events }, i) => {
     const found = events.findLast((event) => event.kind === 'CorruptionFound');
@@ -78,7 +78,7 @@ function* tryToStart(
   });
 }
 
-function* replaceDisk(state: ClusterState, subject: NodeId, damage: Reason, at: LabTime): Steps<boolean> {
+function* quarantineCorruptDisk(state: ClusterState, subject: NodeId, damage: Reason, at: LabTime): Steps<boolean> {
   try {
     const files = yield* wait(state.executor.quarantine(subject));
     state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
@@ -87,7 +87,7 @@ function* replaceDisk(state: ClusterState, subject: NodeId, damage: Reason, at: 
       subject,
       ...damageFields(damage),
       files: files.length,
-      bytes: bytesOf(files),
+      bytes: totalFileBytes(files),
     });
     return true;
   } catch (thrown) {
@@ -96,7 +96,8 @@ function* replaceDisk(state: ClusterState, subject: NodeId, damage: Reason, at: 
   }
 }
 
-const bytesOf = (files: readonly ExportedFile[]): number => files.reduce((sum, [, file]) => sum + file.length, 0);
+const totalFileBytes = (files: readonly ExportedFile[]): number =>
+  files.reduce((sum, [, file]) => sum + file.length, 0);
 
 function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaultCode: string, at: LabTime): void {
   const code = thrown instanceof LabError ? thrown.code : defaultCode;
@@ -114,7 +115,7 @@ export function scheduleRestart({ restarts, links }: ClusterState, { record, at:
 }
 
 /** Performs the earliest scheduled restart. REQUIRES: a restart is due. */
-export function* restartNext(state: ClusterState): Steps<void> {
+export function* runScheduledRestart(state: ClusterState): Steps<void> {
   const restart = state.restarts.shift();
   if (restart?.record.state === 'down') yield* startNodes(state, [restart.record], restart.at, restart.neededBytes);
 }
@@ -126,7 +127,7 @@ export function* killNode(state: ClusterState, record: NodeRecord, at: LabTime):
   if (record.state !== 'live') return;
   yield* wait(state.executor.kill(record.node));
   state.recorder.recordLabEvent(at, { kind: 'NodeKilled', subject: record.node });
-  state.nodeGone(record, at);
+  state.handleNodeDown(record, at);
 }
 
 /** Erases the node's disk. A live node is killed first and restarted afterwards. */
@@ -180,7 +181,7 @@ export function* importDisk(state: ClusterState, record: NodeRecord, image: Disk
     kind: 'DiskImported',
     subject,
     files: files.length,
-    bytes: bytesOf(files),
+    bytes: totalFileBytes(files),
     records,
   });
 }
@@ -217,10 +218,10 @@ function* recordStart(state: ClusterState, record: NodeRecord, report: StartRepo
     code: failure.code,
     ...reasonFields(failure.reason),
   });
-  state.nodeGone(record, at);
+  state.handleNodeDown(record, at);
 }
 
-function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartSpec {
+function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartSpec {
   const { settings, seed } = state.options;
   return {
     node: record.node,
@@ -234,14 +235,14 @@ function startSpec(state: ClusterState, record: NodeRecord, at: LabTime): StartS
     logged: state.logged,
     window: state.window,
     firstSeq: record.nextSeq,
-    links: state.links.changesOf(record.node),
+    links: state.links.nonDefaultLinksOf(record.node),
     disk: state.diskLatencies.get(record.node) ?? settings.disk,
     clock: state.clocks.get(record.node) ?? ACCURATE_CLOCK,
     lastNumbers: [...record.lastNumbers],
     source: record.source,
     joining: joinSpecOf(state, record),
     loads: state.loads.loadsOn(record.node, at),
-    contact: contactOf(state, record),
+    contact: contactForRemovedNode(state, record),
     otherContacts: otherContactsOf(state, record),
     newestRing: state.ring.outline,
     ringRequests: state.ring.requests,
@@ -264,6 +265,6 @@ function otherContactsOf({ roster }: ClusterState, record: NodeRecord): NodeId[]
 
 // For a node that has been removed, returns a live member to contact. A node that was removed while it was down may not
 // know any current member.
-function contactOf({ ring, roster }: ClusterState, { node }: NodeRecord): NodeId | undefined {
+function contactForRemovedNode({ ring, roster }: ClusterState, { node }: NodeRecord): NodeId | undefined {
   return ring.hasRemoved(node) ? ring.ring.nodes.find((member) => roster.isLive(member)) : undefined;
 }

@@ -5,11 +5,11 @@ import type { HintCount } from '../state/held-hints';
 import type { ClusterState } from './cluster-state';
 
 /** Whether a load, request, message, storage access, hint delivery or automatic restart is pending. */
-export const isWorking = ({ router, inFlight, roster, restarts, loads }: ClusterState): boolean =>
+export const hasPendingWork = ({ router, inFlight, roster, restarts, loads }: ClusterState): boolean =>
   !loads.isEmpty || router.openCount > 0 || inFlight.work > 0 || roster.busy || restarts.length > 0;
 
 export const isIdle = (state: ClusterState): boolean =>
-  !isWorking(state) && !state.hints.counts().some((hint) => isDeliverable(state, hint));
+  !hasPendingWork(state) && !state.hints.counts().some((hint) => isDeliverable(state, hint));
 
 // True if the only remaining work is Merkle root comparison. On slow links, the periodic anti-entropy rounds of
 // different nodes can overlap forever although they repair nothing, so this is not reported as pending work.

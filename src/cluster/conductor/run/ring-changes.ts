@@ -6,19 +6,19 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
 import { joiningNodeOf, leavingNodeOf, type RingChange } from '../../../protocol/ring/configuration';
 import type { Command } from '../commands/command';
-import { type AddedNode, changeOf } from '../state/ring-tracker';
+import { type AddedNode, ringChangeForAddedNode } from '../state/ring-tracker';
 import type { ClusterState } from './cluster-state';
 import { startNodes } from './lifecycle';
 
 /** Starts a new node on an empty disk. The node then joins the ring by itself. */
 export function* addNode(state: ClusterState, added: AddedNode, at: LabTime): Steps<void> {
-  const change = changeOf(added);
+  const change = ringChangeForAddedNode(added);
   state.ring.recordRequest(change);
   state.announceRingRequests();
   const joining = { seed: added.seed, change };
   const record = state.roster.add(added.member.id, joining);
   state.links.addNode(added.member);
-  for (const link of state.links.changesOf(record.node))
+  for (const link of state.links.nonDefaultLinksOf(record.node))
     if (link.to === record.node && state.roster.has(link.from))
       state.roster.enqueue(state.roster.recordOf(link.from), { kind: 'Link', change: link });
   emitNodeAdded(state, joining, at);
@@ -61,4 +61,4 @@ export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void
 }
 
 export const nodesAddedBy = (command: Command): readonly NodeId[] =>
-  command.kind === 'AddNode' ? [joiningNodeOf(changeOf(command))?.id as NodeId] : [];
+  command.kind === 'AddNode' ? [joiningNodeOf(ringChangeForAddedNode(command))?.id as NodeId] : [];

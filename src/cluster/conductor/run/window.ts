@@ -47,8 +47,8 @@ export function* runWindow(
     applyReport(state, record, report, span.from);
     if (report.failure !== undefined) yield* recordCrash(state, record, report.failure);
   }
-  for (const report of reports) state.roster.countSent(report);
-  recordReports(state, reports, span);
+  for (const report of reports) state.roster.expectSentMessages(report);
+  traceReportsInOrder(state, reports, span);
 }
 
 function applyReport(
@@ -64,7 +64,7 @@ function applyReport(
   recorder.recordForeignTraffic(from, { kind: 'ForeignMessageIgnored', channel: record.node, ...report.foreign });
 }
 
-function recordReports(state: ClusterState, reports: readonly HostReport[], { until, maxEvents }: Span): void {
+function traceReportsInOrder(state: ClusterState, reports: readonly HostReport[], { until, maxEvents }: Span): void {
   visitInOrder<TimedReply>(
     reports.map(({ replies }) => replies),
     (reply) => state.router.forwardReply(reply),

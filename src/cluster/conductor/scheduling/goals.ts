@@ -26,7 +26,7 @@ export class Goals {
   }
 
   /** Ends the goals that are met or have reached their limit. */
-  settle(now: LabTime): void {
+  resolveEndedGoals(now: LabTime): void {
     if (!this.someEnded(now)) return;
     for (const goal of this.#goals.splice(0)) {
       const met = goal.isMet();
@@ -36,7 +36,7 @@ export class Goals {
   }
 
   /** The earliest limit among the goals that advance the clock; undefined if there are none. */
-  drivenTo(): LabTime | undefined {
+  nearestClockLimit(): LabTime | undefined {
     let nearest: LabTime | undefined;
     for (const goal of this.#goals) {
       if (goal.drivesClock() && (nearest === undefined || goal.limit < nearest)) nearest = goal.limit;

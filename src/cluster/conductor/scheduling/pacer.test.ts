@@ -4,16 +4,16 @@ import { Pacer, paceOf, RepetitionSpeedup } from './pacer';
 describe('playback pacing', () => {
   it('allows lab time to advance by the elapsed wall time multiplied by the pace', () => {
     const pacer = new Pacer(1000);
-    expect(pacer.allow(1016, 0.25)).toBe(4000);
+    expect(pacer.refillAllowance(1016, 0.25)).toBe(4000);
     pacer.spend(4000);
-    expect(pacer.allow(1016, 0.25)).toBe(0);
+    expect(pacer.refillAllowance(1016, 0.25)).toBe(0);
   });
 
   it('carries over fractions of a microsecond', () => {
     const pacer = new Pacer(0);
     let ran = 0;
     for (let ms = 1; ms <= 90; ms++) {
-      const allowed = pacer.allow(ms, 0.0005);
+      const allowed = pacer.refillAllowance(ms, 0.0005);
       pacer.spend(allowed);
       ran += allowed;
     }
@@ -22,13 +22,13 @@ describe('playback pacing', () => {
 
   it('catches up on at most 0.2 s of wall time after the tab was hidden', () => {
     const pacer = new Pacer(0);
-    expect(pacer.allow(3_600_000, 2)).toBe(400_000);
+    expect(pacer.refillAllowance(3_600_000, 2)).toBe(400_000);
   });
 
   it('discards unused lab time that built up at a higher pace', () => {
     const pacer = new Pacer(0);
-    pacer.allow(100, 10);
-    expect(pacer.allow(100, 0.05)).toBe(10_000);
+    pacer.refillAllowance(100, 10);
+    expect(pacer.refillAllowance(100, 0.05)).toBe(10_000);
   });
 
   const calm = { followedMs: undefined, busy: false, unsettled: false };

@@ -52,7 +52,7 @@ export class Pacer {
   }
 
   /** Adds the allowance earned since the last call, and returns how many whole µs of lab time may be simulated now. */
-  allow(nowMs: number, pace: number): number {
+  refillAllowance(nowMs: number, pace: number): number {
     const grown = this.#allowanceUs + Math.max(0, nowMs - this.#lastMs) * US_PER_MS * pace;
     this.#lastMs = nowMs;
     this.#allowanceUs = Math.min(grown, MAX_DEBT_MS * US_PER_MS * pace);

@@ -6,7 +6,7 @@
 
 import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
-import { mustRebuild } from '../../../protocol/repair/amnesia';
+import { rebuildsAfterDataLoss } from '../../../protocol/repair/amnesia';
 import { rangesOf } from '../../../protocol/ring/ranges';
 import type { Ring } from '../../../protocol/ring/ring';
 import type { Settings } from '../../../protocol/settings';
@@ -128,21 +128,21 @@ export class DataLossTracker {
     if (ring !== this.#ring) this.#compared.clear();
     this.#ring = ring;
     this.#compared.add(pair);
-    const rebuilt = ring.nodes.filter((node) => this.#rebuilding.has(node) && this.#hasCompared(node, ring));
+    const rebuilt = ring.nodes.filter((node) => this.#rebuilding.has(node) && this.#hasComparedAllRanges(node, ring));
     for (const node of rebuilt) this.#rebuilding.delete(node);
     const hints = [...this.#hintsHeld.values()].reduce((sum, held) => sum + held, 0);
     const affectsOnlyLostNodes = !this.#hasLostHints && this.nodes.every((node) => ring.nodes.includes(node));
     const mustCompare = affectsOnlyLostNodes ? this.nodes : ring.nodes;
-    if (hints + this.#amnesiac.size === 0 && mustCompare.every((node) => this.#hasCompared(node, ring))) {
+    if (hints + this.#amnesiac.size === 0 && mustCompare.every((node) => this.#hasComparedAllRanges(node, ring))) {
       this.#lost.clear();
       this.#rebuilding.clear();
       this.#hasLostHints = false;
     }
-    return mustRebuild(this.#settings) ? NO_NODES : rebuilt;
+    return rebuildsAfterDataLoss(this.#settings) ? NO_NODES : rebuilt;
   }
 
   /** Whether the node has compared each of its ranges with every other home replica. */
-  #hasCompared(node: NodeId, ring: Ring): boolean {
+  #hasComparedAllRanges(node: NodeId, ring: Ring): boolean {
     return rangesOf(ring, this.#settings.n)
       .ofNode(node)
       .every(({ name, homeReplicas }) =>

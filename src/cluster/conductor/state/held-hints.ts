@@ -34,15 +34,15 @@ export class HeldHints {
       case 'HintExpired':
       case 'HintLost': {
         const holder = this.#holderOf(node);
-        this.#add(holder, event.owner, event.held - holder.held);
+        this.#adjustHintCount(holder, event.owner, event.held - holder.held);
         return;
       }
       case 'KeyHandedOff':
-        if (event.hintFor !== undefined) this.#add(this.#holderOf(node), event.hintFor, -1);
+        if (event.hintFor !== undefined) this.#adjustHintCount(this.#holderOf(node), event.hintFor, -1);
         return;
       case 'HintsRecovered':
         this.forget(node);
-        for (const { owner } of event.hints) this.#add(this.#holderOf(node), owner, 1);
+        for (const { owner } of event.hints) this.#adjustHintCount(this.#holderOf(node), owner, 1);
         return;
     }
   }
@@ -57,7 +57,7 @@ export class HeldHints {
     return getOrInsert(this.#holders, node, () => ({ held: 0, byOwner: new Map() }));
   }
 
-  #add(holder: Holder, owner: NodeId, more: number): void {
+  #adjustHintCount(holder: Holder, owner: NodeId, more: number): void {
     holder.held += more;
     const count = (holder.byOwner.get(owner) ?? 0) + more;
     if (count > 0) holder.byOwner.set(owner, count);

@@ -2,7 +2,7 @@
 // node that goes down are lost immediately; messages sent to a dead node are lost when they are due.
 import TinyQueue from 'tinyqueue';
 import type { MessageId, NodeId } from '../../../base/ids';
-import { isFollowed, isWorkMessage } from '../../wire/envelope';
+import { isWorkMessage, slowsPlayback } from '../../wire/envelope';
 import type { LabEvent } from '../../wire/lab-event';
 
 /** A message, represented by its MessageSent event. */
@@ -51,7 +51,7 @@ export class InFlightMessages {
   }
 
   /** Stops tracking a message, if it is still in flight. */
-  end(id: MessageId): void {
+  stopTracking(id: MessageId): void {
     const message = this.#messages.get(id);
     if (message === undefined) return;
     this.#messages.delete(id);
@@ -73,34 +73,34 @@ export class InFlightMessages {
     if (this.#followed === 0) return found;
     for (const message of this.#messages.values()) {
       if (found.length >= limit) break;
-      if (isFollowed(message.type) && isAwake(message.to)) found.push(message);
+      if (slowsPlayback(message.type) && isAwake(message.to)) found.push(message);
     }
     return found;
   }
 
   /** Drops all in-flight messages to a node, in send order. */
-  endAllTo(to: NodeId): InFlightMessage[] {
+  dropAllTo(to: NodeId): InFlightMessage[] {
     const messages = [...this.#messages.values()].filter((message) => message.to === to);
-    for (const { id } of messages) this.end(id);
+    for (const { id } of messages) this.stopTracking(id);
     return messages;
   }
 
   /** When the next message to a dead node is due. */
   get nextUndeliverableAt(): number {
-    this.#dropEnded();
+    this.#pruneUndeliverable();
     return this.#undeliverable.peek()?.message.due ?? Number.POSITIVE_INFINITY;
   }
 
   /** Drops the next message that is addressed to a dead node and due before `time`. */
-  endUndeliverableBefore(time: number): InFlightMessage | undefined {
+  dropNextUndeliverable(time: number): InFlightMessage | undefined {
     if (this.nextUndeliverableAt >= time) return undefined;
     const next = this.#undeliverable.pop();
-    if (next !== undefined) this.end(next.message.id);
+    if (next !== undefined) this.stopTracking(next.message.id);
     return next?.message;
   }
 
   #adjustCounts({ type, to }: InFlightMessage, by: 1 | -1): void {
-    if (isFollowed(type)) this.#followed += by;
+    if (slowsPlayback(type)) this.#followed += by;
     if (!isWorkMessage(type)) return;
     this.#work += by;
     const left = (this.#workTo.get(to) ?? 0) + by;
@@ -108,7 +108,7 @@ export class InFlightMessages {
     else this.#workTo.set(to, left);
   }
 
-  #dropEnded(): void {
+  #pruneUndeliverable(): void {
     for (let next = this.#undeliverable.peek(); next !== undefined; next = this.#undeliverable.peek()) {
       if (this.#messages.get(next.message.id) === next.message) return;
       this.#undeliverable.pop();

@@ -75,7 +75,7 @@ export class LinkTable {
    * Returns the node's links, in both directions, that do not use the plain `link` default: changed links and
    * cross-datacenter links.
    */
-  changesOf(node: NodeId): LinkChange[] {
+  nonDefaultLinksOf(node: NodeId): LinkChange[] {
     const crossing = [...this.#datacenters]
       .filter(([, dc]) => dc !== this.datacenterOf(node))
       .flatMap(([peer]) => [
@@ -88,8 +88,8 @@ export class LinkTable {
   }
 
   /** Removes the links of a node that has left. */
-  forget(node: NodeId): void {
-    for (const { from, to, state } of this.changesOf(node)) {
+  removeLinksOf(node: NodeId): void {
+    for (const { from, to, state } of this.nonDefaultLinksOf(node)) {
       this.#cuts -= Number(state.cut);
       this.#changed.delete(linkKey(from, to));
     }

@@ -5,7 +5,7 @@ import { getOrInsert } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId, usFromMs } from '../../../base/ids';
 import { histogramOf } from '../../../base/latency-histogram';
 import type { LoadCount } from '../../wire/lab-event';
-import { COUNT_EVERY_US, type HostLoad, intervalOf, type LoadPlan, type LoadTally } from '../../wire/load';
+import { COUNT_EVERY_US, type HostLoad, type LoadPlan, type LoadTally, reportingIntervalOf } from '../../wire/load';
 import type { TraceRecorder } from './trace-recorder';
 
 /** One node's metrics for one reporting interval. */
@@ -49,7 +49,7 @@ export class LoadTracker {
   }
 
   /** Starts a load and returns each node's share of it. REQUIRES: at least one node. */
-  begin(plan: LoadPlan, nodes: readonly NodeId[], at: LabTime): ReadonlyMap<NodeId, HostLoad> {
+  startLoad(plan: LoadPlan, nodes: readonly NodeId[], at: LabTime): ReadonlyMap<NodeId, HostLoad> {
     const until = addTime(at, usFromMs(plan.durationMs));
     const { clients = 0, perSecond } = plan;
     const gapUs = perSecond === undefined ? undefined : (nodes.length * 1e6) / perSecond;
@@ -60,7 +60,7 @@ export class LoadTracker {
       ]),
     );
     this.#running.set(plan.load, { hosts, until, open: new Map(), openReported: 0, counts: new Map() });
-    if (this.nextAt === Number.POSITIVE_INFINITY) this.nextAt = (intervalOf(at) + 1) * COUNT_EVERY_US;
+    if (this.nextAt === Number.POSITIVE_INFINITY) this.nextAt = (reportingIntervalOf(at) + 1) * COUNT_EVERY_US;
     return hosts;
   }
 
@@ -94,7 +94,7 @@ export class LoadTracker {
   markLost(node: NodeId, at: LabTime): void {
     for (const running of this.#running.values()) {
       const lost = running.open.get(node) ?? 0;
-      if (lost > 0) intervalCountFor(running, intervalOf(at), node).lost += lost;
+      if (lost > 0) intervalCountFor(running, reportingIntervalOf(at), node).lost += lost;
       running.open.delete(node);
     }
   }
@@ -105,7 +105,7 @@ export class LoadTracker {
    */
   emitCounts(recorder: TraceRecorder): void {
     const at = labTime(this.nextAt);
-    const number = intervalOf(at) - 1;
+    const number = reportingIntervalOf(at) - 1;
     for (const [load, running] of this.#running) {
       const counted = running.counts.get(number) ?? new Map<NodeId, IntervalCount>();
       running.counts.delete(number);

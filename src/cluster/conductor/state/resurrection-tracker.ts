@@ -46,9 +46,9 @@ export class ResurrectionTracker {
   }
 
   /** Returns a KeyResurrected event if the node has stored a value whose tombstone it purged before a restart. */
-  take(event: LabEvent): EventBody | undefined {
+  detectResurrection(event: LabEvent): EventBody | undefined {
     if (this.#settings.tombstoneReap !== 'grace-only') return undefined;
-    if (event.kind === 'VersionStored') return this.#onStored(event);
+    if (event.kind === 'VersionStored') return this.#checkStoredVersion(event);
     if (event.kind !== 'TombstoneReaped') return undefined;
     const { node, key, dots, at } = event;
     const name = `${node} ${key}`;
@@ -64,20 +64,20 @@ export class ResurrectionTracker {
     return undefined;
   }
 
-  #onStored({ node, key, clock, siblings }: Stored): EventBody | undefined {
+  #checkStoredVersion({ node, key, clock, siblings }: Stored): EventBody | undefined {
     const name = `${node} ${key}`;
     const values = siblings.filter(({ value }) => value !== undefined);
     if (values.length > 0) this.#tombstones.delete(name);
     else this.#tombstones.set(name, clock);
     dropOldest(this.#tombstones, MAX_ENTRIES);
-    const deletedBy = (purge: Purge): Dot[] =>
+    const dotsDeletedBy = (purge: Purge): Dot[] =>
       values.map(({ dot }) => dot).filter((dot) => this.#wasDeleted(dot, purge));
-    const purge = this.#purges.get(name)?.findLast((one) => deletedBy(one).length > 0);
+    const purge = this.#purges.get(name)?.findLast((one) => dotsDeletedBy(one).length > 0);
     if (purge === undefined) return undefined;
     this.#purges.delete(name);
     return purge.starts === this.#starts.get(node)
       ? undefined
-      : { kind: 'KeyResurrected', key, dots: deletedBy(purge), reapedAt: purge.at };
+      : { kind: 'KeyResurrected', key, dots: dotsDeletedBy(purge), reapedAt: purge.at };
   }
 
   // True if the purged tombstone had deleted the version `dot`. In `cp` mode a tombstone deletes all earlier versions,

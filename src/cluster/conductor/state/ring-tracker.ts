@@ -34,13 +34,13 @@ export interface AddedNode {
   readonly replaces: NodeId | undefined;
 }
 
-export const changeOf = ({ member, replaces }: AddedNode): RingChange =>
+export const ringChangeForAddedNode = ({ member, replaces }: AddedNode): RingChange =>
   replaces === undefined ? { kind: 'add', member } : { kind: 'replace', node: replaces, member };
 
 type RingCommand = Extract<Command, { kind: 'AddNode' | 'RemoveNode' }>;
 
 const requestedChange = (command: RingCommand): RingChange =>
-  command.kind === 'AddNode' ? changeOf(command) : { kind: 'remove', node: command.node };
+  command.kind === 'AddNode' ? ringChangeForAddedNode(command) : { kind: 'remove', node: command.node };
 
 const isDead = (roster: Roster, node: NodeId): boolean => roster.has(node) && !roster.isLive(node);
 
@@ -162,7 +162,7 @@ export class RingTracker {
     }
     if (event.kind === 'ClaimantSought') this.#highestTerm = Math.max(this.#highestTerm, event.term);
     if (event.kind === 'RingChangeWaits') this.#blockedReason = event.reason;
-    if (event.kind === 'RingChangeRefused') this.forget(event.change);
+    if (event.kind === 'RingChangeRefused') this.dropRequest(event.change);
   }
 
   recordRequest(change: RingChange): void {
@@ -170,12 +170,12 @@ export class RingTracker {
   }
 
   /** Drops a rejected change, so that it can be requested again. */
-  forget(change: RingChange): void {
+  dropRequest(change: RingChange): void {
     this.#requested = this.#requested.filter((one) => !sameChange(one, change));
   }
 
   /** Throws a LabError if the commands' ring changes conflict with those already requested. */
-  check(commands: readonly Command[], roster: Roster): void {
+  checkRingCommands(commands: readonly Command[], roster: Roster): void {
     const asked = [...this.#requested];
     for (const command of commands) {
       if (command.kind !== 'AddNode' && command.kind !== 'RemoveNode') continue;

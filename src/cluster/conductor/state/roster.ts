@@ -106,7 +106,7 @@ export class Roster {
   }
 
   /** Returns the unpaused node whose next event is earliest. Ties go to the node that was added first. */
-  next(): NodeRecord | undefined {
+  nodeWithNextEvent(): NodeRecord | undefined {
     let first: NodeRecord | undefined;
     for (const record of this.#records) {
       if (record.paused) continue;
@@ -166,7 +166,7 @@ export class Roster {
   }
 
   /** Updates each destination's expected message count and next event time from a sender's report. */
-  countSent(report: HostReport): void {
+  expectSentMessages(report: HostReport): void {
     for (const { to, count, earliestDue } of report.sent) {
       const record = this.#byId.get(to);
       if (record?.state !== 'live') continue;

@@ -60,7 +60,7 @@ export class TraceRecorder {
     this.#buffered.push(event);
     if (this.#sha === undefined || event.kind === 'ForeignMessageIgnored') return;
     this.#unhashed.push(event);
-    if (this.#unhashed.length >= this.maxUnhashed) this.#hash(this.#sha);
+    if (this.#unhashed.length >= this.maxUnhashed) this.#hashPendingEvents(this.#sha);
   }
 
   /** Records an event from the conductor itself. */
@@ -90,11 +90,11 @@ export class TraceRecorder {
   /** Returns the hex SHA-256 of the trace so far, as one JSON line per event. REQUIRES: hashing is enabled. */
   hash(): string {
     assert(this.#sha !== undefined, 'trace hashing must be enabled');
-    this.#hash(this.#sha);
+    this.#hashPendingEvents(this.#sha);
     return this.#sha.hex();
   }
 
-  #hash(sha: TextHasher): void {
+  #hashPendingEvents(sha: TextHasher): void {
     for (let start = 0; start < this.#unhashed.length; start += HASH_BATCH) {
       let lines = '';
       for (const event of this.#unhashed.slice(start, start + HASH_BATCH))

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../base/ids';
 import { messageFields, reasonFor } from '../../../base/reasons';
-import { isOwner } from '../../../protocol/coordinator/coordinated-request';
+import { storesAsReplica } from '../../../protocol/coordinator/coordinated-request';
 import { type Core, trace } from '../../../protocol/core';
 import { isHealthy } from '../../../protocol/membership/health';
 import type { Overrides } from '../../../protocol/overrides';
@@ -13,7 +13,13 @@ import { type Clock, EMPTY_CLOCK, mergeClocks } from '../../../protocol/versions
 import { mergeSets, summariseSiblings, type VersionSet } from '../../../protocol/versions/version-set';
 import { versioningOf } from '../../../protocol/versions/versioning';
 import type { Sandbox } from '../../../sandbox/sandbox';
-import { type Arguments, compileDecision, type Decisions, type PlainClock, type PlainReplica } from './signatures';
+import {
+  type Arguments,
+  compileValidatedFunction,
+  type Decisions,
+  type PlainClock,
+  type PlainReplica,
+} from './signatures';
 
 /** Calls the user's function and returns its validated result, or undefined if the function has failed. */
 type Decide<Name extends CustomFunctionName> = (args: Arguments[Name], key?: string) => Decisions[Name] | undefined;
@@ -27,7 +33,7 @@ export function overridesOf<Name extends CustomFunctionName>(
   { name, source }: { readonly name: Name; readonly source: string },
   core: Core,
 ): Overrides {
-  const evaluate = compileDecision(run, name, source);
+  const evaluate = compileValidatedFunction(run, name, source);
   let hasFailed = false;
   return ADAPTERS[name](core, (args, key) => {
     if (hasFailed) return undefined;
@@ -43,12 +49,12 @@ export function overridesOf<Name extends CustomFunctionName>(
 
 const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: Decide<Name>) => Overrides } = {
   compareClocks: (core, decide) =>
-    overrideMerge(core, (a, b) => {
+    withCustomMerge(core, (a, b) => {
       const order = decide([plainClock(a.clock), plainClock(b.clock)]);
       return order && { before: b, after: a, equal: a, concurrent: unionOf(a, b) }[order];
     }),
   reconcile: (core, decide) =>
-    overrideMerge(core, (a, b) => {
+    withCustomMerge(core, (a, b) => {
       const kept = decide([plainReplica(a), plainReplica(b)]);
       if (kept === undefined) return undefined;
       const { clock, siblings } = unionOf(a, b);
@@ -96,7 +102,7 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
     readRepairTargets(request, merged) {
       const responses = request.slots.map((slot) => ({
         node: slot.node,
-        isFallback: !isOwner(request, slot),
+        isFallback: !storesAsReplica(request, slot),
         timedOut: slot.state !== 'acknowledged',
         clock: slot.found === undefined ? null : plainClock(slot.found.clock),
       }));
@@ -121,7 +127,7 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
 };
 
 /** Calls the custom `merge` only if both replicas have the key. Otherwise there is no conflict to resolve. */
-const overrideMerge = (
+const withCustomMerge = (
   { versioning }: Core,
   merge: (a: VersionSet, b: VersionSet) => VersionSet | undefined,
 ): Overrides => ({

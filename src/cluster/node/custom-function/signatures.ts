@@ -97,7 +97,7 @@ export interface Evaluation<Name extends CustomFunctionName = CustomFunctionName
 }
 
 /** Returns a function that calls the user's code and validates its result. */
-export function compileDecision<Name extends CustomFunctionName>(
+export function compileValidatedFunction<Name extends CustomFunctionName>(
   run: Sandbox,
   name: Name,
   source: string,

@@ -3,7 +3,7 @@ import { addTime } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { findCodingExercise } from '../../content/coding/index';
 import type { StudentWork } from '../../grading/attempt';
-import { resultText } from '../../grading/result-file';
+import { resultFileText } from '../../grading/result-file';
 import { type Assignment, emptyAssignment, type Item, itemKey, type TaskItem } from '../assignment';
 import { type Answer, pickAnswerFields, submissionText } from '../submission';
 import { solutionFor } from '../verify-assignment';
@@ -29,7 +29,7 @@ export function resultWithJitter(work: StudentWork, seed: string): string {
     delayUs += random.integer(1, 200_000);
     return { at: addTime(at, delayUs), command };
   });
-  return resultText(
+  return resultFileText(
     seed,
     { ...work, commands, until: addTime(work.until, delayUs) },
     { held: 40, tried: 40, miss: undefined },

@@ -5,7 +5,7 @@ import { sweep } from '../../../base/testing/sweep';
 import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
 import { parseRun, runText } from '../../../lab/runs/run-file';
 import { checkCode, gradeCode } from '../../coding/check';
-import { codingRunOf, type FaultRun, SEEDS } from '../../coding/fault-runs';
+import { buildCodingRun, type FaultRun, SEEDS } from '../../coding/fault-runs';
 import { CODING_EXERCISES } from './index';
 import { SUBMISSIONS } from './testing/submissions';
 
@@ -44,7 +44,7 @@ test.for(CODING_EXERCISES.filter(({ functionName }) => functionName !== 'mergeCa
         .filter(({ kind }) => ['MessageSent', 'VersionStored', 'HintStored', 'RequestAnswered'].includes(kind))
         .map((event) => JSON.stringify({ ...event, seq: 0 }));
     for (const seed of sweep({ whole: SEEDS.length, sample: 1 })) {
-      const run = codingRunOf(exercise, exercise.solution, seed);
+      const run = buildCodingRun(exercise, exercise.solution, seed);
       await prepareReplay(run.settings);
       expect(behaviourOf(run)).toEqual(
         behaviourOf({ ...run, settings: { ...run.settings, customFunction: undefined } }),

@@ -30,7 +30,7 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
     if (count === 0 || random.chance(0.85)) count++;
     return put(client, CART, `v${count}`, via);
   };
-  const partitionEpisode = (): Step[] => {
+  const partitionScenarioSteps = (): Step[] => {
     const [alone = '', ...rest] = random.sample(nodes, nodes.length);
     const others = rest.join(' ');
     return [
@@ -40,7 +40,7 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
       get('reader', CART, pick(random, nodes)),
     ];
   };
-  return withDelays([...generateList(2, partitionEpisode).flat(), get('reader', CART)]);
+  return withDelays([...generateList(2, partitionScenarioSteps).flat(), get('reader', CART)]);
 }
 
 /** Writes keys all around the ring, including one exactly on a token and one after the last token, then kills a node. */
@@ -115,7 +115,7 @@ export function concurrentCartEdits(random: RandomStream): Scenario {
         .map((item) => [item, random.chance(0.6) ? random.integer(0, 3) : (cart[item] ?? 0)] as const)
         .filter(([, quantity]) => quantity > 0),
     );
-  const cartEpisode = (key: string): Step[] => {
+  const concurrentEditSteps = (key: string): Step[] => {
     const base = editCart({ ink: 2, pen: 1 });
     return [
       put('phone', key, base, 'n1'),
@@ -127,5 +127,5 @@ export function concurrentCartEdits(random: RandomStream): Scenario {
       get('tablet', key, 'n1'),
     ];
   };
-  return withDelays([CART, 'cart:bob', 'cart:carol'].flatMap(cartEpisode));
+  return withDelays([CART, 'cart:bob', 'cart:carol'].flatMap(concurrentEditSteps));
 }

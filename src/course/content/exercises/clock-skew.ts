@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../protocol/settings';
-import { kill, put, type Step, schedule, setClock, start } from '../../exercises/commands';
+import { kill, put, type Step, scheduleSteps, setClock, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import { areSkewedNodesKilled } from '../../exercises/goals/clocks';
 
@@ -36,7 +36,7 @@ function setupCommands({ nodes, ...settings }: Settings, variant: number): Logge
         : []),
     ];
   });
-  return schedule(writes);
+  return scheduleSteps(writes);
 }
 
 export const FIND_THE_LIAR: Exercise = {

@@ -1,7 +1,12 @@
 // Exercises about creating, resolving and merging siblings.
-import { cut, get, heal, put, schedule } from '../../exercises/commands';
+import { cut, get, heal, put, scheduleSteps } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { areSiblingsResolved, hasReadSiblings, keepsBothEdits, wroteOnBothSides } from '../../exercises/goals/siblings';
+import {
+  areSiblingsResolved,
+  bothEditsKeptGoal,
+  hasReadSiblings,
+  wroteOnBothSides,
+} from '../../exercises/goals/siblings';
 
 const CART = 'cart:alice';
 
@@ -32,7 +37,7 @@ export const BACK_TO_ONE: Exercise = {
   goal: 'Resolve the two siblings of cart:alice so that all its replicas store the same single value.',
   settings: {},
   given: () =>
-    schedule([
+    scheduleSteps([
       [500, put('phone', 'cart:alice', ['pen', 'ink'])],
       [500, cut('n1 n2', 'n3 n4 n5')],
       [10, put('phone', 'cart:alice', ['pen', 'ink', 'cup'], 'n1')],
@@ -102,7 +107,7 @@ export const SAVE_THE_CART: Exercise = {
     { label: 'three-way merge', mergeFunction: THREE_WAY_SET },
   ].map(({ label, mergeFunction }) => ({ label, settings: { mergeFunction } })),
   given: () =>
-    schedule([
+    scheduleSteps([
       [500, put('phone', CART, ['ink', 'pen'])],
       [500, get('laptop', CART)],
       [500, cut('n1 n2', 'n3 n4 n5')],
@@ -121,7 +126,7 @@ export const SAVE_THE_CART: Exercise = {
   ],
   explains:
     'Two siblings alone cannot distinguish an addition from a deletion. A three-way merge compares each with their common ancestor and applies both sets of changes.',
-  goalOf: keepsBothEdits({
+  goalOf: bothEditsKeptGoal({
     reader: 'tablet',
     removed: { item: 'pen', by: 'phone' },
     added: { item: 'cup', by: 'laptop' },

@@ -1,6 +1,6 @@
 // Exercises about failed and unreachable nodes, and recovery after a crash.
 
-import { put, schedule } from '../../exercises/commands';
+import { put, scheduleSteps } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import {
   isFalselyMarkedDown,
@@ -55,7 +55,7 @@ export const ZOMBIE: Exercise = {
   line: 'Make a deleted key reappear',
   goal: 'Delete cart:alice, then make its value reappear without writing it again.',
   settings: { tombstoneReap: 'grace-only', tombstoneGraceMs: 5000, hintedHandoff: false, antiEntropyIntervalMs: 2000 },
-  given: () => schedule([[500, put('phone', 'cart:alice', ['pen'])]]),
+  given: () => scheduleSteps([[500, put('phone', 'cart:alice', ['pen'])]]),
   actions: ['kill', 'cut'],
   show: { stage: 'versions' },
   par: 3,

@@ -1,16 +1,16 @@
 // Exercises about stale reads, quorum rejections, per-request quorums and datacenters.
 
 import { TWO_REGIONS } from '../../../lab/settings/region-presets';
-import { put, schedule, setLatency } from '../../exercises/commands';
+import { put, scheduleSteps, setLatency } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import {
-  dependsOnReadQuorum,
   hasStaleQuorumRead,
   hasStaleRead,
   isRejectedByMinority,
+  isStaleOnlyWithSmallerQuorum,
   writesInBothDatacenters,
 } from '../../exercises/goals/quorums';
-import { getViaTarget } from '../../exercises/targets';
+import { readViaNodeTarget } from '../../exercises/targets';
 
 export const READ_THE_PAST: Exercise = {
   name: 'read-the-past',
@@ -28,7 +28,7 @@ export const READ_THE_PAST: Exercise = {
   explains:
     'A read can be stale when none of the nodes in its quorum has the latest write. With R + W ≤ N, read and write quorums need not overlap, even when nothing fails.',
   goalOf: hasStaleRead,
-  variation: { key: 'cart:alice', target: getViaTarget('n4') },
+  variation: { key: 'cart:alice', target: readViaNodeTarget('n4') },
 };
 
 export const STRICT_AND_STALE: Exercise = {
@@ -47,7 +47,7 @@ export const STRICT_AND_STALE: Exercise = {
   explains:
     'R + W > N guarantees overlap only if both quorums come from the same N nodes. A sloppy quorum also counts fallbacks, which improves availability but loses that guarantee.',
   goalOf: hasStaleQuorumRead,
-  variation: { key: 'cart:alice', target: getViaTarget('n3') },
+  variation: { key: 'cart:alice', target: readViaNodeTarget('n3') },
 };
 
 export const REFUSED: Exercise = {
@@ -56,7 +56,7 @@ export const REFUSED: Exercise = {
   line: 'Make a write fail on one side while a read succeeds on the other',
   goal: 'Partition the cluster so that a put of cart:alice is rejected for lack of a quorum on one side, while a get succeeds on the other.',
   settings: { consistency: 'cp' },
-  given: () => schedule([[500, put('phone', 'cart:alice', ['pen'])]]),
+  given: () => scheduleSteps([[500, put('phone', 'cart:alice', ['pen'])]]),
   actions: ['kill', 'cut'],
   par: 3,
   hints: [
@@ -67,7 +67,7 @@ export const REFUSED: Exercise = {
   explains:
     'At most one side of a partition has a majority of a key’s replicas. Strict majority quorums give up availability on the other side so that only one side accepts writes. This is the trade-off in the CAP theorem.',
   goalOf: isRejectedByMinority,
-  variation: { key: 'cart:alice', target: getViaTarget('n3') },
+  variation: { key: 'cart:alice', target: readViaNodeTarget('n3') },
 };
 
 export const READ_QUORUMS: Exercise = {
@@ -77,7 +77,7 @@ export const READ_QUORUMS: Exercise = {
   goal: 'Make one client read a stale value of cart:alice with R = 2, then the latest value with R = 3. Change only R between the two gets, under “Request quorum”. The links to n4 are slow, and all repair is off.',
   settings: { hintedHandoff: false, readRepair: false, antiEntropy: false },
   given: () =>
-    schedule([
+    scheduleSteps([
       [100, setLatency('n4', 'n1 n2 n3 n5', 40)],
       [400, put('phone', 'cart:alice', ['pen'])],
     ]),
@@ -90,8 +90,8 @@ export const READ_QUORUMS: Exercise = {
   ],
   explains:
     'Quorum overlap depends on the W of the write and the R of the read, whatever the cluster’s defaults are. With N = 3 and W = 1, only R = 3 satisfies R + W > N.',
-  goalOf: dependsOnReadQuorum,
-  variation: { key: 'cart:alice', target: getViaTarget('n1') },
+  goalOf: isStaleOnlyWithSmallerQuorum,
+  variation: { key: 'cart:alice', target: readViaNodeTarget('n1') },
 };
 
 export const ISOLATED_DATACENTERS: Exercise = {

@@ -2,10 +2,10 @@
 
 import { nodeId } from '../../../base/ids';
 import type { Command } from '../../../cluster/conductor/commands/command';
-import { get, kill, put, type Step, schedule, start } from '../../exercises/commands';
+import { get, kill, put, type Step, scheduleSteps, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
-import { isRebuiltCheaply } from '../../exercises/goals/failures';
-import { isBalancedFor, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
+import { isRebuiltWithFewHashes } from '../../exercises/goals/failures';
+import { balancedOwnershipGoal, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
 import { wipedNodeTarget } from '../../exercises/targets';
 
 const SIZES = { n1: 4, n2: 1, n3: 1, n4: 2, n5: 1 };
@@ -33,7 +33,7 @@ export const EVEN_LOAD: Exercise = {
   ],
   explains:
     'Each token (virtual node) owns a range of random length. With hundreds of tokens the lengths average out, so a node’s share is roughly proportional to its token count.',
-  goalOf: isBalancedFor(SIZES),
+  goalOf: balancedOwnershipGoal(SIZES),
 };
 
 const KEYS = ['cart:alice', 'cart:carol'];
@@ -53,7 +53,7 @@ export const ANY_ONE_MAY_DIE: Exercise = {
     { label: '5 replicas, R 3, W 3', settings: { n: 5, r: 3, w: 3 } },
   ],
   given: () =>
-    schedule([
+    scheduleSteps([
       ...KEYS.map((key): [number, Step] => [500, put('phone', key, 'first')]),
       ...NODES.flatMap((node): [number, Step][] => [
         [3000, kill(node)],
@@ -99,7 +99,7 @@ export const READ_YOUR_OWN: Exercise = {
     { label: 'R 2, W 2', settings: { r: 2, w: 2 } },
   ],
   given: () =>
-    schedule([
+    scheduleSteps([
       [500, SLOW],
       ...Array.from({ length: ROUNDS }, (_, i): [number, Step][] => [
         [2000, put('phone', 'cart:alice', `round ${i + 1}`, 'n1')],
@@ -130,7 +130,7 @@ export const CHEAP_RESCUE: Exercise = {
     settings: { merkleBuckets },
   })),
   given: () =>
-    schedule(Array.from({ length: 40 }, (_, i) => [50, put('phone', `user:${i + 1}`, { name: `user ${i + 1}` })])),
+    scheduleSteps(Array.from({ length: 40 }, (_, i) => [50, put('phone', `user:${i + 1}`, { name: `user ${i + 1}` })])),
   actions: ['wipe'],
   show: { stage: 'merkle' },
   par: 2,
@@ -141,6 +141,6 @@ export const CHEAP_RESCUE: Exercise = {
   ],
   explains:
     'When all keys differ, a deeper Merkle tree only adds hash comparisons. It pays off when few keys differ, because replicas then exchange smaller buckets.',
-  goalOf: isRebuiltCheaply,
+  goalOf: isRebuiltWithFewHashes,
   variation: { target: wipedNodeTarget('n4') },
 };

@@ -9,10 +9,10 @@ import {
   clientLabel,
   goalMissed,
   goalReached,
-  positionOf,
   quotedValue,
-  requestsOf,
+  responsePosition,
   type SuccessfulRequest,
+  studentRequests,
   successfulRequests,
   timeText,
 } from './helpers';
@@ -21,24 +21,24 @@ const TARGET_SIBLINGS = 10;
 
 /** Met when, under last-write-wins, an acknowledged put loses to a put that completed before it was sent. */
 export const hasWriteLostToSkew: Goal = (attempt) => {
-  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
+  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'put');
   const lost = puts.flatMap((loser) => {
     const winner = puts.find(({ minted }) => isSameDot(minted, loser.overruledBy?.dot));
     return winner === undefined ? [] : [{ loser, winner }];
   });
   const wrong = lost.find(({ loser, winner }) => winner.answeredAt <= loser.startedAt);
-  if (wrong === undefined) return whyNotLost(attempt, puts, lost[0]);
+  if (wrong === undefined) return whyNoWriteLost(attempt, puts, lost[0]);
   const { loser, winner } = wrong;
   return goalReached(
     `${quotedValue(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quotedValue(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,
-    positionOf(loser),
+    responsePosition(loser),
   );
 };
 
 const isSameDot = (a: RequestView['minted'], b: RequestView['minted']): boolean =>
   a !== undefined && b !== undefined && a.actor === b.actor && a.counter === b.counter;
 
-function whyNotLost(
+function whyNoWriteLost(
   { view }: Attempt,
   puts: readonly SuccessfulRequest[],
   lost: { readonly loser: SuccessfulRequest; readonly winner: SuccessfulRequest } | undefined,
@@ -53,7 +53,7 @@ function whyNotLost(
   }
   const last = puts.at(-1);
   if (last === undefined) return goalMissed('No write has succeeded yet.');
-  const where = positionOf(last);
+  const where = responsePosition(last);
   const ofKey = puts.filter(({ key }) => key === last.key);
   if (ofKey.length === 1) return goalMissed(`${last.key} was written only once. Write it again.`, where);
   const clocks = [...view.nodes.values()].filter(({ clock }) => clock !== undefined);
@@ -104,7 +104,9 @@ export const hasSiblingExplosion: Goal = (attempt) => {
     .sort((a, b) => b.holds.length - a.holds.length)[0];
   if (fullest === undefined) return goalMissed('No write has succeeded yet.');
   const { key, node, holds, since } = fullest;
-  const puts = successfulRequests(requestsOf(attempt)).filter((request) => request.key === key && request.op === 'put');
+  const puts = successfulRequests(studentRequests(attempt)).filter(
+    (request) => request.key === key && request.op === 'put',
+  );
   const clients = [...new Set(puts.map(clientLabel))];
   const where = { at: since, node };
   const blind = puts.find(
@@ -129,7 +131,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
 };
 
 function whyTooFewSiblings(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
-  const reader = requestsOf(attempt).find(
+  const reader = studentRequests(attempt).find(
     (get) =>
       get.op === 'get' && puts.some((put) => clientLabel(put) === clientLabel(get) && put.startedAt > get.startedAt),
   );

@@ -8,10 +8,10 @@ import {
   clientLabel,
   goalMissed,
   goalReached,
-  positionOf,
   quotedValue,
-  requestsOf,
+  responsePosition,
   returnedValues,
+  studentRequests,
   successfulRequests,
   timeText,
 } from './helpers';
@@ -29,10 +29,10 @@ export const isKeyResurrected: Goal = (attempt) => {
         at: back.at,
       },
     );
-  const requests = successfulRequests(requestsOf(attempt));
+  const requests = successfulRequests(studentRequests(attempt));
   const deletion = requests.filter(({ op }) => op === 'delete').at(-1);
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
-  const where = positionOf(deletion);
+  const where = responsePosition(deletion);
   const left = returnedValues(deletion);
   if (left.length > 0)
     return goalMissed(
@@ -151,18 +151,18 @@ export const isHintDelivered: Goal = (attempt) => {
 };
 
 function whyNoHint(attempt: Attempt): GoalResult {
-  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op !== 'get');
+  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op !== 'get');
   const put = puts.at(-1);
   if (put === undefined) return goalMissed('No write has succeeded yet, and no node holds a hint.');
   const homeReplicas = put.replicas.filter(({ role, state }) => role === 'primary' && state === 'acknowledged');
   return goalMissed(
     `No node holds a hint. Home replicas that acknowledged the last write: ${joinWithAnd(homeReplicas.map(({ node }) => node)) || 'none'}.`,
-    positionOf(put),
+    responsePosition(put),
   );
 }
 
 /** Met when anti-entropy alone has rebuilt a wiped disk, using at most MAX_HASHES hash comparisons. */
-export const isRebuiltCheaply: Goal = ({ view, events, begins }) => {
+export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
   const wiped = events({ from: begins, kind: 'DiskWiped' }).at(-1);
   if (wiped?.kind !== 'DiskWiped') return goalMissed('No disk has been wiped yet.');
   const { subject, at } = wiped;

@@ -13,7 +13,7 @@ export const quotedValue = (value: ValueSummary | undefined): string => valueTex
 export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => client ?? 'an unnamed client';
 
 /** Returns the student's requests in order, excluding the setup. */
-export const requestsOf = ({ view, begins }: Attempt): readonly RequestView[] =>
+export const studentRequests = ({ view, begins }: Attempt): readonly RequestView[] =>
   [...view.requests.recent.values()].filter(({ startedAt }) => startedAt >= begins);
 
 const isOk = ({ outcome }: RequestView): boolean => outcome === 'ok';
@@ -31,7 +31,7 @@ export const returnedValues = ({ siblings = [] }: RequestView): readonly ValueSu
   siblings.flatMap(({ value }) => (value === undefined ? [] : [value]));
 
 /** Returns the request's id and response time, so that feedback can link to that point in the trace. */
-export const positionOf = ({ answeredAt, request }: RequestView) => ({ at: answeredAt, request });
+export const responsePosition = ({ answeredAt, request }: RequestView) => ({ at: answeredAt, request });
 
 export const goalMissed = (says: string, where: Omit<GoalResult, 'holds' | 'says'> = {}): GoalResult => ({
   holds: false,

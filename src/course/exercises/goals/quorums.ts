@@ -11,12 +11,12 @@ import {
   clientLabel,
   goalMissed,
   goalReached,
-  positionOf,
   quotedValue,
-  requestsOf,
+  responsePosition,
   responseTime,
   returnedValues,
   type SuccessfulRequest,
+  studentRequests,
   successfulRequests,
   timeText,
   wasLinkCut,
@@ -36,7 +36,7 @@ export const hasStaleRead: Goal = (attempt) => {
 export const hasStaleQuorumRead: Goal = (attempt) => {
   const stale = staleReads(attempt)[0];
   if (stale !== undefined) return staleReadResult(attempt, stale);
-  const gets = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'get');
+  const gets = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'get');
   const puts = successfulWrites(attempt);
   const get = gets.at(-1);
   const put = puts.filter(({ answeredAt }) => get !== undefined && answeredAt <= get.startedAt).at(-1);
@@ -50,12 +50,12 @@ export const hasStaleQuorumRead: Goal = (attempt) => {
   if (both.length === 0 || fallbacks.length > 0) return whyNotStale(attempt);
   return goalMissed(
     `No fallback took part: ${joinWithAnd(writers)} acknowledged ${quotedValue(put.value)}, ${joinWithAnd(readers)} responded to the get at ${timeText(get.answeredAt)}, and ${joinWithAnd(both)} took part in both. The quorums overlapped.`,
-    positionOf(get),
+    responsePosition(get),
   );
 };
 
 const staleReads = (attempt: Attempt): readonly StaleRead[] =>
-  successfulRequests(requestsOf(attempt))
+  successfulRequests(studentRequests(attempt))
     .filter(({ op }) => op === 'get')
     .filter(isStale);
 
@@ -66,7 +66,7 @@ function staleReadResult({ view }: Attempt, get: StaleRead): GoalResult {
   const newer = view.requests.recent.get(get.missed.request);
   return goalReached(
     `At ${timeText(get.answeredAt)} ${clientLabel(get)} read ${returnedValues(get).map(quotedValue).join(' and ')}, though ${quotedValue(newer?.value)} had been acknowledged at ${timeText(get.missed.at)}.${newer === undefined ? '' : ` ${describeQuorum(newer, 'W')}`} ${describeQuorum(get, 'R')}`,
-    positionOf(get),
+    responsePosition(get),
   );
 }
 
@@ -81,7 +81,7 @@ function describeQuorum(request: RequestView, quorum: 'R' | 'W'): string {
 }
 
 function whyNotStale(attempt: Attempt): GoalResult {
-  const requests = requestsOf(attempt);
+  const requests = studentRequests(attempt);
   const gets = requests.filter(({ op }) => op === 'get');
   const puts = successfulWrites(attempt);
   if (puts.length === 0)
@@ -130,7 +130,7 @@ function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
 /** Met when, in `cp` mode, a put is rejected for lack of a quorum while the other side can read the key. */
 export const isRejectedByMinority: Goal = (attempt) => {
   const { settings, view } = attempt;
-  const requests = requestsOf(attempt);
+  const requests = studentRequests(attempt);
   const rejected = requests.filter(({ op, outcome }) => op === 'put' && outcome === 'failed');
   const gets = successfulRequests(requests).filter(({ op, siblings = [] }) => op === 'get' && siblings.length > 0);
   for (const put of rejected) {
@@ -140,12 +140,12 @@ export const isRejectedByMinority: Goal = (attempt) => {
     if (get === undefined) continue;
     return goalReached(
       `${put.via} rejected ${quotedValue(put.value)} at ${timeText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${quotedValue(get.siblings?.[0]?.value)} at ${timeText(get.answeredAt)}.`,
-      positionOf(put),
+      responsePosition(put),
     );
   }
   const last = rejected.at(-1);
   if (last !== undefined) {
-    const where = positionOf(last);
+    const where = responsePosition(last);
     const get = requests.filter(({ op, key }) => op === 'get' && key === last.key).at(-1);
     if (get === undefined)
       return goalMissed(
@@ -180,8 +180,8 @@ export const isRejectedByMinority: Goal = (attempt) => {
 const valuesText = (get: SuccessfulRequest): string => joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing';
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
-export const dependsOnReadQuorum: Goal = (attempt) => {
-  const gets = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'get');
+export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
+  const gets = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'get');
   const results = gets.flatMap((get, i) => {
     const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
     return get.needed === 2 && next?.needed === 3 ? [compareReads(attempt, get, next)] : [];
@@ -198,27 +198,27 @@ function compareReads(attempt: Attempt, first: SuccessfulRequest, second: Succes
   if (first.missed === undefined)
     return goalMissed(
       `The get with R = 2 read from ${responders} and did not miss an acknowledged write.`,
-      positionOf(first),
+      responsePosition(first),
     );
-  if (second.missed !== undefined) return goalMissed('The get with R = 3 was stale too.', positionOf(second));
+  if (second.missed !== undefined) return goalMissed('The get with R = 3 was stale too.', responsePosition(second));
   const [from, to] = [first.startedAt, second.answeredAt];
   const hasChanged =
     attempt.events({ from: from + 1, to }).some(({ kind }) => kind === 'LinkCut' || kind === 'LinkHealed') ||
-    requestsOf(attempt).some(({ op, startedAt }) => op !== 'get' && startedAt >= from && startedAt < to);
+    studentRequests(attempt).some(({ op, startedAt }) => op !== 'get' && startedAt >= from && startedAt < to);
   if (hasChanged || first.via !== second.via)
     return goalMissed(
       'Only R may differ: send both gets via the same node, with no write or link change between them.',
-      positionOf(second),
+      responsePosition(second),
     );
   return goalReached(
     `With R = 2, ${clientLabel(first)} read ${valuesText(first)} from ${responders}. With R = 3, it read ${valuesText(second)}.`,
-    positionOf(second),
+    responsePosition(second),
   );
 }
 
 /** Met when two disconnected datacenters each accept a `local_quorum` put, and an `each_quorum` get returns both. */
 export const writesInBothDatacenters: Goal = (attempt) => {
-  const requests = successfulRequests(requestsOf(attempt));
+  const requests = successfulRequests(studentRequests(attempt));
   const local = requests.filter(({ op, quorum }) => op === 'put' && [quorum?.w, quorum?.pw].includes('local_quorum'));
   if (local.length === 0) return goalMissed('No put with W = local_quorum has succeeded yet.');
   const { nodes } = attempt.settings;
@@ -243,13 +243,13 @@ export const writesInBothDatacenters: Goal = (attempt) => {
   if (both !== undefined)
     return goalReached(
       `Both datacenters accepted a write while isolated, and ${clientLabel(both)} then read ${valuesText(both)}.`,
-      positionOf(both),
+      responsePosition(both),
     );
   const last = gets.at(-1);
   return last === undefined
     ? goalMissed('Both datacenters accepted a write, but no get with R = each_quorum has succeeded yet.')
     : goalMissed(
         `The last each_quorum get returned ${valuesText(last)}. It must return a write from each side of the partition.`,
-        positionOf(last),
+        responsePosition(last),
       );
 };

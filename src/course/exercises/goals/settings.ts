@@ -12,7 +12,7 @@ const MAX_IMBALANCE = 1.15;
  * Met when each node's share of the keys is not much above its share of the total machine size. `sizes` are the true
  * sizes, which may differ from the capacities that the student configured.
  */
-export const isBalancedFor =
+export const balancedOwnershipGoal =
   (sizes: Readonly<Record<string, number>>): Goal =>
   ({ settings, view }) => {
     const shares = ownedShares(ringOf(settings, view.ring.changes));

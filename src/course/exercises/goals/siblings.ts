@@ -9,24 +9,24 @@ import {
   clientLabel,
   goalMissed,
   goalReached,
-  positionOf,
   quotedValue,
-  requestsOf,
+  responsePosition,
   returnedValues,
   type SuccessfulRequest,
+  studentRequests,
   successfulRequests,
   timeText,
   wasLinkCut,
 } from './helpers';
 
 export const hasReadSiblings: Goal = (attempt) => {
-  const requests = requestsOf(attempt);
+  const requests = studentRequests(attempt);
   const gets = successfulRequests(requests).filter(({ op }) => op === 'get');
   const both = gets.find((get) => returnedValues(get).length > 1);
   if (both !== undefined)
     return goalReached(
       `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(returnedValues(both).map(quotedValue))}.`,
-      positionOf(both),
+      responsePosition(both),
     );
   return whyNoSiblings(attempt, requests, gets);
 };
@@ -44,9 +44,9 @@ function whyNoSiblings(
   if (puts.length === 1)
     return goalMissed(
       `Only ${quotedValue(first.value)} was written: a conflict needs a second write of ${first.key}.`,
-      positionOf(first),
+      responsePosition(first),
     );
-  const where = positionOf(last);
+  const where = responsePosition(last);
   if (puts.every(({ key }, i) => puts.findIndex((put) => put.key === key) === i))
     return goalMissed(
       `You have written different keys, ${joinWithAnd(puts.map(({ key }) => key))}: each has one value.`,
@@ -64,7 +64,7 @@ function whyNoSiblings(
     );
   return goalMissed(
     `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing'}.`,
-    positionOf(get),
+    responsePosition(get),
   );
 }
 
@@ -90,23 +90,23 @@ function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefi
 }
 
 /** Met when all home replicas hold the same single value, written by the student. */
-export const areSiblingsResolved: Goal = (attempt) => singleVersionGoal(attempt, latestKey(attempt));
+export const areSiblingsResolved: Goal = (attempt) => checkSingleVersion(attempt, latestKey(attempt));
 
 /** Returns the most recently created key: the one that the setup wrote, unless the student has created another. */
 const latestKey = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
 
-function singleVersionGoal(attempt: Attempt, key: string | undefined): GoalResult {
+function checkSingleVersion(attempt: Attempt, key: string | undefined): GoalResult {
   const { view, settings, begins } = attempt;
   const known = key === undefined ? undefined : view.versions.get(key);
   if (key === undefined || known === undefined) return goalMissed('No write has succeeded yet.');
   const homeReplicas = preferenceListOf(settings, key, view.ring.changes);
-  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op !== 'get');
+  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op !== 'get');
   const last = puts.at(-1);
   const held = homeReplicas.map((node) => ({ node, holds: known.holders.get(node)?.holds ?? [] }));
   const [only] = held[0]?.holds ?? [];
   const version = only === undefined ? undefined : known.versions.get(only);
   const isSame = held.every(({ holds }) => holds.length === 1 && holds[0] === only);
-  const where = last === undefined ? {} : positionOf(last);
+  const where = last === undefined ? {} : responsePosition(last);
   if (isSame && version?.value !== undefined && version.mintedAt >= begins) {
     const since = Math.max(...homeReplicas.map((node) => known.holders.get(node)?.since ?? 0));
     return goalReached(
@@ -152,17 +152,17 @@ function whyNotSingleVersion(
  */
 export const wroteOnBothSides: Goal = (attempt) => {
   const { view } = attempt;
-  const puts = successfulRequests(requestsOf(attempt)).filter(({ op }) => op === 'put');
+  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'put');
   const cuts = attempt.events({ from: attempt.begins, kind: 'LinkCut' });
   const firstCut = cuts[0];
   if (firstCut === undefined) return goalMissed('No link has been cut. Partition the cluster first.');
   const pair = puts
     .flatMap((a, i) => puts.slice(i + 1).map((b) => [a, b] as const))
-    .find(([a, b]) => a.key === b.key && werePartitioned(attempt, a, b));
+    .find(([a, b]) => a.key === b.key && wereCoordinatorsPartitioned(attempt, a, b));
   if (pair === undefined) return goalMissed(whyNotWrittenOnBothSides(attempt, puts), { at: firstCut.at });
   const [a, b] = pair;
   const known = view.versions.get(a.key);
-  const where = positionOf(b);
+  const where = responsePosition(b);
   const written = [a, b].map(({ minted }) => known?.versions.get(minted === undefined ? '' : versionId(minted)));
   const [left, right] = written;
   if (left === undefined || right === undefined)
@@ -177,7 +177,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
       `Both sides accepted a write: ${quotedValue(left.value)} and ${quotedValue(right.value)}. ${view.links.cut.size === 1 ? 'A link is' : 'Links are'} still cut.`,
       where,
     );
-  const one = singleVersionGoal(attempt, a.key);
+  const one = checkSingleVersion(attempt, a.key);
   if (!one.holds) return one;
   const last = [...(known?.holders.values() ?? [])][0]?.holds[0];
   const end = last === undefined ? undefined : known?.versions.get(last);
@@ -190,13 +190,13 @@ export const wroteOnBothSides: Goal = (attempt) => {
 };
 
 /** True if the link between the two coordinators was cut when each request began. */
-function werePartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRequest): boolean {
+function wereCoordinatorsPartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRequest): boolean {
   const [from, to] = [a.coordinator, b.coordinator];
   return from !== undefined && to !== undefined && wasLinkCut(attempt, from, to, a.startedAt, b.startedAt);
 }
 
 function whyNotWrittenOnBothSides(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
-  const refused = requestsOf(attempt).find(
+  const refused = studentRequests(attempt).find(
     ({ op, outcome }) => op === 'put' && outcome !== 'ok' && outcome !== 'running',
   );
   if (refused !== undefined)
@@ -213,7 +213,7 @@ interface Edited {
 }
 
 /** Met when the reader's first get returns a cart that reflects both edits. */
-export const keepsBothEdits =
+export const bothEditsKeptGoal =
   ({ reader, removed, added }: Edited): Goal =>
   ({ view }) => {
     const get = [...view.requests.recent.values()].find(({ op, client }) => op === 'get' && client === reader);

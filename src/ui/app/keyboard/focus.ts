@@ -16,7 +16,7 @@ let focusedByPointer = false;
  * Whether Space should activate the focused control. If the control was focused by a click, Space toggles playback
  * instead.
  */
-export const ownsSpace = (target: Element | undefined): boolean =>
+export const shouldSpaceActivate = (target: Element | undefined): boolean =>
   !focusedByPointer && target?.closest(SPACE_ACTIVATED) != null;
 
 interface FocusLocation {
@@ -48,36 +48,36 @@ export function trackFocus(): () => void {
     last = target;
     if (target.closest(OVERLAY) === null) lastLocation = { path: ancestorPath(target), byPointer: pointer };
   };
-  const isLost = () =>
+  const isFocusLost = () =>
     last !== undefined && document.activeElement === document.body && !(last.isConnected && !last.matches(':disabled'));
   const restoreFocus = () => {
-    if (!isLost()) return; // other code has already restored focus
+    if (!isFocusLost()) return; // other code has already restored focus
     if (!mayMoveFocus()) return;
     const { path, byPointer } = lastLocation ?? NO_LOCATION;
     findFocusTarget(path)?.focus({ preventScroll: byPointer });
     focusedByPointer = byPointer;
   };
   const changes = new MutationObserver(() => {
-    if (isLost()) setTimeout(restoreFocus, 0);
+    if (isFocusLost()) setTimeout(restoreFocus, 0);
   });
   changes.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] });
   document.addEventListener('focusin', onFocus, on);
-  document.addEventListener('pointerdown', () => setPointer(true), on);
-  document.addEventListener('keydown', () => setPointer(false), on);
-  document.addEventListener('click', releaseArrowKeys, { signal: listening.signal });
+  document.addEventListener('pointerdown', () => setPointerActive(true), on);
+  document.addEventListener('keydown', () => setPointerActive(false), on);
+  document.addEventListener('click', blurClickedTabOrRadio, { signal: listening.signal });
   return () => {
     changes.disconnect();
     listening.abort();
   };
 
-  function setPointer(isDown: boolean): void {
+  function setPointerActive(isDown: boolean): void {
     pointer = isDown;
     if (isDown) focusedByPointer = true;
   }
 }
 
 /** Blurs a tab or radio button after a pointer click, so that the arrow keys keep stepping through time. */
-function releaseArrowKeys({ target }: MouseEvent): void {
+function blurClickedTabOrRadio({ target }: MouseEvent): void {
   const focused = document.activeElement;
   if (!focusedByPointer || !(focused instanceof HTMLElement) || !(target instanceof Node)) return;
   if (focused.contains(target) && focused.matches('[role=tab],[role=radio]')) focused.blur();

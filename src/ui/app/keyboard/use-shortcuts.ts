@@ -9,7 +9,7 @@ import { leavePresentation, lessonShortcut } from '../../features/lessons/lesson
 import { focusClientForm } from '../../state/clients';
 import { isLessonFinished, shownLesson } from '../../state/lesson-player';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { leaveField, ownsSpace, trackFocus } from './focus';
+import { leaveField, shouldSpaceActivate, trackFocus } from './focus';
 import { pressedKey } from './pressed-key';
 
 const WIDGETS_WITH_ARROWS =
@@ -61,12 +61,12 @@ function plainKeyAction(
 ): (() => void) | undefined {
   const { select, selectedNode } = useUiStore.getState();
   const hasArrows = target?.closest(WIDGETS_WITH_ARROWS) != null;
-  const isWidgetKey = key === ' ' ? ownsSpace(target) : hasArrows && /^(Arrow|Page)/.test(key);
+  const isWidgetKey = key === ' ' ? shouldSpaceActivate(target) : hasArrows && /^(Arrow|Page)/.test(key);
   const lessonAction = isWidgetKey ? undefined : lessonShortcut(key);
   if (lessonAction !== undefined) return lessonAction;
   switch (key) {
     case ' ':
-      return ownsSpace(target) ? undefined : () => void actions.togglePlay();
+      return shouldSpaceActivate(target) ? undefined : () => void actions.togglePlay();
     case 'ArrowRight':
       return hasArrows ? undefined : () => void actions.step();
     case 'ArrowLeft':

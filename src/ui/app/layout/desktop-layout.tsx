@@ -19,7 +19,7 @@ export function DesktopLayout() {
   const defaultSizes = projector
     ? { client: '24%', inspector: isLow ? '40%' : '31%' } // 40% of what the client panel leaves
     : { client: '18.5rem', inspector: '24rem' };
-  return <Columns key={key} id={`ringside.${key}`} defaultSizes={defaultSizes} isLow={isLow} />;
+  return <DesktopColumns key={key} id={`ringside.${key}`} defaultSizes={defaultSizes} isLow={isLow} />;
 }
 
 interface ColumnsProps {
@@ -28,7 +28,7 @@ interface ColumnsProps {
   readonly isLow: boolean;
 }
 
-function Columns({ id, defaultSizes, isLow }: ColumnsProps) {
+function DesktopColumns({ id, defaultSizes, isLow }: ColumnsProps) {
   const isFirstScreen = useIsFirstScreen();
   const storageKey = `${id}.sizes`;
   const client = (

@@ -39,7 +39,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // the inspector needs the full height
-  const panels = hasPanels && <Panels scene={scene} hasRing={!isNarrow} />;
+  const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
   return (
     <div ref={frame} className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'}`}>
       <div
@@ -88,7 +88,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   );
 }
 
-function Panels({ scene: { panels, tab }, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
+function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
   return (
     <>
       {panels.includes('history') && (

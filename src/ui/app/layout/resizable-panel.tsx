@@ -45,28 +45,28 @@ export function ResizablePanel({
   const saveSize = (size: number | undefined) =>
     writeStored(storageKey, { ...readStored(storageKey, sizesSchema), [name]: size });
 
-  const lengthOf = (element: Element | null | undefined): number =>
+  const measureLength = (element: Element | null | undefined): number =>
     element?.getBoundingClientRect()[isHorizontal ? 'height' : 'width'] ?? 0;
-  const containerSize = () => lengthOf(panel.current?.parentElement);
+  const containerSize = () => measureLength(panel.current?.parentElement);
   const [percent, setPercent] = useState(0);
-  const updatePercent = () => setPercent(Math.round((100 * lengthOf(panel.current)) / containerSize()));
+  const updatePercent = () => setPercent(Math.round((100 * measureLength(panel.current)) / containerSize()));
   useEffect(updatePercent);
 
   /** Pointer position and panel size at the start of the drag. */
   const dragStart = useRef({ at: 0, size: 0 });
   const startResize = (at: number) => {
-    dragStart.current = { at, size: lengthOf(panel.current) };
+    dragStart.current = { at, size: measureLength(panel.current) };
   };
   const resize = (size: string) => {
     if (panel.current !== null) panel.current.style.flexBasis = size;
     updatePercent();
   };
-  const moveTo = (at: number) => {
+  const dragTo = (at: number) => {
     const moved = at - dragStart.current.at;
     resize(`${Math.max(0, dragStart.current.size + (edge === 'right' ? moved : -moved))}px`);
   };
   const endResize = () => {
-    const size = lengthOf(panel.current); // measure again: CSS may have clamped the dragged size
+    const size = measureLength(panel.current); // measure again: CSS may have clamped the dragged size
     if (size === dragStart.current.size) return;
     resize(`${size}px`);
     saveSize(size);
@@ -86,7 +86,7 @@ export function ResizablePanel({
       }}
       onPointerMove={(event) => {
         if (event.currentTarget.hasPointerCapture(event.pointerId))
-          moveTo(isHorizontal ? event.clientY : event.clientX);
+          dragTo(isHorizontal ? event.clientY : event.clientX);
       }}
       onLostPointerCapture={endResize}
       onDoubleClick={() => {
@@ -98,7 +98,7 @@ export function ResizablePanel({
         if (steps === undefined) return;
         event.preventDefault();
         startResize(0);
-        moveTo((steps * containerSize()) / 20);
+        dragTo((steps * containerSize()) / 20);
         endResize();
       }}
       className={`relative z-10 shrink-0 touch-none overflow-visible border-0 bg-line transition-colors after:absolute hover:bg-accent active:bg-accent ${

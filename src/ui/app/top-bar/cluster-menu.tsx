@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
-import { ActionItem, MenuItem } from '../../components/menu-item';
+import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
@@ -30,32 +30,32 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   return (
     <Menu trigger={trigger} align={compact ? 'end' : 'start'}>
       <div className="gap-x-2 sm:columns-2">
-        <Group label="Add data">
-          <ActionItem onSelect={() => void loadSamples()}>Load sample data</ActionItem>
+        <MenuGroup label="Add data">
+          <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
           <MenuItem onSelect={dialogOpener('data')}>Import data…</MenuItem>
           <MenuItem onSelect={() => showTab('load')}>Generate load…</MenuItem>
-        </Group>
-        <Group label="Break and repair">
-          <ActionItem onSelect={dialogOpener('cut')} hint="c">
+        </MenuGroup>
+        <MenuGroup label="Break and repair">
+          <ClusterActionMenuItem onSelect={dialogOpener('cut')} hint="c">
             Cut a link…
-          </ActionItem>
-          <ActionItem onSelect={dialogOpener('partition')} hint="p">
+          </ClusterActionMenuItem>
+          <ClusterActionMenuItem onSelect={dialogOpener('partition')} hint="p">
             Make a partition…
-          </ActionItem>
-          <ActionItem onSelect={() => void healAll()}>Heal every link</ActionItem>
+          </ClusterActionMenuItem>
+          <ClusterActionMenuItem onSelect={() => void healAll()}>Heal every link</ClusterActionMenuItem>
           <MenuItem disabled={!canAct || lastFault === undefined} onSelect={() => void undoLastFault()}>
             {lastFault === undefined ? 'Undo last fault' : `Undo: ${lastFault}`}
           </MenuItem>
-        </Group>
-        <Group label="Configure">
-          <ActionItem onSelect={dialogOpener('add-node')}>Add a node…</ActionItem>
+        </MenuGroup>
+        <MenuGroup label="Configure">
+          <ClusterActionMenuItem onSelect={dialogOpener('add-node')}>Add a node…</ClusterActionMenuItem>
           <MenuItem onSelect={dialogOpener('new-cluster')}>New cluster…</MenuItem>
           <MenuItem onSelect={() => choose({ dialog: 'switch-executor', showsExecutor: true })}>
             Workers or Simulation…
           </MenuItem>
           <MenuItem onSelect={dialogOpener('settings')}>All settings</MenuItem>
-        </Group>
-        <Group label="Investigate">
+        </MenuGroup>
+        <MenuGroup label="Investigate">
           <MenuItem onSelect={dialogOpener('debug-conflict')}>Debug a conflict…</MenuItem>
           <MenuItem onSelect={() => void branchHere()} hint="b">
             Branch from here
@@ -64,13 +64,13 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <MenuItem onSelect={dialogOpener('find-seed')}>Find a seed in which …</MenuItem>
           <MenuItem onSelect={dialogOpener('what-if')}>What if …</MenuItem>
           <MenuItem onSelect={dialogOpener('placement')}>Compare placement strategies</MenuItem>
-        </Group>
-        <Group label="Save and open">
+        </MenuGroup>
+        <MenuGroup label="Save and open">
           <MenuItem onSelect={dialogOpener('share')}>Share…</MenuItem>
           <MenuItem onSelect={dialogOpener('save-image')}>Save a diagram…</MenuItem>
           <MenuItem onSelect={dialogOpener('runs')}>Open a run…</MenuItem>
           <MenuItem onSelect={dialogOpener('make-lesson')}>Create a lesson from this run…</MenuItem>
-        </Group>
+        </MenuGroup>
       </div>
       <hr className="my-1 border-line" />
       {compact && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
@@ -88,7 +88,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   );
 }
 
-function Group({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+function MenuGroup({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <fieldset className="break-inside-avoid pb-1 sm:w-56">
       <legend className="px-2 pt-1.5 pb-0.5 text-xs font-semibold text-ink-2">{label}</legend>

@@ -25,11 +25,11 @@ export function RunStrip() {
   const isExercise = useIsExercise();
   return (
     <>
-      {lesson !== undefined && !isLesson && <SuspendedLesson lesson={lesson} isTrial={isTrial} />}
-      {shown !== undefined && !isLesson && !isTrial && (compares || !isExercise) && <ShownRun run={shown} />}
+      {lesson !== undefined && !isLesson && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
+      {shown !== undefined && !isLesson && !isTrial && (compares || !isExercise) && <ShownRunStrip run={shown} />}
       {isOpening && (
         <section aria-label="Opening a run" className={STRIP_CLASS}>
-          <OpeningProgress />
+          <ReplayProgress />
         </section>
       )}
     </>
@@ -43,7 +43,7 @@ interface SuspendedLessonProps {
 }
 
 /** Shown while a lesson is open but another run is displayed. */
-function SuspendedLesson({ lesson, isTrial }: SuspendedLessonProps) {
+function BackgroundLessonStrip({ lesson, isTrial }: SuspendedLessonProps) {
   const { title, steps } = lesson.story;
   return (
     <section aria-label="Your lesson" className={STRIP_CLASS}>
@@ -62,7 +62,7 @@ function SuspendedLesson({ lesson, isTrial }: SuspendedLessonProps) {
   );
 }
 
-function ShownRun({ run }: { readonly run: OpenRun }) {
+function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { showMainRun } = usePage();
   const { playFromStart } = useActions();
   const { id, name, fork, isSame, skippedCommands: leftOut } = run;
@@ -111,7 +111,7 @@ function originText(fork: Fork | undefined): string {
   return fork.at === 0 ? 'The same commands, rerun from the beginning.' : `A branch at ${clockText(fork.at)}.`;
 }
 
-export function OpeningProgress() {
+export function ReplayProgress() {
   const opening = useRuns((runs) => runs.opening);
   if (opening === undefined) return null;
   const label = `Replaying “${opening.name}”`;

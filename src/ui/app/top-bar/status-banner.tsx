@@ -35,7 +35,7 @@ export function StatusBanner() {
       </ErrorBanner>
     );
   }
-  if (noDisks !== undefined) return <NoDisksBanner reason={noDisks} />;
+  if (noDisks !== undefined) return <AllNodesCrashedBanner reason={noDisks} />;
   if (unsaved === undefined && !watching) return null;
   const Icon = unsaved === undefined ? Eye : TriangleAlert;
   return (
@@ -78,7 +78,7 @@ function allCrashedReason(view: ClusterView): string | undefined {
 }
 
 /** Offers the in-process simulation when all nodes have crashed, typically because browser storage is unavailable. */
-function NoDisksBanner({ reason }: { readonly reason: string }) {
+function AllNodesCrashedBanner({ reason }: { readonly reason: string }) {
   const lab = useLab();
   const { create } = usePage();
   const runInMemory = () =>

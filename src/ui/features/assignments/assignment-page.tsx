@@ -14,7 +14,7 @@ import {
   sumPoints,
 } from '../../../course/assignments/assignment';
 import { type Student, submissionText, type Work } from '../../../course/assignments/submission';
-import { checkForms } from '../../browser/frame-sandbox';
+import { reportIfFormsBlocked } from '../../browser/frame-sandbox';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { FileButton, Input } from '../../components/fields';
@@ -43,7 +43,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
   const [{ assignment, error }, setOpened] = useState(() => parseAssignmentAddress(hash));
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
-  useEffect(checkForms, []);
+  useEffect(reportIfFormsBlocked, []);
   const restoreFromFile = (files: Iterable<File>) =>
     void openTextFile(files, async (text) => {
       const id = await restoreSubmission(text, assignment);

@@ -7,7 +7,7 @@ import {
   assignmentLink,
   assignmentText,
   CATALOGUE,
-  catalogueKey,
+  currentItemKey,
   emptyAssignment,
   type Item,
   itemKey,
@@ -91,7 +91,7 @@ export function BuilderPage() {
 /** Checkboxes that add built-in lessons or exercises of one kind to the draft. */
 function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; readonly label: string }) {
   const { items } = useDraft();
-  const keys = items.map(catalogueKey);
+  const keys = items.map(currentItemKey);
   return (
     <details>
       <summary className="cursor-pointer py-1 font-medium">{label}</summary>

@@ -9,7 +9,7 @@ import { ACTION_LABELS } from '../../../course/exercises/allowed-actions';
 import { ACTIONS, type Action } from '../../../course/exercises/exercise';
 import { REUSABLE_GOALS } from '../../../course/grading/custom-exercise';
 import { commandText } from '../../../lab/runs/command-text';
-import { beginsWithData, captureRun, parseRun, type Run } from '../../../lab/runs/run-file';
+import { captureRun, hasInitialDiskData, parseRun, type Run } from '../../../lab/runs/run-file';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
@@ -28,7 +28,7 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
   const lab = useRuns(({ shown }) => labOf(shown));
   const chooseRun = (chosen: Run): void => {
     const { commands, sessions = [] } = chosen;
-    if (sessions.some((session) => session.commands.length > 0) || beginsWithData(chosen))
+    if (sessions.some((session) => session.commands.length > 0) || hasInitialDiskData(chosen))
       throw new LabError(
         'bad-run',
         'This run depends on data from before a reload. Create a new cluster and record it again.',
@@ -90,7 +90,7 @@ function itemFromForm(run: Run, form: FormData, actions: readonly Action[]): Ite
  * Lists the commands at which the solution can start. Of simultaneous commands only the first is offered, because they
  * cannot be split between the setup and the solution.
  */
-const startOptions = ({ commands }: Run) =>
+const solutionStartOptions = ({ commands }: Run) =>
   commands.flatMap(({ at, command }, i) =>
     at === commands[i - 1]?.at ? [] : [[at, `${i + 1}. ${commandText(command)}`] as const],
   );
@@ -131,7 +131,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
           {(props) => <TextArea {...props} name="goal" required maxLength={600} />}
         </Field>
         <Field label="First command of your solution (earlier ones are the setup)">
-          {(props) => <Select {...props} name="start" options={startOptions(run)} />}
+          {(props) => <Select {...props} name="start" options={solutionStartOptions(run)} />}
         </Field>
         <Field label="Check the goal with">
           {(props) => (

@@ -1,6 +1,6 @@
 // The frame of the assignment and grading pages.
 import { type DragEvent, type ReactNode, useId } from 'react';
-import { useRemoveShell } from '../../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
 
@@ -16,7 +16,7 @@ interface PageFrameProps {
 }
 
 export function PageFrame({ title, onDrop, children }: PageFrameProps) {
-  useRemoveShell();
+  useRemovePlaceholder();
   const interceptFileDrag = (event: DragEvent): void => {
     if (!event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();

@@ -2,7 +2,7 @@
 import {
   type Assignment,
   assignmentLink,
-  catalogueName,
+  currentItemName,
   type Item,
   itemKey,
   parseAssignmentLink,
@@ -12,7 +12,7 @@ import {
   type Answer,
   parseSubmission,
   pickAnswerFields,
-  resultOfAnswer,
+  resultFileFromAnswer,
   type Student,
   type Work,
   workOnItem,
@@ -26,13 +26,16 @@ import { readAttempt, readCode, readSolutions, updateCode, writeAttempt, writeSo
 type ItemWork = Work[string];
 
 export async function collectWork(assignment: Assignment, studentId: string): Promise<Work> {
-  const entries = assignment.items.map(async (item) => [itemKey(item), await readItem(assignment, item, studentId)]);
+  const entries = assignment.items.map(async (item) => [
+    itemKey(item),
+    await readItemWork(assignment, item, studentId),
+  ]);
   return Object.fromEntries(await Promise.all(entries));
 }
 
-async function readItem(assignment: Assignment, item: Item, studentId: string): Promise<ItemWork> {
+async function readItemWork(assignment: Assignment, item: Item, studentId: string): Promise<ItemWork> {
   if (item.kind === 'lesson')
-    return useProgress.getState().lessons.includes(catalogueName(item)) ? { solution: {} } : {};
+    return useProgress.getState().lessons.includes(currentItemName(item)) ? { solution: {} } : {};
   if (item.kind === 'code') {
     const code = await readCode(item.name);
     if (code === undefined) return {};
@@ -68,7 +71,7 @@ export async function enrol(assignment: Assignment, student: Student): Promise<v
     title,
     link,
     student,
-    lessons: items.flatMap((item) => (item.kind === 'lesson' ? catalogueName(item) : [])),
+    lessons: items.flatMap((item) => (item.kind === 'lesson' ? currentItemName(item) : [])),
   });
 }
 
@@ -82,7 +85,7 @@ export async function restoreSubmission(text: string, open?: Assignment): Promis
   return current.id;
 }
 
-const rulesFingerprint = (item: Item): string => JSON.stringify({ ...item, name: catalogueName(item), points: 0 });
+const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: currentItemName(item), points: 0 });
 
 /**
  * Stores the work on items that are the same in both assignments. A newer attempt or a shorter solution already in this
@@ -95,14 +98,14 @@ async function storeWork(
   work: Work,
   savedAtMs: number,
 ): Promise<void> {
-  const unchanged = new Set(from.items.map(rulesFingerprint));
-  for (const item of to.items.filter((each) => unchanged.has(rulesFingerprint(each)))) {
+  const unchanged = new Set(from.items.map(itemFingerprint));
+  for (const item of to.items.filter((each) => unchanged.has(itemFingerprint(each)))) {
     const { solution, attempt, hints = 0 } = workOnItem(work, item);
-    if (item.kind === 'lesson' && solution !== undefined) markLessonDone(catalogueName(item));
+    if (item.kind === 'lesson' && solution !== undefined) markLessonDone(currentItemName(item));
     if (item.kind === 'code') await storeCode(item.name, { solution, attempt, hints });
     if (item.kind === 'lesson' || item.kind === 'code') continue;
     const link = studentTaskLink(to, item, studentId);
-    const resultOf = (answer: Answer): string => resultOfAnswer(to, item, studentId, answer);
+    const resultOf = (answer: Answer): string => resultFileFromAnswer(to, item, studentId, answer);
     if (solution !== undefined) {
       const result = resultOf(solution);
       await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });

@@ -8,12 +8,12 @@ import { useActions, useLab, useView } from '../../context/lab-context';
 import type { ConfigInput } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { describeSettingsDiff } from '../../format/settings-summary';
-import { mergeFunctionIn, parseNumberField, toFormValues } from '../settings/cluster-form';
+import { mergeFunctionFromForm, parseNumberField, toFormValues } from '../settings/cluster-form';
 import { MergeFunctionField } from '../settings/merge-function-field';
 import { SettingField } from '../settings/setting-field';
 import { SETTING_GROUPS } from '../settings/settings-catalogue';
 import { ValidationSummary } from '../settings/validation-summary';
-import { concernsSetting } from '../settings/validation-text';
+import { isErrorAboutSetting } from '../settings/validation-text';
 
 const EDITABLE_SETTINGS = ['n', 'r', 'w', 'consistency', 'conflicts'];
 const SETTINGS = SETTING_GROUPS.flatMap(({ settings }) => settings).filter(({ name }) =>
@@ -33,7 +33,7 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
       const value = values[setting.name];
       return [setting.name, setting.kind === 'number' ? parseNumberField(value) : value];
     }),
-    ['mergeFunction', mergeFunctionIn(values)],
+    ['mergeFunction', mergeFunctionFromForm(values)],
   ]) as ConfigInput;
   const check = checkSettings({ ...config, ...changes }, 'in-process');
   const diffText = check.accepted ? describeSettingsDiff(config, check.settings) : '';
@@ -66,7 +66,7 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
             key={setting.name}
             setting={setting}
             value={values[setting.name] ?? ''}
-            refused={!check.accepted && concernsSetting(check.message, setting.name)}
+            refused={!check.accepted && isErrorAboutSetting(check.message, setting.name)}
             onChange={(value) => setValues({ ...values, [setting.name]: value })}
           />
         ))}

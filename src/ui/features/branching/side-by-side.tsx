@@ -69,7 +69,7 @@ function RunColumn({ id, first }: RunColumnProps) {
         <p className="text-ink-2">
           {quorum} · {mode} · {config.conflicts}
         </p>
-        <Divergence id={id} first={first} />
+        <DivergenceLinks id={id} first={first} />
       </header>
       <div className="min-h-0 flex-3">
         <RingDiagram />
@@ -82,7 +82,7 @@ function RunColumn({ id, first }: RunColumnProps) {
 }
 
 /** Links to the first event and the first response that differ from the baseline run. */
-function Divergence({ id, first }: RunColumnProps) {
+function DivergenceLinks({ id, first }: RunColumnProps) {
   useView(); // re-render as the traces grow
   const goTo = useUiStore((ui) => ui.goTo);
   const name = useRuns((runs) => runName(runs, first));

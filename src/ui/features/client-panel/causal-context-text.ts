@@ -1,7 +1,7 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
 import type { Settings } from '../../../trace/events/event';
 import type { ClientContextView } from '../../../trace/views/views';
-import { contextText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 
 interface CausalContextInput {
   readonly client: string;
@@ -37,7 +37,7 @@ export function describeCausalContext({
     return `${client} has no context for this key${since}: a put is blind and ${blindEffect}`;
   }
   const count = unmergedSiblingCount(known);
-  const what = contextText(known.context);
+  const what = vectorClockText(known.context);
   const from = `from its last ${known.op}`;
   if (count < 2) return `${client} has context ${what} ${from}`;
   return `${client} has the context of ${count} siblings (${what}) ${from}: a put replaces ${count === 2 ? 'both' : 'all'}`;

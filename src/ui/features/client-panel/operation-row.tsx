@@ -6,10 +6,10 @@ import { GlossaryText } from '../../components/glossary-text';
 import { useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
-import { contextText, summaryText } from '../../format/values';
-import { shortfallOf } from '../../selectors/quorum-shortfall';
+import { valuePreviewText, vectorClockText } from '../../format/values';
+import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
 import { type Anomaly, anomalyOf } from '../../selectors/request-anomalies';
-import { hasDeletion, type Tone, valuesFound, verdictOf } from '../../selectors/request-summary';
+import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
 import { useUiStore } from '../../state/ui-store';
 import { ReplicaTable } from '../request-details/replica-table';
 import { TONE_CLASSES } from '../request-details/tone-classes';
@@ -29,13 +29,13 @@ function OperationLine({ request }: { readonly request: RequestView }) {
   const at = request.answeredAt ?? request.startedAt;
   const selectRequest = () => select({ selectedRequest: request.request, selectedKey: request.key });
   const { client } = request;
-  const toggle = () => (selected ? select({ selectedRequest: undefined }) : selectRequest());
+  const toggleSelection = () => (selected ? select({ selectedRequest: undefined }) : selectRequest());
   return (
     <li className={`relative -mx-3.5 border-b border-line px-3.5 py-2 last:border-b-0 ${selected ? 'bg-raised' : ''}`}>
       <button
         type="button"
         aria-pressed={selected}
-        onClick={toggle}
+        onClick={toggleSelection}
         className="flex min-h-0! w-full items-baseline gap-2 text-left after:absolute after:inset-0"
       >
         <span className="font-semibold">{request.op}</span>
@@ -97,7 +97,7 @@ function useAnomaly(request: RequestView): Anomaly | undefined {
 
 /** Advice for a failed request. Subscribes separately, because the advice depends on the current cluster state. */
 function AdviceLine({ request }: { readonly request: RequestView }) {
-  const advice = useViewSelector(({ view }) => shortfallOf(request, view)?.advice);
+  const advice = useViewSelector(({ view }) => diagnoseMissedQuorum(request, view)?.advice);
   return advice === undefined ? null : <p className="mt-0.5 break-words">{advice}</p>;
 }
 
@@ -111,7 +111,12 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
     choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
   };
   if (request.op !== 'get') {
-    if (request.outcome === 'ok' && request.op === 'put' && request.merged === undefined && valuesFound(request) > 1) {
+    if (
+      request.outcome === 'ok' &&
+      request.op === 'put' &&
+      request.merged === undefined &&
+      countReturnedValues(request) > 1
+    ) {
       return (
         <Button look="link" className="relative z-10 mt-0.5" disabled={!canAct} onClick={openResolveDialog}>
           Resolve…
@@ -119,15 +124,15 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
       );
     }
     if (request.given === undefined) return null;
-    return <p className="mt-0.5 text-xs break-words text-ink-2">with context {contextText(request.given)}</p>;
+    return <p className="mt-0.5 text-xs break-words text-ink-2">with context {vectorClockText(request.given)}</p>;
   }
-  const found = valuesFound(request);
+  const found = countReturnedValues(request);
   if (request.outcome !== 'ok' || found === 0) return null;
   const values = request.siblings?.filter((sibling) => sibling.value !== undefined) ?? [];
   const text =
     request.merged === undefined
-      ? values.map((sibling) => summaryText(sibling.value)).join('  |  ')
-      : summaryText(request.merged.value);
+      ? values.map((sibling) => valuePreviewText(sibling.value)).join('  |  ')
+      : valuePreviewText(request.merged.value);
   return (
     <p className="mt-0.5 flex items-baseline gap-2">
       <span className="min-w-0 flex-1 truncate font-mono text-xs text-ink-2" title={text}>

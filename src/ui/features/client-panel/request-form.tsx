@@ -125,12 +125,12 @@ function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (
       <MenuItem checked={via === 'auto'} onSelect={() => onChange('auto')}>
         auto: a live node in the preference list
       </MenuItem>
-      <NodeItems via={via} onChange={onChange} />
+      <ViaNodeMenuItems via={via} onChange={onChange} />
     </Menu>
   );
 }
 
-function NodeItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
+function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
   const lab = useLab();
   const { view } = useView();
   return nodesInView(view, lab).map((node) => {

@@ -8,14 +8,14 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
 import { parseValueInput } from '../../format/values';
 import { applyEdit, type ClientForm } from '../../state/client-form';
-import { changeForm, useForm } from '../../state/clients';
+import { changeForm, useActiveClientForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 
 export function useClient() {
   const lab = useLab();
   const actions = useActions();
   const name = useUiStore((ui) => ui.client);
-  const form = useForm();
+  const form = useActiveClientForm();
   const known = useViewSelector(({ view }) => lastResponseOf(view.requests, name, form.key));
   return {
     name,

@@ -2,7 +2,7 @@
 // whose policy applies instead.
 import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../course/content/coding/index';
-import { useRemoveShell } from '../../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
 import { hintPolicyFor } from '../assignments/hint-policy';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
@@ -15,7 +15,7 @@ interface CodingPageProps {
 }
 
 export function CodingPage({ hash, dialogs }: CodingPageProps) {
-  useRemoveShell();
+  useRemovePlaceholder();
   const fields = new URLSearchParams(hash.slice(1));
   const name = fields.get('code') ?? '';
   const back = fields.get('back');

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { CheckStage, CodeCheck } from '../../../course/coding/check';
 import type { CodingExercise } from '../../../course/coding/coding-exercise';
-import { codingRunOf } from '../../../course/coding/fault-runs';
+import { buildCodingRun } from '../../../course/coding/fault-runs';
 import { checkCodeInWorker } from '../../../course/grading/grading-client';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
@@ -28,7 +28,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
   useEffect(() => () => running.current?.abort(), []);
   useEffect(() => (run === undefined ? undefined : () => closeRun(run)), [run]);
 
-  const start = (task: (signal: AbortSignal) => Promise<void>): void => {
+  const startExclusiveTask = (task: (signal: AbortSignal) => Promise<void>): void => {
     if (running.current !== undefined) return;
     running.current = new AbortController();
     const { signal } = running.current;
@@ -41,12 +41,12 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
       });
   };
   /** The failing run, positioned at the wrong call. If no run failed, the exercise's run with seed 1. */
-  const runOf = ({ source, failure }: CheckedCode) => failure?.run ?? codingRunOf(exercise, source);
+  const runToDisplay = ({ source, failure }: CheckedCode) => failure?.run ?? buildCodingRun(exercise, source);
   const openCheckedRun = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
     setStage('opening');
     await openSharedRun(
       (shared, options) => openRun(shared, { ...options, activity: 'coding', signal, onShow: setRun }),
-      runOf(checked),
+      runToDisplay(checked),
     );
   };
   const check = async (source: string, signal: AbortSignal): Promise<void> => {
@@ -72,11 +72,11 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     run,
     stage,
     error,
-    check: (source: string) => start((signal) => check(source, signal)),
-    openRun: (checked: CheckedCode) => start((signal) => openCheckedRun(checked, signal)),
+    check: (source: string) => startExclusiveTask((signal) => check(source, signal)),
+    openRun: (checked: CheckedCode) => startExclusiveTask((signal) => openCheckedRun(checked, signal)),
     openInLab: (checked: CheckedCode) => {
       window.location.assign(CLUSTER_ROUTE);
-      openSharedRun(openRun, runOf(checked)).catch(showError);
+      openSharedRun(openRun, runToDisplay(checked)).catch(showError);
     },
     stop: () => running.current?.abort(),
   };

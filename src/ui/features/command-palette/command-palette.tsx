@@ -9,7 +9,7 @@ import { useActions, useLab, useStatus, useView } from '../../context/lab-contex
 import { useCanAct } from '../../context/page-context';
 import { useLessons } from '../lessons/lesson-catalogue';
 import { paletteGroups } from './palette-groups';
-import { paletteMatch } from './palette-item';
+import { paletteMatchScore } from './palette-item';
 
 /**
  * Whether Enter was pressed while no item matches. Such an Enter is buffered, because the search may name a lesson that
@@ -41,7 +41,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
       onOpenChange={(open) => !open && onClose()}
       label="Command palette"
       loop
-      filter={paletteMatch}
+      filter={paletteMatchScore}
       overlayClassName="fixed inset-0 z-40 bg-black/40"
       contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-1.5rem)] max-w-lg -translate-x-1/2 overflow-hidden rounded-xl border border-line bg-panel shadow-raised"
     >

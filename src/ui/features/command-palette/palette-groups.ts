@@ -41,7 +41,7 @@ const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 export const paletteGroups = (context: PaletteContext): readonly PaletteGroup[] =>
   [
     { title: 'Client', items: clientItems(context) },
-    { title: 'Time', items: timeItems(context) },
+    { title: 'Time', items: playbackItems(context) },
     { title: 'Cluster', items: clusterItems(context) },
     { title: 'Selected message', items: messageItems(context) },
     { title: 'Nodes', items: nodeItems(context) },
@@ -60,7 +60,7 @@ const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
     run: () => window.location.assign(lessonRoute(lesson.name)),
   }));
 
-const timeItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
+const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
   { label: playing ? 'Pause' : 'Play', key: 'Space', run: () => void actions.togglePlay() },
   { label: 'Step one event', key: '→', run: () => void actions.step() },
   { label: 'Back one event', key: '←', words: ['past', 'rewind'], run: () => void actions.back() },

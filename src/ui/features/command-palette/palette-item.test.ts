@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { keysToOffer, paletteMatch } from './palette-item';
+import { keysToOffer, paletteMatchScore } from './palette-item';
 
 it('palette search matches words in any order, but not scattered letters', () => {
-  expect(paletteMatch('Glossary Meaning of hint', 'hint')).toBe(1);
-  expect(paletteMatch('Nodes Isolate n4', 'n4 iso')).toBe(0.8);
-  expect(paletteMatch('Cluster Heal every link', 'partition', ['partition'])).toBe(1);
-  expect(paletteMatch('Client Get \u2068עגלה\u2069 as phone', 'עגלה')).toBe(1);
-  expect(paletteMatch('Answers What if …: who can write and read during faults?', 'hint')).toBe(0);
-  const inside = paletteMatch('Time Unhinted', 'hint');
+  expect(paletteMatchScore('Glossary Meaning of hint', 'hint')).toBe(1);
+  expect(paletteMatchScore('Nodes Isolate n4', 'n4 iso')).toBe(0.8);
+  expect(paletteMatchScore('Cluster Heal every link', 'partition', ['partition'])).toBe(1);
+  expect(paletteMatchScore('Client Get \u2068עגלה\u2069 as phone', 'עגלה')).toBe(1);
+  expect(paletteMatchScore('Answers What if …: who can write and read during faults?', 'hint')).toBe(0);
+  const inside = paletteMatchScore('Time Unhinted', 'hint');
   expect(inside).toBeGreaterThan(0);
   expect(inside).toBeLessThan(1);
 });

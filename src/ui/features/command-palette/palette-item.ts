@@ -28,7 +28,7 @@ export interface PaletteContext {
  * Command palette search. An item must contain every search term, and word-prefix matches rank higher. Fuzzy matching
  * would match almost anything among hundreds of items. Returns a score from 0 to 1, as cmdk expects.
  */
-export function paletteMatch(line: string, query: string, words: readonly string[] = []): number {
+export function paletteMatchScore(line: string, query: string, words: readonly string[] = []): number {
   const text = ` ${[line, ...words]
     .join(' ')
     .toLowerCase()

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
 import { splitTermLinks } from '../../../course/lessons/term-links';
 import { findTerm } from '../../components/glossary/terms';
-import { paletteMatch } from '../command-palette/palette-item';
+import { paletteMatchScore } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 
 it.each(BUILT_IN_LESSONS)(
@@ -30,6 +30,6 @@ it.each([
   ['false positive', 'read-path'],
   ['p99', 'tail-latency'],
 ])('a course search for %s ranks the lesson %s first', (search, name) => {
-  const scores = BUILT_IN_LESSONS.map((lesson) => paletteMatch(lesson.title, search, lessonKeywords(lesson)));
+  const scores = BUILT_IN_LESSONS.map((lesson) => paletteMatchScore(lesson.title, search, lessonKeywords(lesson)));
   expect(BUILT_IN_LESSONS[scores.indexOf(Math.max(...scores))]?.name).toBe(name);
 });

@@ -7,7 +7,7 @@ import type { Lesson } from '../../../course/lessons/lesson';
 import { saveJson } from '../../browser/download';
 import { lazyComponent } from '../../browser/lazy-component';
 import { withErrorToast } from '../../browser/toast';
-import { useRemoveShell } from '../../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Button } from '../../components/button';
 import { FileButton } from '../../components/fields';
 import { Logo } from '../../components/logo';
@@ -33,11 +33,11 @@ import {
 import { CourseParts } from './course-parts';
 
 /** Whether the exercise is part of the course. Stored progress also includes teachers' custom exercises. */
-const isBuiltIn = (name: string): boolean =>
+const isBuiltInExercise = (name: string): boolean =>
   [...EXERCISES, ...CODING_EXERCISES].some((exercise) => exercise.name === name);
 
 export function CoursePage() {
-  useRemoveShell();
+  useRemovePlaceholder();
   useEffect(syncProgressAcrossTabs, []);
   // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
   useEffect(() => {
@@ -59,9 +59,10 @@ export function CoursePage() {
         <a href={COURSE_ROUTE} aria-current="page" className="font-medium text-ink-2">
           lessons
         </a>
-        <ProgressFile
+        <ProgressFileControls
           done={
-            lessons.filter(({ name }) => done.includes(name)).length + Object.keys(exercises).filter(isBuiltIn).length
+            lessons.filter(({ name }) => done.includes(name)).length +
+            Object.keys(exercises).filter(isBuiltInExercise).length
           }
           of={lessons.length + EXERCISES.length + CODING_EXERCISES.length}
         />
@@ -149,7 +150,7 @@ function AssignmentLinks() {
 }
 
 /** Shows course progress, with buttons to export and import it as a file. */
-function ProgressFile({ done, of }: { readonly done: number; readonly of: number }) {
+function ProgressFileControls({ done, of }: { readonly done: number; readonly of: number }) {
   const save = () => saveJson(serializeProgress(useProgress.getState()), 'ringside-progress.json');
   const importFile = ([file]: readonly [File, ...File[]]) =>
     void withErrorToast(async () => importProgress(decodeText(new Uint8Array(await file.arrayBuffer()))));

@@ -11,7 +11,7 @@ import { Input } from '../../components/fields';
 import { Heading } from '../../components/heading';
 import { countText } from '../../format/numbers';
 import { useProgress } from '../../state/course-progress';
-import { paletteMatch } from '../command-palette/palette-item';
+import { paletteMatchScore } from '../command-palette/palette-item';
 import { handoutRoute, lessonRoute } from '../lessons/lesson-routes';
 
 interface CoursePartsProps {
@@ -23,9 +23,11 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
   const done = useProgress((progress) => progress.lessons);
   const exercises = useProgress((progress) => progress.exercises);
   const [search, setSearch] = useState('');
-  const foundLessons = lessons.filter((lesson) => paletteMatch(lesson.title, search, lessonKeywords(lesson)) > 0);
-  const foundExercises = EXERCISES.filter(({ title, line }) => paletteMatch(title, search, [line]) > 0);
-  const foundCoding = CODING_EXERCISES.filter(({ title, line }) => paletteMatch(title, search, [line, 'coding']) > 0);
+  const foundLessons = lessons.filter((lesson) => paletteMatchScore(lesson.title, search, lessonKeywords(lesson)) > 0);
+  const foundExercises = EXERCISES.filter(({ title, line }) => paletteMatchScore(title, search, [line]) > 0);
+  const foundCoding = CODING_EXERCISES.filter(
+    ({ title, line }) => paletteMatchScore(title, search, [line, 'coding']) > 0,
+  );
   const prerequisitesText = ({ after }: Lesson): string => {
     const missing = lessons.filter(({ name }) => after.includes(name) && !done.includes(name));
     return missing.length === 0 ? '' : ` Builds on: ${missing.map(({ title }) => title).join(', ')}`;
@@ -45,7 +47,7 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
       </p>
       <div className="mt-4 gap-x-9 lg:columns-2">
         {[...group(foundLessons, ({ part }) => part)].map(([part, inPart]) => (
-          <Part key={part} name={part}>
+          <CourseSection key={part} name={part}>
             {inPart.map((lesson) => (
               <CourseRow
                 key={lesson.name}
@@ -66,10 +68,10 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
                 </a>
               </CourseRow>
             ))}
-          </Part>
+          </CourseSection>
         ))}
         {foundExercises.length > 0 && (
-          <Part name="Exercises">
+          <CourseSection name="Exercises">
             {foundExercises.map(({ name, title, line, par }) => (
               <CourseRow
                 key={name}
@@ -80,10 +82,10 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
                 measure={`target: ${countText(par, 'command')}${exercises[name] === undefined ? '' : ` · your best: ${exercises[name]}`}`}
               />
             ))}
-          </Part>
+          </CourseSection>
         )}
         {foundCoding.length > 0 && (
-          <Part name="Coding">
+          <CourseSection name="Coding">
             {foundCoding.map(({ name, title, line }) => (
               <CourseRow
                 key={name}
@@ -94,14 +96,14 @@ export function CourseParts({ lessons, next }: CoursePartsProps) {
                 measure="JavaScript"
               />
             ))}
-          </Part>
+          </CourseSection>
         )}
       </div>
     </>
   );
 }
 
-function Part({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+function CourseSection({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   return (
     <section aria-label={name} className="mb-8 lg:break-inside-avoid">
       <Heading>{name}</Heading>

@@ -5,7 +5,7 @@ import { LabError, thrownMessage } from '../../../base/lab-error';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { type PreparedLesson, prepareLesson } from '../../../course/lessons/narration-client';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { useRemoveShell } from '../../browser/use-remove-shell';
+import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Button } from '../../components/button';
 import { findTerm } from '../../components/glossary/terms';
 import { ClosingNotes } from '../lessons/closing-notes';
@@ -13,7 +13,7 @@ import { loadLessonSource } from '../lessons/lesson-catalogue';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 
 export function HandoutPage({ name }: { readonly name: string }) {
-  useRemoveShell();
+  useRemovePlaceholder();
   const loaded = useNarratedLesson(name);
   return (
     <div className="h-full overflow-auto bg-white text-[#151922] print:h-auto print:overflow-visible">

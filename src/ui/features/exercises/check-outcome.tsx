@@ -1,7 +1,7 @@
 // Shows whether an exercise's goal was met, why, and a link to the relevant point in the run.
 import { CircleCheck, CircleX } from 'lucide-react';
 import type { GoalResult } from '../../../course/exercises/exercise';
-import { runOfWork, type StudentWork } from '../../../course/grading/attempt';
+import { buildAttemptRun, type StudentWork } from '../../../course/grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../../course/grading/grading';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -34,13 +34,13 @@ export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
           check continues when it completes.
         </p>
       )}
-      {check.is === 'missed' && <FindingMessage isGood={false} title="Not solved yet." finding={check.finding} />}
+      {check.is === 'missed' && <GoalFeedback isGood={false} title="Not solved yet." finding={check.finding} />}
       {check.is === 'missed' && (
         <p className="text-xs text-ink-2">Checked at lab time {clockText(check.work.until)}.</p>
       )}
       {check.is === 'grading' && (
         <>
-          <FindingMessage isGood title="Goal met in this run." finding={check.finding} />
+          <GoalFeedback isGood title="Goal met in this run." finding={check.finding} />
           <p className="flex items-center gap-3 text-ink-2">
             Replaying your commands with different message delays
             <progress
@@ -54,26 +54,26 @@ export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
       )}
       {check.is === 'graded' && isPassed(check.grade) && (
         <>
-          <FindingMessage isGood title="Solved." finding={check.finding} />
+          <GoalFeedback isGood title="Solved." finding={check.finding} />
           {!isBrief && <p>{open.task.exercise.explains}</p>}
           {!isBrief && <SubmissionForm work={check.work} grade={check.grade} />}
         </>
       )}
       {check.is === 'graded' && !isPassed(check.grade) && (
         <>
-          <FindingMessage isGood={false} title="Your solution depends on timing." finding={check.finding} />
+          <GoalFeedback isGood={false} title="Your solution depends on timing." finding={check.finding} />
           <p>
             With different message delays, your commands met the goal {check.grade.held} times out of{' '}
             {check.grade.tried}.
           </p>
-          {check.grade.miss !== undefined && <FailingSeed miss={check.grade.miss} work={check.work} />}
+          {check.grade.miss !== undefined && <FailingSeedNotice miss={check.grade.miss} work={check.work} />}
         </>
       )}
     </div>
   );
 }
 
-function FindingMessage({
+function GoalFeedback({
   isGood,
   title,
   finding,
@@ -114,10 +114,10 @@ interface FailingSeedProps {
   readonly work: StudentWork;
 }
 
-function FailingSeed({ miss: { seed, finding }, work }: FailingSeedProps) {
+function FailingSeedNotice({ miss: { seed, finding }, work }: FailingSeedProps) {
   const { openRun } = usePage();
   const openFailingRun = async (): Promise<void> => {
-    const run = runOfWork(work, seed);
+    const run = buildAttemptRun(work, seed);
     const options = { name: `${run.name}, seed ${seed}`, ...(finding.at === undefined ? {} : { at: finding.at }) };
     if (await openRun(run, options))
       useUiStore.getState().select({ selectedRequest: finding.request, selectedNode: finding.node });

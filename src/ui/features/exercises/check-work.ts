@@ -1,6 +1,6 @@
 // Checks an exercise against the current trace. If the goal is met, replays the same commands on many seeds to rule out
 // luck.
-import { checkGoal, countCommands, exceededLimit, type StudentWork } from '../../../course/grading/attempt';
+import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { gradeInWorker } from '../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../lab/api/lab-api';
@@ -8,7 +8,7 @@ import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
 import { markExerciseSolved } from '../../state/course-progress';
 import { type Check, changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
-import { labOf, whenOpened } from '../../state/runs';
+import { labOf, waitUntilNoRunOpening } from '../../state/runs';
 import { saveSolution } from './saved-work';
 
 export function captureWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
@@ -21,10 +21,11 @@ let grading: AbortController | undefined;
 /** Checks whether the open exercise is solved. If a restart is in progress, waits for it and checks the new attempt. */
 export async function checkExercise(): Promise<void> {
   const link = useExercise.getState().open?.task.link;
-  await whenOpened();
+  await waitUntilNoRunOpening();
   const { open } = useExercise.getState();
   const lab = open && labOf(open.run);
-  if (open !== undefined && lab !== undefined && open.task.link === link) await checkWork(lab, open).catch(showError);
+  if (open !== undefined && lab !== undefined && open.task.link === link)
+    await checkAndGradeAttempt(lab, open).catch(showError);
 }
 
 /** If the exercise's check is waiting for a pending request, reruns it each time a request completes. */
@@ -32,7 +33,7 @@ export function recheckAfterResponses(lab: ObservableLab, run: string): void {
   lab.on('events', (events) => {
     const { open } = useExercise.getState();
     if (open?.run === run && open.check?.is === 'waiting' && events.some(({ kind }) => kind === 'RequestAnswered'))
-      void checkWork(lab, open).catch(showError);
+      void checkAndGradeAttempt(lab, open).catch(showError);
   });
 }
 
@@ -50,11 +51,11 @@ function pendingRequest(lab: ObservableLab, { commands }: StudentWork) {
  * Checks the goal on the current trace and, if it is met, grades it on other seeds. Rejects with LabError
  * `grading-failed`.
  */
-async function checkWork(lab: ObservableLab, open: OpenExercise): Promise<void> {
+async function checkAndGradeAttempt(lab: ObservableLab, open: OpenExercise): Promise<void> {
   const { run, task } = open;
   grading?.abort();
   const work = captureWork(lab, open);
-  const finding = exceededLimit(work) ?? checkGoal(lab.trace, work);
+  const finding = checkAttemptLimits(work) ?? checkGoal(lab.trace, work);
   if (!finding.holds) {
     const pending = pendingRequest(lab, work);
     const check: Check = pending

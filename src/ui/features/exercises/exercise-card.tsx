@@ -1,7 +1,7 @@
 // The exercise card: goal, progressive hints and check result.
 import { useEffect, useRef } from 'react';
 import { describeAllowedActions } from '../../../course/exercises/allowed-actions';
-import { countCommands, runOfWork, setupRunOf } from '../../../course/grading/attempt';
+import { buildAttemptRun, buildSetupRun, countCommands } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { IS_EMBED, mayMoveFocus } from '../../browser/embedding';
@@ -53,7 +53,7 @@ function OpenExerciseCard({ open }: PartProps) {
         </span>{' '}
         {live && !isSolved && <span className="text-ink-2">{describeAllowedActions(open.task.exercise.actions)}</span>}
       </p>
-      {live && <Choices open={open} />}
+      {live && <SettingsChoices open={open} />}
       {live && !isSolved && <Hints open={open} />}
       {open.check !== undefined && <CheckOutcome open={open} check={open.check} isBrief={!live} />}
       {live && !isSolved && <ExerciseButtons open={open} />}
@@ -67,7 +67,7 @@ function CardHeader({ open }: PartProps) {
   const { title, par } = task.exercise;
   const lab = useLab();
   const count = useViewSelector(() => countCommands(captureWork(lab, open)));
-  const leave = () => {
+  const leaveExercise = () => {
     useRuns.getState().opening?.cancel();
     closeRun(run);
     if (task.assignment !== undefined) window.location.assign(assignmentRoute(task.assignment));
@@ -83,7 +83,7 @@ function CardHeader({ open }: PartProps) {
         Restart
       </Button>
       {!IS_EMBED && (
-        <Button look="link" onClick={leave}>
+        <Button look="link" onClick={leaveExercise}>
           Leave
         </Button>
       )}
@@ -92,7 +92,7 @@ function CardHeader({ open }: PartProps) {
 }
 
 /** The exercise's alternative settings. Choosing one restarts it in a new cluster. */
-function Choices({ open }: PartProps) {
+function SettingsChoices({ open }: PartProps) {
   const { task, choice, variant, pendingChoice = choice } = open;
   const { choices = [] } = task.exercise;
   if (choices.length === 0) return null;
@@ -159,7 +159,7 @@ function ExerciseButtons({ open }: PartProps) {
 function SavedSolution({ work, grade }: Solution) {
   const { openRun } = usePage();
   const replay = (): Promise<boolean> =>
-    openRun(runOfWork(work, setupRunOf(work).seed), { name: `${work.task.exercise.title}, solution` });
+    openRun(buildAttemptRun(work, buildSetupRun(work).seed), { name: `${work.task.exercise.title}, solution` });
   return (
     <section aria-label="Saved solution" className="space-y-1 border-t border-line pt-1.5">
       <p>

@@ -1,6 +1,6 @@
 // Starts an exercise in its own run, with the exercise's settings and only its allowed actions, and autosaves it.
 import { forbiddenReason } from '../../../course/exercises/allowed-actions';
-import { runOfWork, type StartedTask, type StudentWork, setupRunOf } from '../../../course/grading/attempt';
+import { buildAttemptRun, buildSetupRun, type StartedTask, type StudentWork } from '../../../course/grading/attempt';
 import type { Task } from '../../../course/grading/task';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { inspectKey } from '../../state/clients';
@@ -46,8 +46,8 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
   return openRuns(task.exercise.title, { activity: 'exercise' }, async (replay) => {
     const [attempt, solution] = await Promise.all([load(), loadSolution(task)]);
     const work = attempt?.work ?? { task, choice: 0, variant: 1 };
-    const setup = setupRunOf(work);
-    const { lab } = await replay(runOfWork({ commands: [], until: setup.until, ...work }, setup.seed), {
+    const setup = buildSetupRun(work);
+    const { lab } = await replay(buildAttemptRun({ commands: [], until: setup.until, ...work }, setup.seed), {
       route: `#${task.link}`,
       refusalOf: (command) => forbiddenReason(task.exercise.actions, command),
       onClose: () => useExercise.setState({ open: undefined }),

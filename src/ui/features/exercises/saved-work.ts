@@ -3,7 +3,7 @@
 import { addTime } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';
 import { countCommands, type StudentWork } from '../../../course/grading/attempt';
-import { parseResultFile, type Result, resultText } from '../../../course/grading/result-file';
+import { parseResultFile, type Result, resultFileText } from '../../../course/grading/result-file';
 import type { Task } from '../../../course/grading/task';
 import { toast } from '../../browser/toast';
 import type { Solution } from '../../state/exercise-state';
@@ -23,7 +23,7 @@ export function saveAttempt(work: StudentWork, hints: number): void {
   const last = work.commands.at(-1);
   const until = last === undefined || last.at < work.until ? work.until : addTime(last.at, 1);
   const attempt: StoredAttempt = {
-    exercise: resultText('', { ...work, until }, UNGRADED),
+    exercise: resultFileText('', { ...work, until }, UNGRADED),
     hints,
     savedAtMs: Date.now(),
   };
@@ -49,7 +49,7 @@ export const saveSolution = ({ work, grade }: Solution): Promise<void> =>
   writeSolution(work.task.link, {
     name: work.task.exercise.name,
     commands: countCommands(work),
-    result: resultText('', work, grade),
+    result: resultFileText('', work, grade),
   }).catch(warnNotSaved);
 
 export async function loadSolution(task: Task): Promise<Solution | undefined> {

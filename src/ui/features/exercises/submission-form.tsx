@@ -3,7 +3,7 @@
 import { EXERCISES } from '../../../course/content/exercises/index';
 import type { StudentWork } from '../../../course/grading/attempt';
 import type { Grade } from '../../../course/grading/grading';
-import { resultText } from '../../../course/grading/result-file';
+import { resultFileText } from '../../../course/grading/result-file';
 import { IS_EMBED } from '../../browser/embedding';
 import { assignmentRoute } from '../../state/enrolments';
 import { HandInForm } from './hand-in-form';
@@ -21,7 +21,7 @@ export function SubmissionForm({ work, grade }: { readonly work: StudentWork; re
       </a>
     );
   return (
-    <HandInForm name={name} textOf={(student) => resultText(student, work, grade)}>
+    <HandInForm name={name} textOf={(student) => resultFileText(student, work, grade)}>
       {next !== undefined && !IS_EMBED && (
         <a
           href={`#exercise=${next.name}`}

@@ -17,8 +17,8 @@ export function ClockAndDiskDialog({ node, onClose }: { readonly node: NodeId; r
       footer={<Button onClick={onClose}>Close</Button>}
     >
       <div className="space-y-5">
-        <ClockPart node={node} />
-        <DiskPart node={node} />
+        <ClockSkewForm node={node} />
+        <DiskLatencyForm node={node} />
       </div>
     </DialogFrame>
   );
@@ -26,7 +26,7 @@ export function ClockAndDiskDialog({ node, onClose }: { readonly node: NodeId; r
 
 const OFFSETS = [-2000, -250, 0, 250, 2000] as const;
 
-function ClockPart({ node }: { readonly node: NodeId }) {
+function ClockSkewForm({ node }: { readonly node: NodeId }) {
   const { view } = useView();
   const { setClock } = useActions();
   const clock = view.nodes.get(node)?.clock;
@@ -45,7 +45,7 @@ function ClockPart({ node }: { readonly node: NodeId }) {
   );
 }
 
-function DiskPart({ node }: { readonly node: NodeId }) {
+function DiskLatencyForm({ node }: { readonly node: NodeId }) {
   const { config } = useLab();
   const { view } = useView();
   const { setDisk } = useActions();

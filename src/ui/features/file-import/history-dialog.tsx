@@ -142,15 +142,15 @@ function useHistoryCheck(initial: string | undefined): CheckState & { readonly c
     const own = new AbortController();
     controller.current = own;
     let isCurrent = true;
-    const update = (next: CheckState): void => {
+    const setStateIfCurrent = (next: CheckState): void => {
       if (isCurrent) setState(next);
     };
     const check = async (): Promise<void> => {
-      update({});
+      setStateIfCurrent({});
       const verdict = await checkHistoryInWorker(initial);
-      update({ verdict });
+      setStateIfCurrent({ verdict });
       if (verdict?.valid !== false || !isCurrent) return;
-      const onProgress = (minimisation: Minimisation): void => update({ verdict, minimisation });
+      const onProgress = (minimisation: Minimisation): void => setStateIfCurrent({ verdict, minimisation });
       onProgress(
         await runMinimisation(minimiseInWorker, {
           signal: own.signal,
@@ -161,7 +161,7 @@ function useHistoryCheck(initial: string | undefined): CheckState & { readonly c
     };
     check().catch((thrown: unknown) => {
       const message = `The check failed: ${thrownMessage(thrown).replace(/\.$/, '')}.`;
-      update({ verdict: { valid: undefined, linearizable: undefined, message, assumptions: [] } });
+      setStateIfCurrent({ verdict: { valid: undefined, linearizable: undefined, message, assumptions: [] } });
     });
     return () => {
       isCurrent = false;

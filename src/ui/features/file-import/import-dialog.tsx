@@ -1,7 +1,7 @@
 // The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
 import { useEffect, useState } from 'react';
 import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../interop/data/data-file';
-import { closeFiles } from '../../../interop/files/files-client';
+import { terminateFileWorker } from '../../../interop/files/files-client';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { FileButton, Labelled, Select } from '../../components/fields';
@@ -18,18 +18,18 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(
     () => () => {
       useSelectedFile.setState({ file: undefined });
-      closeFiles();
+      terminateFileWorker();
     },
     [],
   );
   return file === undefined ? (
-    <ChooseFile onClose={onClose} />
+    <ChooseFileDialog onClose={onClose} />
   ) : (
-    <OpenedFile key={count} file={file} onClose={onClose} />
+    <OpenedFileDialog key={count} file={file} onClose={onClose} />
   );
 }
 
-function ChooseFile({ onClose }: { readonly onClose: () => void }) {
+function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
   const { openFile } = useOpenRun();
   return (
     <DialogFrame
@@ -66,7 +66,7 @@ const ENCODINGS = {
   gb18030: 'Chinese (GB 18030)',
 } as const;
 
-function OpenedFile({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
+function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
   const { openRun } = usePage();
   const [encoding, setEncoding] = useState('');
   const { name, opened } = file;

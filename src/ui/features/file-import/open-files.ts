@@ -3,7 +3,7 @@
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { checkSize } from '../../../interop/data/data-file';
 import type { FileContent } from '../../../interop/files/detect-file';
-import { closeFiles, openFileInWorker } from '../../../interop/files/files-client';
+import { openFileInWorker, terminateFileWorker } from '../../../interop/files/files-client';
 import type { OpenOptions } from '../../../interop/files/input-formats';
 import { parseRun } from '../../../lab/runs/run-file';
 import { withChunkRetry } from '../../browser/chunk-retry';
@@ -78,7 +78,7 @@ async function openContent(
     else showFile();
     return;
   }
-  closeFiles();
+  terminateFileWorker();
   useUiStore.getState().choose({ dialog: undefined });
   if (opened.is === 'result') {
     await openSharedRun(openRun, opened.run);

@@ -1,5 +1,5 @@
 // Opens files and saved runs. Errors appear as toasts and leave the page unchanged.
-import { openSaved, type SavedRun } from '../../../lab/runs/saved-runs';
+import { loadSavedRun, type SavedRun } from '../../../lab/runs/saved-runs';
 import { withErrorToast } from '../../browser/toast';
 import { usePage } from '../../context/page-context';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -10,6 +10,6 @@ export function useOpenRun() {
   return {
     openFile: (file: File) => openDropped([file], openRun),
     openSavedRun: ({ id, about }: SavedRun) =>
-      withErrorToast(async () => openSharedRun(openRun, await openSaved(id), about?.name)),
+      withErrorToast(async () => openSharedRun(openRun, await loadSavedRun(id), about?.name)),
   };
 }

@@ -1,6 +1,6 @@
 // A graded class: how each item went, each student's points, and what happened to each file.
 import { sumPoints } from '../../../course/assignments/assignment';
-import { runOfResult } from '../../../course/grading/grading-job';
+import { runFromResultFile } from '../../../course/grading/grading-job';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from '../../../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../interop/gradebook/reports';
 import { showError, toast } from '../../browser/toast';
@@ -62,7 +62,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
 let lastRun = '';
 
 async function showStudentRun(student: StudentGrade, { title, result = '', seed }: ItemGrade): Promise<void> {
-  const run = runOfResult(result, seed);
+  const run = runFromResultFile(result, seed);
   window.location.assign(CLUSTER_ROUTE);
   closeRun(lastRun);
   if (!(await openRun(run, { name: `${title}: ${student.name}` }))) return;

@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
-import { type FilledSheet, fillSheet, gradeColumn } from '../../../interop/gradebook/fill-sheet';
+import { type FilledSheet, fillSheet, findGradeColumn } from '../../../interop/gradebook/fill-sheet';
 import type { Gradebook } from '../../../interop/gradebook/gradebook';
-import { withSheet } from '../../../interop/gradebook/match-rows';
+import { reconcileWithSheet } from '../../../interop/gradebook/match-rows';
 import type { Sheet } from '../../../interop/gradebook/sheet';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -13,12 +13,21 @@ import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from '../assignments/pag
 import { saveTextFile } from '../assignments/text-files';
 import { getDroppedItems } from '../file-import/dropped-items';
 import { ClassResults } from './class-results';
-import { changeInputs, chooseAssignment, chooseDropped, chooseSheet, useGrading } from './grading-state';
+import {
+  changeGradingInputs,
+  chooseAssignment,
+  chooseGradeSheet,
+  loadDroppedInputs,
+  useGrading,
+} from './grading-state';
 
 export function GradingPage() {
   const { assignment, uploads, sheet, allSeeds, progress, gradebook, error } = useGrading();
   return (
-    <PageFrame title="Grade submissions" onDrop={(data) => void chooseDropped(getDroppedItems(data)).catch(showError)}>
+    <PageFrame
+      title="Grade submissions"
+      onDrop={(data) => void loadDroppedInputs(getDroppedItems(data)).catch(showError)}
+    >
       <section className={PANEL_CLASS}>
         <p>Drop the files on this page or choose them. Grading runs in this browser, and nothing is uploaded.</p>
         <div className="grid items-center gap-x-3 gap-y-2 text-ink-2 sm:grid-cols-[auto_minmax(0,1fr)]">
@@ -27,17 +36,17 @@ export function GradingPage() {
           <FileButton
             label="Choose submissions"
             multiple
-            onFiles={(files) => changeInputs({ uploads: files.map((file) => [file.name, file]) })}
+            onFiles={(files) => changeGradingInputs({ uploads: files.map((file) => [file.name, file]) })}
           />
           <p>
             {uploads.length > 1
               ? `${uploads.length} files`
               : (uploads[0]?.[0] ?? 'The zip from Canvas or Moodle, or the students’ files')}
           </p>
-          <FileButton label="Choose grade sheet" onFiles={chooseSheet} />
+          <FileButton label="Choose grade sheet" onFiles={chooseGradeSheet} />
           <p>{sheet?.name ?? 'Optional: a Canvas gradebook export or Moodle grading worksheet (CSV)'}</p>
         </div>
-        <Checkbox checked={allSeeds} onChange={(isOn) => changeInputs({ allSeeds: isOn })}>
+        <Checkbox checked={allSeeds} onChange={(isOn) => changeGradingInputs({ allSeeds: isOn })}>
           Replay every seed of each solution instead of a sample (slower)
         </Checkbox>
       </section>
@@ -50,7 +59,7 @@ export function GradingPage() {
             value={progress.done}
             className="h-1.5 min-w-0 flex-1"
           />
-          <Button onClick={() => changeInputs({ uploads: [] })}>Cancel</Button>
+          <Button onClick={() => changeGradingInputs({ uploads: [] })}>Cancel</Button>
         </p>
       )}
       {error !== undefined && (
@@ -59,10 +68,10 @@ export function GradingPage() {
         </p>
       )}
       {gradebook !== undefined && sheet !== undefined && (
-        <SheetPanel key={sheet.content.text} {...sheet} gradebook={gradebook} />
+        <GradeSheetPanel key={sheet.content.text} {...sheet} gradebook={gradebook} />
       )}
       {gradebook !== undefined && (
-        <ClassResults gradebook={sheet === undefined ? gradebook : withSheet(gradebook, sheet.content)} />
+        <ClassResults gradebook={sheet === undefined ? gradebook : reconcileWithSheet(gradebook, sheet.content)} />
       )}
     </PageFrame>
   );
@@ -80,7 +89,7 @@ function tryFillSheet(
   chosen: string | undefined,
 ): FilledSheet & { readonly heading: string } {
   try {
-    const column = gradeColumn(sheet, gradebook.assignment.title, chosen);
+    const column = findGradeColumn(sheet, gradebook.assignment.title, chosen);
     return { ...fillSheet(sheet, column, gradebook), heading: sheet.headings[column] ?? '' };
   } catch (thrown) {
     return { text: '', filled: 0, notes: [thrownMessage(thrown)], heading: chosen ?? '' };
@@ -88,7 +97,7 @@ function tryFillSheet(
 }
 
 /** Fills in the teacher's grade sheet and explains why any rows were left out. */
-function SheetPanel({ name, content, gradebook }: SheetPanelProps) {
+function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
   const [chosen, setChosen] = useState<string>();
   const { text, filled, notes, heading } = tryFillSheet(content, gradebook, chosen);
   return (

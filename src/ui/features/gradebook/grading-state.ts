@@ -31,7 +31,7 @@ export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds:
 let running: AbortController | undefined;
 
 /** Cancels any grading in progress, and restarts it if both the assignment and the submissions are loaded. */
-export function changeInputs(change: Partial<Inputs>): void {
+export function changeGradingInputs(change: Partial<Inputs>): void {
   running?.abort();
   useGrading.setState({ ...change, gradebook: undefined, error: undefined, progress: undefined });
   const { assignment, uploads, allSeeds } = useGrading.getState();
@@ -50,9 +50,9 @@ export function changeInputs(change: Partial<Inputs>): void {
 }
 
 export const chooseAssignment = (files: readonly File[]): void =>
-  void openTextFile(files, (text) => changeInputs({ assignment: parseAssignment(text) }));
+  void openTextFile(files, (text) => changeGradingInputs({ assignment: parseAssignment(text) }));
 
-export const chooseSheet = ([file]: readonly File[]): void => void (file && openSheet(file).catch(showError));
+export const chooseGradeSheet = ([file]: readonly File[]): void => void (file && openSheet(file).catch(showError));
 
 async function openSheet(file: File): Promise<void> {
   checkSheetSize(file.size);
@@ -64,7 +64,7 @@ async function openSheet(file: File): Promise<void> {
  * Classifies dropped items as the assignment, the grade sheet or student uploads. A file named like a Canvas or Moodle
  * upload always counts as a student's.
  */
-export async function chooseDropped(dropped: DroppedItems): Promise<void> {
+export async function loadDroppedInputs(dropped: DroppedItems): Promise<void> {
   const uploads: NamedBlobs[number][] = [];
   for (const item of dropped) {
     if (!(item instanceof File)) {
@@ -72,11 +72,11 @@ export async function chooseDropped(dropped: DroppedItems): Promise<void> {
       continue;
     }
     const mayBeTeachers = dropped.length <= 3 && participantOf(item.name) === undefined;
-    if (mayBeTeachers && /\.csv$/i.test(item.name)) chooseSheet([item]);
+    if (mayBeTeachers && /\.csv$/i.test(item.name)) chooseGradeSheet([item]);
     else if (mayBeTeachers && (await isAssignment(item))) chooseAssignment([item]);
     else uploads.push([item.name, item]);
   }
-  if (uploads.length > 0) changeInputs({ uploads });
+  if (uploads.length > 0) changeGradingInputs({ uploads });
 }
 
 const isAssignment = async (file: File): Promise<boolean> =>

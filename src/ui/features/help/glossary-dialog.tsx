@@ -8,7 +8,7 @@ import { useUiStore } from '../../state/ui-store';
 export function GlossaryDialog({ onClose }: { readonly onClose: () => void }) {
   const selectedTerm = useUiStore((ui) => ui.term);
   const [search, setSearch] = useState('');
-  const found = TERMS.filter((term) => matches(term, search));
+  const found = TERMS.filter((term) => termMatchesSearch(term, search));
   return (
     <DialogFrame title="Glossary" description="Definitions of the terms used in Ringside." onClose={onClose}>
       <Input aria-label="Find a term" placeholder="find a term" value={search} onChange={setSearch} className="h-9" />
@@ -31,7 +31,7 @@ export function GlossaryDialog({ onClose }: { readonly onClose: () => void }) {
 
 const scrollToRow = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'center' });
 
-function matches({ name, definition, forms = [] }: Term, search: string): boolean {
+function termMatchesSearch({ name, definition, forms = [] }: Term, search: string): boolean {
   const query = search.trim().toLowerCase();
   return [name, definition, ...forms].some((text) => text.toLowerCase().includes(query));
 }

@@ -4,7 +4,7 @@ import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useLab, useViewSelector } from '../../context/lab-context';
-import { useForm } from '../../state/clients';
+import { useActiveClientForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { MAX_NODES_WITH_LINKS } from '../../views/ring/ring-geometry';
 import { COURSE_ROUTE, DEMO_ROUTE } from '../lessons/lesson-routes';
@@ -95,7 +95,7 @@ function UseCaseButton({ icon: Icon, label, detail, open }: Use) {
  */
 function SuggestedCut() {
   const { config } = useLab();
-  const { key } = useForm();
+  const { key } = useActiveClientForm();
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const hasAllLines = useViewSelector(({ view }) => view.nodes.size <= MAX_NODES_WITH_LINKS);
   const [first, second] = preferenceListOf(config, key, changes);

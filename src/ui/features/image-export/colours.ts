@@ -11,9 +11,9 @@ export interface HexColour {
 const cache = new Map<string, HexColour>();
 let pixel: CanvasRenderingContext2D | undefined;
 
-export const toHexColour = (css: string): HexColour => getOrInsert(cache, css, () => readPixel(css));
+export const toHexColour = (css: string): HexColour => getOrInsert(cache, css, () => convertColourViaCanvas(css));
 
-function readPixel(css: string): HexColour {
+function convertColourViaCanvas(css: string): HexColour {
   pixel ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true }) ?? undefined;
   if (pixel === undefined) return { hex: '#000000', alpha: 1 };
   pixel.clearRect(0, 0, 1, 1);

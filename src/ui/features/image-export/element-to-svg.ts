@@ -1,5 +1,5 @@
 // Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
-import { drawingOf } from '../../views/common/canvas';
+import { lastDrawingOf } from '../../views/common/canvas';
 import { toHexColour } from './colours';
 import { fontRules } from './fonts';
 import { SVG, SvgContext, svgElement } from './svg-context';
@@ -88,7 +88,7 @@ class DomConverter {
       const group = svgElement('g', { transform: `translate(${this.x(box.left)} ${this.y(box.top)})` });
       // The cast is safe: SvgContext implements the canvas methods that the diagrams use.
       const context = new SvgContext(group, () => `clip${this.ids++}`) as unknown as CanvasRenderingContext2D;
-      drawingOf(element)?.(context);
+      lastDrawingOf(element)?.(context);
       into.append(group);
       return;
     }
@@ -129,7 +129,7 @@ class DomConverter {
 
   private drawText(node: Text, parent: Element, style: CSSStyleDeclaration, into: SVGElement): void {
     const { hex, alpha } = toHexColour(style.color);
-    for (const line of linesOf(node, parent, style)) {
+    for (const line of renderedLinesOf(node, parent, style)) {
       const written = svgElement('text', {
         x: this.x(line.left),
         y: this.y(line.top) + line.height * BASELINE,
@@ -164,7 +164,7 @@ interface Line {
 }
 
 /** Splits a text node into its rendered lines and reproduces ellipsis truncation. */
-function linesOf(node: Text, parent: Element, style: CSSStyleDeclaration): readonly Line[] {
+function renderedLinesOf(node: Text, parent: Element, style: CSSStyleDeclaration): readonly Line[] {
   const range = document.createRange();
   const lines: Line[] = [];
   for (const { 0: word, index } of node.data.matchAll(/\S+\s*/g)) {

@@ -26,7 +26,7 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
   const { do: all = [], say, ask, show } = step;
   const actions = all.map(actionText).filter((text) => !/^at [\d.]+$/.test(text)); // hide timing-only actions
   const question = defaultQuestion(step);
-  const change = (changes: Partial<StepDefinition>) => changeDraft((draft) => updateStep(draft, place, changes));
+  const changeStep = (changes: Partial<StepDefinition>) => changeDraft((draft) => updateStep(draft, place, changes));
   const removeQuestion = () =>
     changeDraft((draft) => ({
       ...draft,
@@ -64,13 +64,13 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
         />
       </div>
       {ask !== undefined && (
-        <DraftQuestion ask={ask} onChange={(next) => change({ ask: next })} onRemove={removeQuestion} />
+        <DraftQuestion ask={ask} onChange={(next) => changeStep({ ask: next })} onRemove={removeQuestion} />
       )}
       <TextArea
         aria-label={`Text of step ${place + 1}`}
         value={say}
         rows={2}
-        onChange={(typed) => change({ say: typed })}
+        onChange={(typed) => changeStep({ say: typed })}
         className="mt-2 py-1.5 font-sans"
       />
       <label className="mr-3 text-xs text-ink-2">
@@ -81,12 +81,12 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
           options={LESSON_STAGES.filter((stage) => stage !== 'waterfall' || show?.request !== undefined).map(
             (stage) => [stage, LESSON_STAGE_NAMES[stage]],
           )}
-          onChange={(chosen) => change({ show: { ...show, stage: LESSON_STAGES.find((each) => each === chosen) } })}
+          onChange={(chosen) => changeStep({ show: { ...show, stage: LESSON_STAGES.find((each) => each === chosen) } })}
           className="h-6 rounded-md border border-field-line bg-panel px-1 text-ink"
         />
       </label>
       {ask === undefined && question !== undefined && (
-        <Button look="link" className="text-xs" onClick={() => change({ ask: question })}>
+        <Button look="link" className="text-xs" onClick={() => changeStep({ ask: question })}>
           Add question
         </Button>
       )}

@@ -34,14 +34,14 @@ export function mergeIntoPreviousStep({ steps, ...rest }: LessonFile, index: num
 }
 
 /** Unwraps a `begin` action, so that background requests are treated like awaited ones. */
-const unwrapBegin = (action: unknown): object => {
+const unwrapBeginAction = (action: unknown): object => {
   const given = typeof action === 'object' && action !== null ? action : {};
-  return 'begin' in given ? unwrapBegin(given.begin) : given;
+  return 'begin' in given ? unwrapBeginAction(given.begin) : given;
 };
 
 /** Summarises an action, e.g. `put cart "pen" · client phone`. */
 export function actionText(action: unknown): string {
-  return Object.entries(unwrapBegin(action))
+  return Object.entries(unwrapBeginAction(action))
     .map(([name, given]) => (given === true ? name : `${name} ${[given].flat().map(partText).join(' ')}`))
     .join(' · ');
 }
@@ -51,7 +51,7 @@ const partText = (part: unknown): string => (typeof part === 'string' ? part : J
 /** Builds a question about the step's first named request. Returns undefined if there is none. */
 export function defaultQuestion({ do: actions = [] }: StepDefinition): QuestionDefinition | undefined {
   for (const action of actions) {
-    const request = unwrapBegin(action);
+    const request = unwrapBeginAction(action);
     if (!('as' in request)) continue;
     const name = String(request.as);
     const answers = [

@@ -19,7 +19,7 @@ import { DraftStep } from './draft-step';
 
 export function LessonEditorDialog({ onClose }: { readonly onClose: () => void }) {
   const draft = useDraft((state) => state.draft);
-  return draft === undefined ? <DraftLoader onClose={onClose} /> : <Editor draft={draft} onClose={onClose} />;
+  return draft === undefined ? <DraftLoader onClose={onClose} /> : <LessonEditor draft={draft} onClose={onClose} />;
 }
 
 function DraftLoader({ onClose }: { readonly onClose: () => void }) {
@@ -47,8 +47,8 @@ function DraftLoader({ onClose }: { readonly onClose: () => void }) {
 
 const draftFileText = (draft: LessonFile): string => `${JSON.stringify(draft, undefined, 2)}\n`;
 
-function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClose: () => void }) {
-  const field = (label: string, name: 'title' | 'about' | 'try') => (
+function LessonEditor({ draft, onClose }: { readonly draft: LessonFile; readonly onClose: () => void }) {
+  const renderTextField = (label: string, name: 'title' | 'about' | 'try') => (
     <Labelled label={label}>
       <Input
         value={draft[name]}
@@ -82,8 +82,8 @@ function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClo
     >
       <div className="space-y-4">
         <div className="grid gap-3 sm:grid-cols-2">
-          {field('Title', 'title')}
-          {field('Summary', 'about')}
+          {renderTextField('Title', 'title')}
+          {renderTextField('Summary', 'about')}
         </div>
         <ol aria-label="Steps" className="space-y-3">
           {draft.steps.map((step, place) => (
@@ -91,7 +91,7 @@ function Editor({ draft, onClose }: { readonly draft: LessonFile; readonly onClo
             <DraftStep key={place} step={step} place={place} isLast={place === draft.steps.length - 1} />
           ))}
         </ol>
-        {field('Follow-up task', 'try')}
+        {renderTextField('Follow-up task', 'try')}
         <LinkField {...lessonLink(JSON.stringify(draft), window.location)} />
       </div>
     </DialogFrame>

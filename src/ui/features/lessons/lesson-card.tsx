@@ -11,10 +11,10 @@ import {
   type ActiveLesson,
   branchFromLesson,
   continueLesson,
+  goToPreviousStep,
   isLessonFinished,
   leaveLesson,
   mustAnswer,
-  previousStep,
   replayStep,
   toggleSlowPlayback,
   useLessonPlayer,
@@ -27,7 +27,7 @@ import { LessonFooter } from './lesson-footer';
 import { LessonObjective } from './lesson-objective';
 import { DEMO_ROUTE } from './lesson-routes';
 import { leavePresentation } from './lesson-shortcuts';
-import { Answers, Verdict } from './question';
+import { AnswerChoices, AnswerFeedback } from './question';
 
 export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const { story, step } = lesson;
@@ -67,7 +67,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   );
 }
 
-function Links({ asks }: { readonly asks: boolean }) {
+function LessonCardLinks({ asks }: { readonly asks: boolean }) {
   const slow = useLessonPlayer((player) => player.slow);
   const { branchHere } = useActions();
   return (
@@ -123,11 +123,11 @@ function StepContent({ lesson, narration }: StepContentProps) {
         {ask !== undefined && phase !== 'finished' ? (
           <>
             <p className={`${STEP_TEXT} font-semibold`}>{ask.question}</p>
-            <Answers ask={ask} chosen={chosen} isOver={phase === 'playing'} />
+            <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} />
           </>
         ) : (
           <div aria-live="polite" className={STEP_TEXT}>
-            {ask !== undefined && <Verdict ask={ask} chosen={chosen} />}
+            {ask !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}
             <p>
               {spans === undefined ? <GlossaryText text={say} /> : <LinkedText spans={spans.say} />}
               {more !== undefined && !isExpanded && (
@@ -163,10 +163,16 @@ function StepContent({ lesson, narration }: StepContentProps) {
               </Button>
             </>
           ) : (
-            !isPresenting && <Links asks={phase === 'asking'} />
+            !isPresenting && <LessonCardLinks asks={phase === 'asking'} />
           )}
         </div>
-        <IconButton icon={ChevronLeft} framed label="Previous step (←)" disabled={step === 0} onClick={previousStep} />
+        <IconButton
+          icon={ChevronLeft}
+          framed
+          label="Previous step (←)"
+          disabled={step === 0}
+          onClick={goToPreviousStep}
+        />
         <Button look="primary" disabled={mustAnswer(lesson, isPresenting)} onClick={continueLesson} title="→">
           {phase === 'asking' ? (ask?.go ?? 'See what happens') : phase === 'playing' ? 'Skip' : 'Next'}
         </Button>

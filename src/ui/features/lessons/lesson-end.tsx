@@ -5,7 +5,7 @@ import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
-import { type ActiveLesson, isBuiltInLesson, previousStep } from '../../state/lesson-player';
+import { type ActiveLesson, goToPreviousStep, isBuiltInLesson } from '../../state/lesson-player';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
 import { LessonFooter } from './lesson-footer';
@@ -23,7 +23,7 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
         <span className="text-ink-2">You now control this cluster.</span>
       </p>
       <LessonFooter>
-        <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={previousStep} />
+        <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
         {assignment !== undefined && (
           <Button onClick={() => window.location.assign(assignmentRoute(assignment.id))}>Back to the assignment</Button>
         )}

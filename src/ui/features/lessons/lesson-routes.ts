@@ -31,12 +31,13 @@ function parseRoute(hash: string): Route {
   return { is: hash === COURSE_ROUTE ? 'course' : 'cluster' };
 }
 
-function onHashChange(listener: () => void): () => void {
+function subscribeToHashChange(listener: () => void): () => void {
   window.addEventListener('hashchange', listener);
   return () => window.removeEventListener('hashchange', listener);
 }
 
-export const useRoute = (): Route => parseRoute(useSyncExternalStore(onHashChange, () => window.location.hash));
+export const useRoute = (): Route =>
+  parseRoute(useSyncExternalStore(subscribeToHashChange, () => window.location.hash));
 
 interface LinkedLesson {
   readonly name: string;

@@ -4,8 +4,8 @@ import { reportUnlessCancelled } from '../../browser/chunk-retry';
 import {
   type ActiveLesson,
   continueLesson,
+  goToPreviousStep,
   isLessonFinished,
-  previousStep,
   selectAnswer,
   useLessonPlayer,
 } from '../../state/lesson-player';
@@ -17,7 +17,7 @@ import { lessonRoute } from './lesson-routes';
 export function lessonShortcut(key: string): (() => void) | undefined {
   const { active, isPresenting } = useLessonPlayer.getState();
   if (active === undefined || active.run !== useRuns.getState().shown) return undefined;
-  if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return previousStep;
+  if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return goToPreviousStep;
   if (isLessonFinished(active))
     return key === 'PageDown' && isPresenting
       ? () => void openNextLesson(active).catch(reportUnlessCancelled)

@@ -48,7 +48,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       data-stage={stage}
       className={`lesson-stage flex min-h-0 flex-1 bg-stage ${inRows ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
-      <style>{partRules(scene)}</style>
+      <style>{highlightAndHideCss(scene)}</style>
       {[run, ...beside].map((id) => {
         const lab = labOf(id);
         const cluster = (
@@ -104,7 +104,7 @@ function ClusterTitle({ id }: { readonly id: string }) {
 }
 
 /** Returns CSS rules that highlight or hide the elements whose `data-part` attribute the scene lists. */
-function partRules({ highlight, hide = [] }: Scene): string {
+function highlightAndHideCss({ highlight, hide = [] }: Scene): string {
   const partSelector = (parts: readonly string[]) =>
     `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;
   return `.lesson-stage :is(${partSelector(highlight)}, svg ${partSelector(highlight)} *):is(circle, line, path, rect) { filter: var(--highlight-glow) }

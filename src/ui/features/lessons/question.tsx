@@ -13,7 +13,7 @@ interface AnswersProps {
   readonly isOver: boolean;
 }
 
-export function Answers({ ask: { question, answers }, chosen, isOver }: AnswersProps) {
+export function AnswerChoices({ ask: { question, answers }, chosen, isOver }: AnswersProps) {
   return (
     <ToggleGroup.Root
       type="single"
@@ -38,7 +38,7 @@ export function Answers({ ask: { question, answers }, chosen, isOver }: AnswersP
 }
 
 /** Shows the correct answer and its explanation, and grades the user's choice if there was one. */
-export function Verdict({ ask, chosen }: Omit<AnswersProps, 'isOver'>) {
+export function AnswerFeedback({ ask, chosen }: Omit<AnswersProps, 'isOver'>) {
   const { answers, right, because } = ask;
   const isRight = chosen === right;
   const Mark = isRight ? Check : X;

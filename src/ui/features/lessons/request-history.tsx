@@ -4,7 +4,7 @@ import { quorumOptionsText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import { useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { anomalyOf } from '../../selectors/request-anomalies';
 import { quorumName, type Verdict, verdictOf } from '../../selectors/request-summary';
 import { currentScene, useShownLesson } from '../../state/lesson-player';
@@ -76,7 +76,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
         {lanes.length > 0 && <span className="h-[1.5em]" style={{ gridArea: `${shown.length + 2} / 1` }} />}
         <ol className="contents">
           {shown.map((request, i) => {
-            const verdict = outcomeOf(request, all, anomalyOf(request, view)?.label);
+            const verdict = outcomeLabel(request, all, anomalyOf(request, view)?.label);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
             const [verb, ...value] = valueText(request).split(' ');
             const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
@@ -122,24 +122,24 @@ const LatencyBar = ({ ms, fullMs }: { readonly ms: number; readonly fullMs: numb
 
 /** What a put wrote or a get returned. */
 export function valueText({ op, value, outcome, siblings = [], merged }: RequestView): string {
-  if (op !== 'get') return op === 'put' ? `= ${summaryText(value)}` : '';
+  if (op !== 'get') return op === 'put' ? `= ${valuePreviewText(value)}` : '';
   const found = (merged === undefined ? siblings : [merged]).flatMap((sibling) => sibling.value ?? []);
   if (outcome !== 'ok' || found.length === 0) return '';
-  return `returns ${found.length > MAX_VALUES ? `${found.length} values` : found.map(summaryText).join(' | ')}`;
+  return `returns ${found.length > MAX_VALUES ? `${found.length} values` : found.map(valuePreviewText).join(' | ')}`;
 }
 
 /**
  * Returns the label for a request's outcome. A read is also flagged if it misses a version that an earlier read saw,
  * even if that version was never acknowledged.
  */
-function outcomeOf(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
+function outcomeLabel(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
   const missed = all.find(({ request: id }) => id === request.missed?.request);
-  if (missed?.op === 'put') return { text: `stale: missed ${summaryText(missed.value)}`, tone: 'warn' };
+  if (missed?.op === 'put') return { text: `stale: missed ${valuePreviewText(missed.value)}`, tone: 'warn' };
   if (anomaly !== undefined) return { text: anomaly, tone: 'warn' };
   if (request.outcome === 'failed' && request.needed > request.answered && request.quorum !== undefined)
     return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);
-  const isNewer = ({ context }: RequestView): boolean =>
+  const hasNewerContext = ({ context }: RequestView): boolean =>
     covers(context, request.context) && !covers(request.context, context);
   const newer = all.findLast(
     (read) =>
@@ -147,7 +147,7 @@ function outcomeOf(request: RequestView, all: readonly RequestView[], anomaly: s
       read.key === request.key &&
       read.outcome === 'ok' &&
       (read.answeredAt ?? Number.POSITIVE_INFINITY) <= request.startedAt &&
-      isNewer(read),
+      hasNewerContext(read),
   );
   if (newer === undefined) return verdictOf(request);
   return { text: `not linearizable: older than ${clientOf(newer)}’s earlier read`, tone: 'bad' };

@@ -1,7 +1,7 @@
 // The teacher's bar: the join code, the current activity's controls and moderation.
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { CART_KEY, seatOf } from '../../../classroom/wire/cart';
+import { assignedSideAndNode, CART_KEY } from '../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../classroom/wire/rejections';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { Button } from '../../components/button';
@@ -30,18 +30,18 @@ export function ClassBar() {
   if (typeof status === 'object') return <ClosedClassBar reason={status.closed} />;
   if (room === undefined || state === undefined) {
     return (
-      <Bar>
+      <ClassBarFrame>
         <p role="status" className="flex-1">
           {problem ?? 'Connecting to the classroom server… Check that “npm run class” is still running.'}
         </p>
         <Button onClick={leaveClass}>Cancel</Button>
-      </Bar>
+      </ClassBarFrame>
     );
   }
-  const toggle = (flag: 'isFrozen' | 'hidesText') => () =>
+  const flagToggleHandler = (flag: 'isFrozen' | 'hidesText') => () =>
     showErrorOnFailure(teacher.publish({ [flag]: !state[flag] }));
   return (
-    <Bar>
+    <ClassBarFrame>
       <Button title="Show the join code and the QR code" onClick={() => showClassDialog('join')}>
         <QrCode aria-hidden size="1rem" />
         Join code <strong className="font-mono tracking-wider">{room.code}</strong>
@@ -61,11 +61,11 @@ export function ClassBar() {
           <LessonControls live={live} lesson={lesson} />
         )}
       </div>
-      <Button look={state.isFrozen ? 'primary' : 'plain'} onClick={toggle('isFrozen')}>
+      <Button look={state.isFrozen ? 'primary' : 'plain'} onClick={flagToggleHandler('isFrozen')}>
         <Snowflake aria-hidden size="1rem" />
         {state.isFrozen ? 'Unfreeze input' : 'Freeze input'}
       </Button>
-      <Button look={state.hidesText ? 'primary' : 'plain'} onClick={toggle('hidesText')}>
+      <Button look={state.hidesText ? 'primary' : 'plain'} onClick={flagToggleHandler('hidesText')}>
         <EyeOff aria-hidden size="1rem" />
         {state.hidesText ? 'Show student text' : 'Hide student text'}
       </Button>
@@ -74,11 +74,11 @@ export function ClassBar() {
       </Button>
       {lesson !== undefined && <PollResults live={live} lesson={lesson} />}
       <ClassDialog live={live} dialog={dialog} />
-    </Bar>
+    </ClassBarFrame>
   );
 }
 
-const Bar = ({ children }: { readonly children: ReactNode }) => (
+const ClassBarFrame = ({ children }: { readonly children: ReactNode }) => (
   <section
     aria-label="Live class"
     className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line bg-raised px-4 py-1.5"
@@ -96,14 +96,14 @@ function ClassDialog({ live, dialog }: { readonly live: LiveClass; readonly dial
 
 function ClosedClassBar({ reason }: { readonly reason: Rejection }) {
   return (
-    <Bar>
+    <ClassBarFrame>
       <p role="alert" className="flex-1">
         {REJECTIONS[reason === 'malformed' ? 'bad-key' : reason]}
         {reason === 'ended' && ' To start another, open the teacher link that the server printed.'}
       </p>
       {reason === 'replaced' && <Button onClick={() => openClass()}>Continue here</Button>}
       <Button onClick={leaveClass}>Dismiss</Button>
-    </Bar>
+    </ClassBarFrame>
   );
 }
 
@@ -136,7 +136,7 @@ function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly 
 /** The class bar outside lessons: open the shared cart, split the room, heal it and show the siblings. */
 function CartControls({ live }: { readonly live: LiveClass }) {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
-  if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <OpenCart live={live} />;
+  if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <OpenCartControls live={live} />;
   return (
     <>
       <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Choose a lesson</Button>
@@ -145,7 +145,7 @@ function CartControls({ live }: { readonly live: LiveClass }) {
   );
 }
 
-function OpenCart({ live }: { readonly live: LiveClass }) {
+function OpenCartControls({ live }: { readonly live: LiveClass }) {
   const { state, students } = live.teacher;
   const lab = useLab();
   const { partition, healAll } = useActions();
@@ -164,7 +164,7 @@ function OpenCart({ live }: { readonly live: LiveClass }) {
   };
   const showSiblings = () => openDialog('resolve', { selectedKey: CART_KEY });
   const studentsOnSide = (name: string) =>
-    students.filter(({ number }) => seatOf(number, sides).side.name === name).length;
+    students.filter(({ number }) => assignedSideAndNode(number, sides).side.name === name).length;
   const facts = [
     ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(studentsOnSide(name), 'student')}`) : []),
     ...(live.requests.size > 0 ? [`${live.requests.size} waiting${isPaused ? ' until you press Play' : ''}`] : []),
@@ -226,7 +226,7 @@ function LessonControls({ live, lesson }: LessonProps) {
   return (
     <>
       <p role="status" className="text-base font-semibold tabular-nums">
-        {sum(teacher.tally(poll))} of {teacher.students.length} voted
+        {sum(teacher.countVotes(poll))} of {teacher.students.length} voted
       </p>
       {poll.counts === undefined ? (
         <Button look="primary" onClick={() => showErrorOnFailure(revealPoll(teacher))}>
@@ -300,7 +300,7 @@ function StudentsDialog({ live, onClose }: { readonly live: LiveClass; readonly 
                 !hidesText &&
                 `last edit: ${request.op} ${request.item}`}
             </span>
-            <Button size="small" onClick={() => showErrorOnFailure(teacher.remove(number))}>
+            <Button size="small" onClick={() => showErrorOnFailure(teacher.removeStudent(number))}>
               Remove
             </Button>
           </li>

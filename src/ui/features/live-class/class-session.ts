@@ -6,7 +6,7 @@ import { useTeaching } from '../../state/teaching';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { lessonActivity } from './lesson-activity';
 import { claimRequest, classSecret, forgetClass } from './saved-class';
-import { cartActivity, executeOnMainCluster, keepRealTime } from './shared-cluster';
+import { cartActivity, executeOnMainCluster, setRealTimeSpeedOnce } from './shared-cluster';
 
 /** Batches updates, so that a burst of 300 votes causes a few renders instead of 300. */
 const REFRESH_MS = 50;
@@ -42,9 +42,9 @@ export function openClass(key?: string): void {
   const teacher: TeacherClient = new TeacherClient(
     window.location.href,
     { secret: classSecret(), key },
-    { onChange: scheduleRefresh, onParticipant: (student) => requests.offer(student) },
+    { onChange: scheduleRefresh, onParticipant: (student) => requests.enqueueRequestOf(student) },
   );
-  const followTimer = setInterval(() => syncLessonActivity(teacher), FOLLOW_MS);
+  const followTimer = setInterval(() => publishCurrentActivity(teacher), FOLLOW_MS);
   stop = () => {
     isStopped = true;
     teacher.close();
@@ -60,12 +60,12 @@ export function openClass(key?: string): void {
  * Keeps the students' phones up to date: publishes the current lesson step or, for the shared cart, the partition's
  * sides.
  */
-function syncLessonActivity(teacher: TeacherClient): void {
+function publishCurrentActivity(teacher: TeacherClient): void {
   const { state, status } = teacher;
   const lesson = shownLesson();
   if (state === undefined || status !== 'connected') return;
   const { kind } = state.activity;
-  if (kind === 'cart') showErrorOnFailure(keepRealTime());
+  if (kind === 'cart') showErrorOnFailure(setRealTimeSpeedOnce());
   const activity = kind === 'cart' ? cartActivity() : kind === 'lesson' && lesson && lessonActivity(lesson, teacher);
   if (activity) showErrorOnFailure(teacher.publish({ activity }));
 }

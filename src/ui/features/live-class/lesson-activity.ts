@@ -36,13 +36,13 @@ function buildPoll(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefin
     return lesson.phase === 'asking' ? { id, question: ask.question, answers: [...ask.answers] } : undefined;
   }
   if (lesson.phase === 'asking' && poll.counts === undefined) return poll;
-  return { ...poll, counts: teacher.tally(poll), ...(lesson.phase === 'finished' && { correct: ask.right }) };
+  return { ...poll, counts: teacher.countVotes(poll), ...(lesson.phase === 'finished' && { correct: ask.right }) };
 }
 
 /** Closes the poll and shows the distribution of votes. */
 export async function revealPoll(teacher: TeacherClient): Promise<void> {
   const activity = teacher.state?.activity;
   if (activity?.kind !== 'lesson' || activity.poll === undefined) return;
-  const poll = { ...activity.poll, counts: teacher.tally(activity.poll) };
+  const poll = { ...activity.poll, counts: teacher.countVotes(activity.poll) };
   await teacher.publish({ activity: { ...activity, poll } });
 }

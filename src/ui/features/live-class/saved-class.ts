@@ -26,7 +26,7 @@ export function classSecret(): string {
 export const forgetClass = (): void => writeStored(STORAGE_KEY, null);
 
 /** Calls `empty` to empty the shared cart, unless that has already been done for this room. */
-export async function oncePerRoom(code: string, empty: () => Promise<void>): Promise<void> {
+export async function emptyCartOncePerRoom(code: string, empty: () => Promise<void>): Promise<void> {
   const before = readStored(STORAGE_KEY, schema);
   if (before?.cartOf === code || before?.code === code) return;
   await empty();

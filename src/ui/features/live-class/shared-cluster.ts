@@ -1,7 +1,7 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 import type { RequestResult } from '../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../classroom/client/shared-cart';
-import { CART_KEY, seatOf } from '../../../classroom/wire/cart';
+import { assignedSideAndNode, CART_KEY } from '../../../classroom/wire/cart';
 import type { Participant } from '../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../classroom/wire/schemas';
 import type { ObservableLab } from '../../../lab/api/lab-api';
@@ -13,7 +13,7 @@ import { MAIN_RUN, showRun, useRuns, waitFor } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { partitionSides } from '../../views/ring/partition-sides';
 import { type LiveClass, useClass } from './class-store';
-import { oncePerRoom } from './saved-class';
+import { emptyCartOncePerRoom } from './saved-class';
 
 /** Keeps the published state small when a cluster has thousands of nodes. */
 const MAX_SIDES = 8;
@@ -23,7 +23,7 @@ const MAX_NODES_PER_SIDE = 16;
  * Returns the sides of the partition, each with the nodes that students use. Like Dynamo's partition-aware clients,
  * students prefer the cart's home replicas, because a read through a fallback node may not find the cart at all.
  */
-function sidesOf(lab: ObservableLab): Side[] {
+function studentPartitionSides(lab: ObservableLab): Side[] {
   const view = lab.trace.latest();
   const all = currentNodes(lab);
   const sides = partitionSides(all, view);
@@ -43,7 +43,7 @@ function sidesOf(lab: ObservableLab): Side[] {
 
 export function cartActivity(): Activity | undefined {
   const { mainLab } = useRuns.getState();
-  return mainLab && { kind: 'cart', sides: sidesOf(mainLab) };
+  return mainLab && { kind: 'cart', sides: studentPartitionSides(mainLab) };
 }
 
 /** Waits for the main cluster to open. After a reload, students' requests can arrive before it has. */
@@ -51,7 +51,12 @@ const whenMainLabOpens = (): Promise<ObservableLab> => waitFor(useRuns, () => us
 
 export async function executeOnMainCluster(student: Participant, request: CartRequest): Promise<RequestResult> {
   const lab = await whenMainLabOpens();
-  return executeCartRequest(lab, student.name, seatOf(student.number, sidesOf(lab)).node, request);
+  return executeCartRequest(
+    lab,
+    student.name,
+    assignedSideAndNode(student.number, studentPartitionSides(lab)).node,
+    request,
+  );
 }
 
 let realTimeLab: ObservableLab | undefined;
@@ -60,7 +65,7 @@ let realTimeLab: ObservableLab | undefined;
  * Plays the cluster in real time. A reloaded or replaced cluster starts at automatic speed, at which students would
  * wait for minutes. The speed is set only once per cluster, so that the teacher can still change it.
  */
-export async function keepRealTime(): Promise<void> {
+export async function setRealTimeSpeedOnce(): Promise<void> {
   const { mainLab } = useRuns.getState();
   if (mainLab === realTimeLab) return;
   realTimeLab = mainLab;
@@ -69,7 +74,7 @@ export async function keepRealTime(): Promise<void> {
 
 /** Deletes an earlier class's cart through every node that students use, because a partition may hide siblings. */
 async function emptyCart(lab: ObservableLab): Promise<void> {
-  for (const via of sidesOf(lab).flatMap(({ nodes }) => nodes)) {
+  for (const via of studentPartitionSides(lab).flatMap(({ nodes }) => nodes)) {
     const { siblings = [], context } = await lab.get(CART_KEY, { via });
     if (siblings.length > 0 && context !== undefined) await lab.delete(CART_KEY, { via, context });
   }
@@ -86,8 +91,8 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   choose({ inspectorTab: 'versions', promptDismissed: true });
   await lab.speed(1);
   await lab.play();
-  await oncePerRoom(teacher.room?.code ?? '', () => emptyCart(lab));
-  await teacher.publish({ activity: { kind: 'cart', sides: sidesOf(lab) } });
+  await emptyCartOncePerRoom(teacher.room?.code ?? '', () => emptyCart(lab));
+  await teacher.publish({ activity: { kind: 'cart', sides: studentPartitionSides(lab) } });
 }
 
 /**

@@ -28,10 +28,10 @@ function SlowLoadNoticeBody() {
   const { continueAsSimulation } = useActions();
   const [share, setShare] = useState(1);
   useEffect(() => {
-    const sample = () => ({ ...lab.status(), wallMs: performance.now() });
-    let before = sample();
+    const sampleStatus = () => ({ ...lab.status(), wallMs: performance.now() });
+    let before = sampleStatus();
     const timer = setInterval(() => {
-      const after = sample();
+      const after = sampleStatus();
       const reached = (after.now - before.now) / 1000 / (after.wallMs - before.wallMs);
       if (after.speed === before.speed) setShare(reached / (after.speed === 'max' ? 1 : after.pace));
       before = after;

@@ -1,8 +1,13 @@
 // Metrics for one load: throughput and latency (over the last second while running), a chart and per-node totals.
 
 import type { LabTime } from '../../../base/ids';
-import { countedUntil, type LoadFigures, loadResultOf, recentMetrics } from '../../../trace/projections/load-metrics';
-import { endOf, isLoadRunning } from '../../../trace/projections/loads';
+import {
+  type LoadFigures,
+  loadResultOf,
+  metricsCompleteUntil,
+  recentMetrics,
+} from '../../../trace/projections/load-metrics';
+import { isLoadRunning, sendingEndTime } from '../../../trace/projections/loads';
 import type { LoadSpan, LoadsView, LoadView } from '../../../trace/views/views';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
@@ -51,14 +56,14 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
           />
         )}
         <span className="text-ink-2">
-          {pace}, {durationText(result.ms)} of {durationText((endOf(load) - startedAt) / 1000)}
+          {pace}, {durationText(result.ms)} of {durationText((sendingEndTime(load) - startedAt) / 1000)}
         </span>
       </div>
       <dl className="grid grid-cols-4 items-end gap-2">
-        <Figure name="ok per second" value={numberText(shown.perSecond)} />
-        <Figure name="p50" value={msText(shown.p50Ms)} />
-        <Figure name="p95" value={msText(shown.p95Ms)} />
-        <Figure name="p99" value={msText(shown.p99Ms)} />
+        <MetricValue name="ok per second" value={numberText(shown.perSecond)} />
+        <MetricValue name="p50" value={msText(shown.p50Ms)} />
+        <MetricValue name="p95" value={msText(shown.p95Ms)} />
+        <MetricValue name="p99" value={msText(shown.p99Ms)} />
       </dl>
       <ThroughputChart load={load} at={at} />
       <div className="overflow-x-auto">
@@ -75,9 +80,9 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
             </tr>
           </thead>
           <tbody className="font-mono leading-5">
-            <FiguresRow name="total" figures={result} />
+            <MetricsRow name="total" figures={result} />
             {Object.entries(result.nodes).map(([node, figures]) => (
-              <FiguresRow key={node} name={<NodeName node={node} />} figures={figures} />
+              <MetricsRow key={node} name={<NodeName node={node} />} figures={figures} />
             ))}
           </tbody>
         </table>
@@ -98,14 +103,14 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
   );
 }
 
-const Figure = ({ name, value }: { readonly name: string; readonly value: string }) => (
+const MetricValue = ({ name, value }: { readonly name: string; readonly value: string }) => (
   <div className="min-w-0">
     <dt className="text-xs text-ink-2">{name}</dt>
     <dd className="truncate text-base font-semibold tabular-nums">{value}</dd>
   </div>
 );
 
-function FiguresRow({ name, figures }: { readonly name: React.ReactNode; readonly figures: LoadFigures }) {
+function MetricsRow({ name, figures }: { readonly name: React.ReactNode; readonly figures: LoadFigures }) {
   const { perSecond, p50Ms, p99Ms, refused, staleReads, siblings } = figures;
   return (
     <tr className="*:pl-1.5">
@@ -126,7 +131,7 @@ const msText = (ms: number | undefined): string => (ms === undefined ? '–' : d
 /** Bar chart of successful and failed responses over a load's last ten seconds, in 100 ms buckets. */
 function ThroughputChart({ load, at }: { readonly load: LoadView; readonly at: LabTime }) {
   if (load.recent.length === 0) return null;
-  const until = countedUntil(load, at);
+  const until = metricsCompleteUntil(load, at);
   const spans = load.recent
     .filter(({ to }) => to > until - MAX_BARS * SPAN_US)
     .map((span) => ({ span, ...responseTotals(span) }));

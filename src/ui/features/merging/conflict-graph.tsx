@@ -1,8 +1,12 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 import type { ReactNode } from 'react';
 import { siblingName } from '../../../analysis/merging/checker/report';
-import { excerpt, locationText } from '../../../analysis/merging/model/diff';
-import { droppedFirst, type EditedPlace, type EditOutcome } from '../../../analysis/merging/model/edit-outcomes';
+import { excerptAroundDifference, locationText } from '../../../analysis/merging/model/diff';
+import {
+  type EditedPlace,
+  type EditOutcome,
+  limitPreferringDropped,
+} from '../../../analysis/merging/model/edit-outcomes';
 import { type Conflict, textOf } from '../../../analysis/merging/model/field';
 import { countOf } from '../../../base/text/count-of';
 import { CURRENT_LOOKS } from '../../views/versions/version-status';
@@ -34,7 +38,7 @@ export function ConflictGraph({
   signature,
   noResult,
 }: ConflictGraphProps) {
-  const shown = droppedFirst(places, MAX_PLACES);
+  const shown = limitPreferringDropped(places, MAX_PLACES);
   const edits = places.flatMap((place) => place.edits);
   const countOutcome = (outcome: EditOutcome) => edits.filter((edit) => edit.outcome === outcome).length;
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
@@ -68,11 +72,11 @@ export function ConflictGraph({
       </figcaption>
       <div style={{ minWidth: `${8 * names.length}rem` }}>
         <div className="mx-auto w-3/4">
-          <Version name="base">
+          <VersionBox name="base">
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
               : shown.map(({ at, base: value, edits: [edit], merged }) => (
-                  <Place
+                  <FieldValueDiff
                     key={at}
                     at={at}
                     value={value}
@@ -81,7 +85,7 @@ export function ConflictGraph({
                     mark={NEUTRAL_MARK}
                   />
                 ))}
-          </Version>
+          </VersionBox>
         </div>
         {renderEdges(true)}
         <div className="grid auto-cols-fr grid-flow-col gap-2">
@@ -90,12 +94,12 @@ export function ConflictGraph({
               place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
             );
             return (
-              <Version key={name} name={name} look={CURRENT_LOOKS.sibling}>
+              <VersionBox key={name} name={name} look={CURRENT_LOOKS.sibling}>
                 {own.length === 0 && (
                   <p className="text-ink-2">No edits{shown.length < places.length && ' in these places'}.</p>
                 )}
                 {own.map(({ at, base: before, value, outcome }) => (
-                  <Place
+                  <FieldValueDiff
                     key={at}
                     at={at}
                     value={value}
@@ -108,27 +112,27 @@ export function ConflictGraph({
                         <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {outcome}
                       </span>
                     )}
-                  </Place>
+                  </FieldValueDiff>
                 ))}
-              </Version>
+              </VersionBox>
             );
           })}
         </div>
         {renderEdges(false)}
         <div className="mx-auto w-3/4">
-          <Version name="merged">
+          <VersionBox name="merged">
             {noResult ??
               shown.map(({ at, base: before, edits: own, merged }) => {
                 const lost = own.find(({ outcome }) => outcome === 'dropped');
                 const other = lost && textOf(before) === textOf(merged) ? lost.value : before;
                 const mark = OUTCOMES[lost || own.length === 0 ? 'dropped' : 'kept'].mark;
                 return (
-                  <Place key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
+                  <FieldValueDiff key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
                     {own.length === 0 && <span className="ml-auto text-warn">no sibling changed this</span>}
-                  </Place>
+                  </FieldValueDiff>
                 );
               })}
-          </Version>
+          </VersionBox>
         </div>
         {places.length > MAX_PLACES && (
           <p className="mt-1 text-ink-2">
@@ -146,7 +150,7 @@ interface VersionProps {
   readonly children: ReactNode;
 }
 
-function Version({ name, look = 'border-line bg-panel', children }: VersionProps) {
+function VersionBox({ name, look = 'border-line bg-panel', children }: VersionProps) {
   return (
     <div className={`min-w-0 space-y-1 rounded-lg border-2 px-2 py-1.5 break-words ${look}`}>
       <p className="font-semibold first-letter:uppercase">{name}</p>
@@ -165,8 +169,8 @@ interface PlaceProps {
   readonly children?: ReactNode;
 }
 
-function Place({ at, value, other, absent, mark, children }: PlaceProps) {
-  const [before, changed, after] = value === undefined ? ['', absent, ''] : excerpt(value, other);
+function FieldValueDiff({ at, value, other, absent, mark, children }: PlaceProps) {
+  const [before, changed, after] = value === undefined ? ['', absent, ''] : excerptAroundDifference(value, other);
   return (
     <p className="flex flex-wrap items-baseline gap-x-2">
       <span className="min-w-0 font-mono wrap-anywhere text-ink-2">{locationText(at)}</span>{' '}

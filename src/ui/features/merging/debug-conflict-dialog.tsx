@@ -13,7 +13,7 @@ import { ConflictInputs } from './conflict-inputs';
 import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { MergeResults } from './merge-results';
-import { ModelEditor, useModel } from './model-editor';
+import { ModelEditor, useDataModel } from './model-editor';
 import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';
 
@@ -41,7 +41,7 @@ export function DebugConflictDialog({ onClose }: { readonly onClose: () => void 
 
 function ConflictAnalysis({ conflict }: { readonly conflict: Conflict }) {
   const form = useConflictForm();
-  const state = useModel(conflict, form.model, (model) => useConflictForm.setState({ model }));
+  const state = useDataModel(conflict, form.model, (model) => useConflictForm.setState({ model }));
   const { root, model } = state;
   const template = useMemo(() => templateFor(root, conflict, model), [root, conflict, model]);
   const orders = useMemo(() => ordersWithBase(conflict), [conflict]);

@@ -2,14 +2,14 @@
 import { Fragment } from 'react';
 import {
   callLine,
-  headline,
+  coverageLines,
   inputRows,
-  isOwnConflict,
+  isUserConflict,
   type MergeReport,
   modelRows,
   otherViolationLines,
   type Suggestion,
-  scopeLines,
+  verdictHeadline,
 } from '../../../analysis/merging/checker/report';
 import { parseRun } from '../../../lab/runs/run-file';
 import { revealElement } from '../../browser/reveal';
@@ -36,7 +36,7 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
   };
   return (
     <div ref={revealElement} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
-      <p className={`text-sm font-medium ${COLOURS[verdict]}`}>{headline(report)}</p>
+      <p className={`text-sm font-medium ${COLOURS[verdict]}`}>{verdictHeadline(report)}</p>
       {questions.map((question) => (
         <p key={question}>{question}</p>
       ))}
@@ -45,7 +45,7 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
         <>
           {verdict === 'inconclusive' && <p>Possible counterexample. {counterexample.message}.</p>}
           <p className="text-ink-2">
-            {isOwnConflict(report, counterexample) ? 'In your own conflict:' : 'In this generated conflict:'}
+            {isUserConflict(report, counterexample) ? 'In your own conflict:' : 'In this generated conflict:'}
           </p>
           <ConflictGraph
             label="Counterexample"
@@ -59,33 +59,33 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
           ))}
           <details>
             <summary className="cursor-pointer py-1 text-ink-2">Full values</summary>
-            <Rows
+            <LabelledRows
               rows={[
                 ...inputRows(counterexample, call.signature),
                 ['merged', JSON.stringify(counterexample.merged) ?? '(none)'],
               ]}
             />
           </details>
-          {counterexample.logs.length > 0 && <Rows rows={[['console', counterexample.logs.join('\n')]]} />}
+          {counterexample.logs.length > 0 && <LabelledRows rows={[['console', counterexample.logs.join('\n')]]} />}
           <Button look="link" onClick={() => void openCounterexample(counterexample.runFile)}>
             Open the run
           </Button>
         </>
       )}
-      {[callLine(report), ...scopeLines(report)].map((line) => (
+      {[callLine(report), ...coverageLines(report)].map((line) => (
         <p key={line} className="text-ink-2">
           {line}
         </p>
       ))}
       <details>
         <summary className="cursor-pointer py-1 text-ink-2">Model used</summary>
-        <Rows rows={modelRows(report)} />
+        <LabelledRows rows={modelRows(report)} />
       </details>
     </div>
   );
 }
 
-function Rows({ rows }: { readonly rows: readonly (readonly [string, string])[] }) {
+function LabelledRows({ rows }: { readonly rows: readonly (readonly [string, string])[] }) {
   return (
     <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3">
       {rows.map(([name, text]) => (

@@ -14,7 +14,7 @@ import { useUiStore } from '../../state/ui-store';
 import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { type MergeResult, MergeResults } from './merge-results';
-import { ModelEditor, useModel } from './model-editor';
+import { ModelEditor, useDataModel } from './model-editor';
 import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';
 
@@ -28,9 +28,9 @@ interface MergeWorkbenchProps {
 
 export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchProps) {
   const { text: draft, write } = useMergeFunctionDraft();
-  const conflict = useMemo(() => conflictOf(siblings, ancestry), [siblings, ancestry]);
+  const conflict = useMemo(() => conflictFromRead(siblings, ancestry), [siblings, ancestry]);
   const [modelText, setModelText] = useState('');
-  const state = useModel(conflict, modelText, setModelText);
+  const state = useDataModel(conflict, modelText, setModelText);
   const { root, model } = state;
   const template = useMemo(() => templateFor(root, conflict, model), [root, conflict, model]);
   const text = draft ?? template;
@@ -43,22 +43,22 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   return (
     <section aria-label="Merge function" className="space-y-2.5">
       <MergeEditor text={text} template={template} preview={preview} onChange={write} onRetry={retry} />
-      <MergeResults results={[custom, ...builtInResults(siblings, ancestry)]} onTake={onTake} />
+      <MergeResults results={[custom, ...builtInMergeResults(siblings, ancestry)]} onTake={onTake} />
       <ModelEditor state={state} />
       <MergeChecker text={text} state={state} preview={preview} onChange={write} />
-      <ReplayWithMerge text={text} works={result?.ok === true} />
+      <ReplayWithMergeButton text={text} works={result?.ok === true} />
     </section>
   );
 }
 
 /** Builds the conflict from a read's values, adding back the tombstones that the read omits. */
-function conflictOf(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
+function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
   const length = Math.max(2, values.length, 1 + (ancestry?.orders[0]?.rest.length ?? 0));
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
 /** Returns the results of three-way merge, set union and last-write-wins. */
-function builtInResults(
+function builtInMergeResults(
   siblings: readonly PlainValue[],
   ancestry: SiblingAncestry | undefined,
 ): readonly MergeResult[] {
@@ -91,7 +91,7 @@ interface ReplayWithMergeProps {
 }
 
 /** Button that replays the run with the user's merge function. */
-function ReplayWithMerge({ text, works }: ReplayWithMergeProps) {
+function ReplayWithMergeButton({ text, works }: ReplayWithMergeProps) {
   const { branchWith } = useActions();
   const choose = useUiStore((ui) => ui.choose);
   const write = useMergeFunctionDraft((draft) => draft.write);

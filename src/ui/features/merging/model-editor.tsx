@@ -153,7 +153,7 @@ export interface ModelState {
 }
 
 /** Resolves the field types of a conflict from the data model that the user is editing. */
-export function useModel(conflict: Conflict, text: string, setText: (text: string) => void): ModelState {
+export function useDataModel(conflict: Conflict, text: string, setText: (text: string) => void): ModelState {
   const resolved = useMemo(() => {
     let model: ModelSpec = {};
     try {

@@ -10,7 +10,7 @@ import { TextArea } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { contextText, type ParsedValue, parseValueInput, toValueInput, type ValueType } from '../../format/values';
+import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vectorClockText } from '../../format/values';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useUiStore } from '../../state/ui-store';
 import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
@@ -32,7 +32,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
   const actions = useActions();
   const canAct = useCanAct();
-  const { response, isPending, readAll } = useReadAll(name, keyName);
+  const { response, isPending, readAll } = useReadAllReplicas(name, keyName);
   const request = response?.request;
   const read = useViewSelector(({ view }) => (request === undefined ? undefined : view.requests.recent.get(request)));
   const unseenWarning = useViewSelector(({ view }) =>
@@ -105,7 +105,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 onEdit={(sibling) => setEdited(toValueInput(sibling))}
                 onKeep={put}
               />
-              <MergedValue
+              <MergedValueEditor
                 value={merged}
                 read={value}
                 about={describeProposal(proposal)}
@@ -133,7 +133,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
             </p>
           )}
           <p className="text-xs text-ink-2">
-            context: <span className="font-mono text-ink">{contextText(read?.context ?? [])}</span>
+            context: <span className="font-mono text-ink">{vectorClockText(read?.context ?? [])}</span>
           </p>
         </div>
       )}
@@ -181,7 +181,7 @@ function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
 }
 
 /** Reads a key from all reachable replicas, on mount and on retry. A pending or rejected read has no `response`. */
-function useReadAll(client: string, key: string) {
+function useReadAllReplicas(client: string, key: string) {
   const { get } = useActions();
   const [response, setResponse] = useState<OperationResult>();
   const [isPending, setPending] = useState(true);
@@ -213,7 +213,7 @@ interface MergedValueProps {
 }
 
 /** Editor for the value that replaces the siblings, prefilled with a proposed merge. */
-function MergedValue({ value, read, about, other, onChange }: MergedValueProps) {
+function MergedValueEditor({ value, read, about, other, onChange }: MergedValueProps) {
   const isEmpty = value.text === '';
   const kind = read.ok ? `${read.as}${read.note === undefined ? '' : `. ${read.note}`}` : read.problem;
   return (

@@ -1,13 +1,13 @@
 // Describes siblings for the resolve dialog: who wrote them, what they change, and which versions a read missed.
 
-import { findIdentityField, itemIdentity } from '../../../base/identity-field';
+import { findIdentityField, itemIdOf } from '../../../base/identity-field';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
-import { labelsOf, summarizeKey } from '../../selectors/key-summary';
+import { summarizeKey, versionLabelsText } from '../../selectors/key-summary';
 import { isJsonObject } from '../../selectors/sibling-union';
 
 const MAX_NAMED_ITEMS = 4;
@@ -49,7 +49,7 @@ export function describeUnseenVersions(read: RequestView, view: ClusterView): st
     return unreachable.length === 0
       ? undefined
       : `${names} could not be reached but ${unreachable.length === 1 ? 'has' : 'have'} no other versions.`;
-  const warning = `${labelsOf(key, unseen)} will remain concurrent with your value`;
+  const warning = `${versionLabelsText(key, unseen)} will remain concurrent with your value`;
   return unreachable.length === 0
     ? `${warning}: it was written after your read. Read again.`
     : `${names} could not be reached: ${warning}. Resolve again when ${names} can be reached.`;
@@ -78,12 +78,12 @@ interface Changes {
 }
 
 function changesOf(before: PlainValue, after: PlainValue): Changes {
-  const [oldParts, newParts] = [comparableParts(before, after), comparableParts(after, before)];
+  const [oldParts, newParts] = [indexPartsForDiff(before, after), indexPartsForDiff(after, before)];
   if (oldParts === undefined || newParts === undefined)
     return {
       added: [],
       removed: [],
-      changed: textOf(before) === textOf(after) ? [] : [`${textOf(before)} to ${textOf(after)}`],
+      changed: toJsonText(before) === toJsonText(after) ? [] : [`${toJsonText(before)} to ${toJsonText(after)}`],
     };
   return {
     added: [...newParts.keys()].filter((name) => !oldParts.has(name)),
@@ -98,16 +98,18 @@ function changesOf(before: PlainValue, after: PlainValue): Changes {
  * Splits `value` into a map for diffing against `other`: array items keyed by their id field or JSON text, object
  * fields by name. Returns undefined unless both are arrays or both are objects.
  */
-function comparableParts(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
+function indexPartsForDiff(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
   if (Array.isArray(value) && Array.isArray(other)) {
     const field = findIdentityField([value, other]);
-    return new Map(value.map((item) => [field === undefined ? textOf(item) : itemIdentity(item, field), textOf(item)]));
+    return new Map(
+      value.map((item) => [field === undefined ? toJsonText(item) : itemIdOf(item, field), toJsonText(item)]),
+    );
   }
   if (!isJsonObject(value) || !isJsonObject(other)) return undefined;
-  return new Map(Object.entries(value).map(([field, part]) => [field, textOf(part)]));
+  return new Map(Object.entries(value).map(([field, part]) => [field, toJsonText(part)]));
 }
 
-const textOf = (value: unknown): string => JSON.stringify(value) ?? '';
+const toJsonText = (value: unknown): string => JSON.stringify(value) ?? '';
 
 const listNames = (names: readonly string[]): string => {
   const phrases = names.slice(0, MAX_NAMED_ITEMS).map((name) => truncateMiddle(name, MAX_NAME_LENGTH));

@@ -4,14 +4,14 @@ import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { hasLiveNode, isIsolated, nodesOfDatacenter } from '../../selectors/datacenters';
+import { hasLiveNode, isDatacenterIsolated, nodesOfDatacenter } from '../../selectors/datacenters';
 import { NodeRow } from './node-row';
 
 export function DatacenterRows({ dc, nodes }: { readonly dc: string; readonly nodes: readonly NodeId[] }) {
   const actions = useActions();
   const canAct = useCanAct();
   const members = useViewSelector(({ view }) => nodesOfDatacenter(view, dc).join(' ')).split(' ');
-  const isolated = useViewSelector(({ view }) => isIsolated(view, dc));
+  const isolated = useViewSelector(({ view }) => isDatacenterIsolated(view, dc));
   const isLive = useViewSelector(({ view }) => hasLiveNode(view, dc));
   const actionButton = (verb: string, act: (dc: string) => Promise<void>) => (
     <Button

@@ -57,7 +57,7 @@ export function NodeList() {
           </li>
         )}
       </ul>
-      {!isFirstScreen && <LastRingChange />}
+      {!isFirstScreen && <NodeListFooter />}
     </section>
   );
 }
@@ -69,7 +69,7 @@ const countCutLinks = (cuts: Iterable<{ readonly from: string; readonly to: stri
 /**
  * Footer of the node list: the data moved by the last ring change, and buttons to add a node or partition the network.
  */
-function LastRingChange() {
+function NodeListFooter() {
   const { config } = useLab();
   const { view } = useView();
   const canAct = useCanAct();

@@ -1,6 +1,6 @@
 // Menu items for the actions on one node.
 import type { NodeId } from '../../../base/ids';
-import { ActionItem, MenuItem } from '../../components/menu-item';
+import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useView } from '../../context/lab-context';
 import { type Dialog, openDialog, useUiStore } from '../../state/ui-store';
 
@@ -14,28 +14,34 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
   return (
     <>
       <MenuItem onSelect={() => select({ selectedNode: node })}>Select {node}</MenuItem>
-      <ActionItem hint="k" onSelect={() => void toggleNode(node)}>
+      <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
         {isLive ? 'Kill' : 'Start'}
-      </ActionItem>
+      </ClusterActionMenuItem>
       {isLive && (
-        <ActionItem onSelect={() => void togglePause(node)}>
+        <ClusterActionMenuItem onSelect={() => void togglePause(node)}>
           {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
-        </ActionItem>
+        </ClusterActionMenuItem>
       )}
-      <ActionItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ActionItem>
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ClusterActionMenuItem>
       <hr className="my-1 border-line" />
-      <ActionItem onSelect={() => void isolateNode(node)}>Isolate: cut all its links</ActionItem>
-      <ActionItem hint="c" onSelect={() => openNodeDialog('cut')}>
+      <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>Isolate: cut all its links</ClusterActionMenuItem>
+      <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
         Cut one link…
-      </ActionItem>
-      <ActionItem hint="p" onSelect={() => openNodeDialog('partition')}>
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
         Partition with other nodes…
-      </ActionItem>
-      {hasCuts && <ActionItem onSelect={() => void rejoinNode(node)}>Heal all its links</ActionItem>}
-      <ActionItem onSelect={() => void wipeNode(node)}>Wipe its disk</ActionItem>
+      </ClusterActionMenuItem>
+      {hasCuts && (
+        <ClusterActionMenuItem onSelect={() => void rejoinNode(node)}>Heal all its links</ClusterActionMenuItem>
+      )}
+      <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>
       <hr className="my-1 border-line" />
-      <ActionItem onSelect={() => openNodeDialog('remove-node')}>Remove from the ring…</ActionItem>
-      <ActionItem onSelect={() => openNodeDialog('replace-node')}>Replace with a new node…</ActionItem>
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('remove-node')}>
+        Remove from the ring…
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('replace-node')}>
+        Replace with a new node…
+      </ClusterActionMenuItem>
     </>
   );
 }

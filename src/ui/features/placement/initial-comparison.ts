@@ -13,16 +13,17 @@ export function initialComparison(
   { members, change, changes }: Pick<RingView, 'members' | 'change' | 'changes'>,
 ): InitialComparison {
   const present = members.length === 0 ? settings.nodes : members;
-  if (change !== undefined) return { nodes: present, steps: stepsOf(change) };
+  if (change !== undefined) return { nodes: present, steps: placementStepsFor(change) };
   const last = changes.at(-1);
-  if (last?.kind === 'add') return { nodes: present.filter(({ id }) => id !== last.member.id), steps: stepsOf(last) };
+  if (last?.kind === 'add')
+    return { nodes: present.filter(({ id }) => id !== last.member.id), steps: placementStepsFor(last) };
   const removed =
     last?.kind === 'remove' ? allKnownMembers(settings, changes).find(({ id }) => id === last.node) : undefined;
   if (last === undefined || removed === undefined) return { nodes: present, steps: [{ do: 'add' }] };
-  return { nodes: [...present, removed], steps: stepsOf(last) };
+  return { nodes: [...present, removed], steps: placementStepsFor(last) };
 }
 
-function stepsOf(change: RingChange): readonly PlacementStep[] {
+function placementStepsFor(change: RingChange): readonly PlacementStep[] {
   switch (change.kind) {
     case 'add':
       return [{ do: 'add', id: change.member.id, capacity: change.member.capacity }];

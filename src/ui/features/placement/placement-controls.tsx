@@ -59,13 +59,13 @@ export function PlacementControls({ cluster, canUndo, onStep, onUndo }: Placemen
           </MenuItem>
         </Menu>
       ))}
-      <Choice
+      <NumberChoiceMenu
         label="Tokens per node"
         values={TOKENS}
         value={tokensPerNode}
         onChange={(perNode) => onStep({ do: 'tokens', perNode })}
       />
-      <Choice
+      <NumberChoiceMenu
         label="Partitions"
         values={PARTITIONS}
         value={partitions}
@@ -85,7 +85,7 @@ interface ChoiceProps {
   readonly onChange: (value: number) => void;
 }
 
-function Choice({ label, values, value, onChange }: ChoiceProps) {
+function NumberChoiceMenu({ label, values, value, onChange }: ChoiceProps) {
   const all = [...new Set([value, ...values])].sort((a, b) => a - b);
   return (
     <Menu

@@ -12,10 +12,10 @@ import { useShownLesson } from '../../state/lesson-player';
 export function HistoryBanner() {
   const lesson = useShownLesson();
   const live = useViewSelector((shown) => shown.live);
-  return live || lesson !== undefined ? null : <Banner />;
+  return live || lesson !== undefined ? null : <HistoryBannerContent />;
 }
 
-function Banner() {
+function HistoryBannerContent() {
   const { at } = useView();
   const { trace } = useLab();
   const { beginsAt, firstIndex } = trace;

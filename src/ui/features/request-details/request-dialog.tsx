@@ -29,7 +29,7 @@ export function RequestDialog({ onClose }: { readonly onClose: () => void }) {
 
 function RequestDetails({ request, onClose }: { readonly request: RequestView; readonly onClose: () => void }) {
   const { op, key, client, via, startedAt } = request;
-  const decisions = useEventsDuring(request).filter((event) => isDecision(event, request));
+  const decisions = useEventsDuring(request).filter((event) => isProtocolDecision(event, request));
   return (
     <DialogFrame
       wide
@@ -41,17 +41,17 @@ function RequestDetails({ request, onClose }: { readonly request: RequestView; r
       <RequestWaterfall request={request} />
       <ol aria-label="Decisions" className="mt-3 border-t border-line pt-2">
         {decisions.map((event) => (
-          <Decision key={`${event.node} ${event.seq}`} event={event} since={startedAt} onClose={onClose} />
+          <DecisionRow key={`${event.node} ${event.seq}`} event={event} since={startedAt} onClose={onClose} />
         ))}
       </ol>
     </DialogFrame>
   );
 }
 
-const isDecision = (event: LabEvent, { request }: RequestView): boolean =>
+const isProtocolDecision = (event: LabEvent, { request }: RequestView): boolean =>
   'request' in event && event.request === request && event.kind !== 'MessageSent' && event.kind !== 'MessageCopied';
 
-function Decision({
+function DecisionRow({
   event,
   since,
   onClose,

@@ -17,7 +17,7 @@ const OPTIONS = [
   ['pw', 'Acknowledgements of a write that must come from home replicas (primaries)'],
 ] as const;
 
-export function LevelFields({ quorum, onChange }: LevelFieldsProps) {
+export function QuorumLevelFields({ quorum, onChange }: LevelFieldsProps) {
   const { config } = useLab();
   const quorumError = (levels: QuorumOptions) => errorMessageOf(() => checkQuorum(config, levels));
   const error = quorumError(quorum);

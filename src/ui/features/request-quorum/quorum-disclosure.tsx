@@ -6,7 +6,7 @@ import { lazyComponent } from '../../browser/lazy-component';
 import { useShownExercise } from '../../state/exercise-state';
 import type { LevelFieldsProps } from './level-fields';
 
-const LevelFields = lazyComponent(async () => (await import('./level-fields')).LevelFields);
+const QuorumLevelFields = lazyComponent(async () => (await import('./level-fields')).QuorumLevelFields);
 
 export function QuorumDisclosure({ quorum, onChange }: LevelFieldsProps) {
   const [isOpen, setOpen] = useState(false);
@@ -25,7 +25,7 @@ export function QuorumDisclosure({ quorum, onChange }: LevelFieldsProps) {
         <Chevron aria-hidden size="0.75rem" className="shrink-0" />
         Request quorum{levels}
       </button>
-      {isOpen && <LevelFields quorum={quorum} onChange={onChange} />}
+      {isOpen && <QuorumLevelFields quorum={quorum} onChange={onChange} />}
     </div>
   );
 }

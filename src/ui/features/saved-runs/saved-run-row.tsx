@@ -10,7 +10,7 @@ import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { clockText } from '../../format/numbers';
 import { dateText } from '../sharing/run-names-and-links';
-import { nameOfSaved, type SavedRunActions } from './use-saved-runs';
+import { type SavedRunActions, savedRunName } from './use-saved-runs';
 
 const WIDTH = 132;
 const HEIGHT = 44;
@@ -25,7 +25,7 @@ interface SavedRunRowProps {
 export function SavedRunRow({ saved, actions, onOpen }: SavedRunRowProps) {
   const [renaming, setRenaming] = useState(false);
   const { about } = saved;
-  const name = nameOfSaved(saved);
+  const name = savedRunName(saved);
   return (
     <li className="flex items-center gap-1 rounded-lg pr-1 hover:bg-raised">
       {renaming ? (
@@ -104,9 +104,12 @@ function RenameForm({ name, onDone }: RenameFormProps) {
 /** Thumbnail timeline of a saved run: node lanes, downtime, requests, link cuts and the playhead. */
 function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
   const { from, until, at, lanes, downs, cuts, requests } = sketch;
-  const x = (time: number): number => PAD + ((time - from) / Math.max(1, until - from)) * (WIDTH - 2 * PAD);
-  const y = (lane: number): number => ((lane + 0.5) / lanes) * HEIGHT;
-  const barBounds = (start: number, end: number) => ({ x: x(start), width: Math.max(1, x(end) - x(start)) });
+  const xForTime = (time: number): number => PAD + ((time - from) / Math.max(1, until - from)) * (WIDTH - 2 * PAD);
+  const yForLane = (lane: number): number => ((lane + 0.5) / lanes) * HEIGHT;
+  const barBounds = (start: number, end: number) => ({
+    x: xForTime(start),
+    width: Math.max(1, xForTime(end) - xForTime(start)),
+  });
   return (
     <svg
       aria-hidden
@@ -123,7 +126,7 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
           opacity={0.14}
         />
       ))}
-      {Array.from({ length: lanes }, (_, lane) => y(lane)).map((height) => (
+      {Array.from({ length: lanes }, (_, lane) => yForLane(lane)).map((height) => (
         <line
           key={height}
           x1={PAD}
@@ -138,7 +141,7 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
         <rect
           key={`${down.lane} ${down.from}`}
           {...barBounds(down.from, down.to)}
-          y={y(down.lane) - 1.25}
+          y={yForLane(down.lane) - 1.25}
           height={2.5}
           className="fill-bad"
         />
@@ -147,13 +150,13 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
         <circle
           // biome-ignore lint/suspicious/noArrayIndexKey: the thumbnail is static
           key={i}
-          cx={x(request.at)}
-          cy={y(request.lane)}
+          cx={xForTime(request.at)}
+          cy={yForLane(request.lane)}
           r={1.75}
           className={request.ok ? 'fill-ok' : 'fill-bad'}
         />
       ))}
-      <line x1={x(at)} x2={x(at)} y1={0} y2={HEIGHT} className="stroke-accent" strokeWidth={1.5} />
+      <line x1={xForTime(at)} x2={xForTime(at)} y1={0} y2={HEIGHT} className="stroke-accent" strokeWidth={1.5} />
     </svg>
   );
 }

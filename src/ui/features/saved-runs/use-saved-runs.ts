@@ -25,7 +25,7 @@ export interface DeletedRun {
   undo(): void;
 }
 
-export const nameOfSaved = ({ about }: SavedRun): string => about?.name ?? 'Damaged run';
+export const savedRunName = ({ about }: SavedRun): string => about?.name ?? 'Damaged run';
 
 export function useSavedRuns() {
   /** Undefined while loading. */
@@ -44,7 +44,7 @@ export function useSavedRuns() {
       rename: ({ id }, name) => void runAndRefresh(() => renameSavedRun(id, name)),
       downloadFile: (saved) =>
         void runAndRefresh(async () => {
-          const name = nameOfSaved(saved);
+          const name = savedRunName(saved);
           const text = withRunName(await savedRunText(saved.id), name);
           saveJson(text, runFileName(name));
         }),
@@ -55,7 +55,7 @@ export function useSavedRuns() {
             setDeleted(undefined);
             void runAndRefresh(restore);
           };
-          setDeleted({ name: nameOfSaved(saved), undo });
+          setDeleted({ name: savedRunName(saved), undo });
         }),
     };
   }, [read]);

@@ -61,7 +61,7 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     const value = values[name];
     if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? parseNumberField(value) : value);
   }
-  config.mergeFunction = mergeFunctionIn(values);
+  config.mergeFunction = mergeFunctionFromForm(values);
   const hasDefaultNodes = nodes.every(
     ({ id, capacity, rack, dc }, i) =>
       dc === undefined && id === `n${i + 1}` && Number(capacity) === 1 && rack.trim() === '',
@@ -78,7 +78,7 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
 }
 
 /** Returns the merge function's source, or undefined if it is blank or `conflicts` is not `merge`. */
-export const mergeFunctionIn = ({ conflicts, mergeFunction }: FormValues): string | undefined =>
+export const mergeFunctionFromForm = ({ conflicts, mergeFunction }: FormValues): string | undefined =>
   conflicts === 'merge' && typeof mergeFunction === 'string' && mergeFunction.trim() !== '' ? mergeFunction : undefined;
 
 /** Parses a numeric field. An empty field becomes NaN so that validation rejects it. */

@@ -26,7 +26,7 @@ import { isInRange, type NumberSetting } from './setting';
 import { SettingField } from './setting-field';
 import { NODE_COUNT, settingGroupsFor } from './settings-catalogue';
 import { ValidationSummary } from './validation-summary';
-import { concernsSetting } from './validation-text';
+import { isErrorAboutSetting } from './validation-text';
 
 const EXECUTORS = [
   { value: 'workers', label: 'Workers', title: 'One Web Worker per node, disks in IndexedDB' },
@@ -162,7 +162,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
                   key={setting.name}
                   setting={setting}
                   value={values[setting.name] ?? ''}
-                  refused={concernsSetting(validationError, setting.name)}
+                  refused={isErrorAboutSetting(validationError, setting.name)}
                   onChange={(value) => setFieldValue(setting.name, value)}
                 />
               ))}

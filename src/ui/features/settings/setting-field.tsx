@@ -58,12 +58,12 @@ export function SettingField({ setting, value, refused, onChange }: SettingField
 
 function helpText(setting: Setting, value: string | boolean): string {
   if (setting.kind !== 'number') return describeSetting(setting, value);
-  const current = inLargerUnit(setting, value);
+  const current = formatInLargerUnit(setting, value);
   return `${setting.description} (${rangeText(setting)})${current === undefined ? '' : ` Currently ${current}.`}`;
 }
 
 /** Formats a large duration or size in a more readable unit. Returns undefined for small values. */
-function inLargerUnit(setting: NumberSetting, value: string | boolean): string | undefined {
+function formatInLargerUnit(setting: NumberSetting, value: string | boolean): string | undefined {
   const amount = Number(value);
   const isLarge = (setting.unit === 'ms' && amount >= 60_000) || (setting.unit === 'bytes' && amount >= 1024);
   return isLarge && Number.isFinite(amount) ? valueText(setting, amount) : undefined;

@@ -22,11 +22,11 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       responses it waits for.
     </DialogFrame>
   ) : (
-    <AllSettings onClose={onClose} />
+    <AllSettingsDialog onClose={onClose} />
   );
 }
 
-function AllSettings({ onClose }: { readonly onClose: () => void }) {
+function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
   const copy = async () => {
     if (await copyText(JSON.stringify({ config: lab.config, seed: lab.seed }, undefined, 2))) {

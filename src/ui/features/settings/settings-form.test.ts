@@ -4,7 +4,7 @@ import { checkSettings, defaultSettings } from '../../../lab/settings/validate-s
 import { configFromForm, nodeFormValuesOf, resizedNodes, toFormValues } from './cluster-form';
 import { isInRange, rangeText, settingValue, valueText } from './setting';
 import { SETTING_GROUPS } from './settings-catalogue';
-import { concernsSetting, withFormLabels } from './validation-text';
+import { isErrorAboutSetting, withFormLabels } from './validation-text';
 
 const all = SETTING_GROUPS.flatMap((group) => group.settings);
 const settingsFor = (config: unknown) => {
@@ -107,10 +107,10 @@ describe('the settings form', () => {
   it('uses form labels in validation errors and marks the fields', () => {
     const check = checkSettings({ r: 9, merkleBuckets: 3, link: { loss: 2 } }, 'in-process');
     const refusal = check.accepted ? '' : check.message;
-    const wrong = all.filter(({ name }) => concernsSetting(refusal, name)).map(({ name }) => name);
+    const wrong = all.filter(({ name }) => isErrorAboutSetting(refusal, name)).map(({ name }) => name);
     expect(wrong.toSorted()).toEqual(['link.loss', 'merkleBuckets']);
     expect(withFormLabels(refusal)).toContain('“Merkle tree buckets” must be a power of two');
     const quorum = checkSettings({ r: 9 }, 'in-process');
-    expect(concernsSetting(quorum.accepted ? '' : quorum.message, 'r')).toBe(true);
+    expect(isErrorAboutSetting(quorum.accepted ? '' : quorum.message, 'r')).toBe(true);
   });
 });

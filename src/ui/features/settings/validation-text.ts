@@ -10,7 +10,7 @@ const settingNamePattern = (name: string): RegExp => new RegExp(`(^|: |; )${esca
 
 const escapeDots = (name: string): string => name.replaceAll('.', '\\.');
 
-export const concernsSetting = (error: string | undefined, name: string): boolean =>
+export const isErrorAboutSetting = (error: string | undefined, name: string): boolean =>
   error !== undefined && settingNamePattern(name).test(error);
 
 /** Replaces setting names with their labels, except the standard names N, R and W. */

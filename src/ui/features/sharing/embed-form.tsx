@@ -20,7 +20,7 @@ interface Content extends RunLink {
 }
 
 export function EmbedForm({ run }: { readonly run: Run }) {
-  const [contents, runContent] = [useCourseContents(), runContentOf(run)];
+  const [contents, runContent] = [useEmbeddableCourseContent(), embedContentForRun(run)];
   const [chosen, choose] = useState((contents[0] ?? runContent).label);
   const [theme, setTheme] = useState<Theme>('system');
   const { address, title, note } = contents.find(({ label }) => label === chosen) ?? runContent;
@@ -40,14 +40,14 @@ export function EmbedForm({ run }: { readonly run: Run }) {
   );
 }
 
-const runContentOf = (run: Run): Content => ({
+const embedContentForRun = (run: Run): Content => ({
   ...runLink(run, window.location),
   label: 'Run',
   title: run.name ?? 'run',
 });
 
 /** The displayed lesson or exercise, if it can be embedded. Assigned exercises cannot, because embeds lack storage. */
-function useCourseContents(): readonly Content[] {
+function useEmbeddableCourseContent(): readonly Content[] {
   const lesson = useShownLesson();
   const task = useShownExercise()?.task;
   const embedContent = (label: string, title: string, hash: string): Content => ({

@@ -23,11 +23,12 @@ export interface RunLink {
 const MAX_SAFE_URL_LENGTH = 2000;
 
 /** Builds a share link based on the page's own URL. */
-export const runLink = (run: Run, location: Location): RunLink => linkTo(() => encodeRunLink(run), location);
+export const runLink = (run: Run, location: Location): RunLink => buildShareLink(() => encodeRunLink(run), location);
 
-export const lessonLink = (text: string, location: Location): RunLink => linkTo(() => encodeLessonLink(text), location);
+export const lessonLink = (text: string, location: Location): RunLink =>
+  buildShareLink(() => encodeLessonLink(text), location);
 
-function linkTo(part: () => string, { origin, pathname, hostname }: Location): RunLink {
+function buildShareLink(part: () => string, { origin, pathname, hostname }: Location): RunLink {
   try {
     const address = `${origin}${pathname}#${part()}`;
     return { address, note: linkWarning(address, hostname) };

@@ -36,7 +36,7 @@ export function SideCard({ side: { nodes, groups }, copies, children }: SideCard
         </thead>
         <tbody>
           {groups.map((group) => (
-            <GroupRow
+            <KeyGroupRow
               key={`${group.replicasHere} ${group.put.through} ${group.get.through}`}
               group={group}
               copies={copies}
@@ -48,7 +48,7 @@ export function SideCard({ side: { nodes, groups }, copies, children }: SideCard
   );
 }
 
-function GroupRow({
+function KeyGroupRow({
   group: { replicasHere, share, keys, put, get },
   copies,
 }: {

@@ -28,7 +28,7 @@ interface StalenessProps {
   readonly nodes: number;
 }
 
-export function Staleness({ settings, nodes }: StalenessProps) {
+export function StalenessPanel({ settings, nodes }: StalenessProps) {
   const [prediction, setPrediction] = useState<StalenessPrediction>();
   const [error, setError] = useState<string>();
   const { n, r, w, replication, disk, link } = settings;
@@ -55,14 +55,14 @@ export function Staleness({ settings, nodes }: StalenessProps) {
         <GlossaryText text={describeFreshness(selected)} />
       </p>
       <div className="mt-2.5 grid items-start gap-x-6 gap-y-3 md:grid-cols-2">
-        <Curves prediction={prediction} />
+        <StalenessChart prediction={prediction} />
         <StalenessTable quorums={prediction.quorums} />
       </div>
     </section>
   );
 }
 
-function Curves({ prediction: { times, quorums } }: { readonly prediction: StalenessPrediction }) {
+function StalenessChart({ prediction: { times, quorums } }: { readonly prediction: StalenessPrediction }) {
   const last = times.at(-1) ?? 1;
   const path = line<number>()
     .x((_, i) => ((times[i] ?? 0) * WIDTH) / last)

@@ -24,7 +24,7 @@ import { isResponsive } from '../../selectors/node-conditions';
 import { useAreSettingsHidden } from '../../state/exercise-state';
 import { withFormLabels } from '../settings/validation-text';
 import { SideCard } from './side-card';
-import { Staleness } from './staleness';
+import { StalenessPanel } from './staleness';
 import { explainQuorum, percentText } from './what-if-text';
 
 const MAX_KEYS = 2000;
@@ -143,7 +143,7 @@ function ScenarioEditor({ onClose }: WhatIfProps) {
               apply to datacenters, because it assumes the same latency on all links.
             </p>
           ) : (
-            check.settings.consistency === 'ap' && <Staleness settings={check.settings} nodes={nodes.length} />
+            check.settings.consistency === 'ap' && <StalenessPanel settings={check.settings} nodes={nodes.length} />
           )}
           {availability.sides.length === 1 && down.length === 0 && (
             <p className="mt-3 text-ink-2">Click a node to isolate or kill it, or split the cluster in half.</p>
@@ -216,15 +216,15 @@ function QuorumFields({ value, max, onChange }: QuorumFieldsProps) {
       {value.replicasPerDc !== undefined ? (
         <span>N = {n}, set per datacenter</span>
       ) : (
-        <Choice
+        <NumberSelect
           name="N"
           value={n}
           max={maxN}
           onChange={(next) => onChange({ ...value, n: next, r: Math.min(r, next), w: Math.min(w, next) })}
         />
       )}
-      <Choice name="R" value={r} max={n} onChange={(next) => onChange({ ...value, r: next })} />
-      <Choice name="W" value={w} max={n} onChange={(next) => onChange({ ...value, w: next })} />
+      <NumberSelect name="R" value={r} max={n} onChange={(next) => onChange({ ...value, r: next })} />
+      <NumberSelect name="W" value={w} max={n} onChange={(next) => onChange({ ...value, w: next })} />
       <SegmentedControl
         label="Consistency"
         value={consistency}
@@ -246,7 +246,7 @@ interface ChoiceProps {
   readonly onChange: (value: number) => void;
 }
 
-function Choice({ name, value, max, onChange }: ChoiceProps) {
+function NumberSelect({ name, value, max, onChange }: ChoiceProps) {
   return (
     <label className="inline-flex items-center gap-2">
       {name}

@@ -9,7 +9,7 @@ const drawings = new WeakMap<Element, Draw>();
  * Draws on the canvas and remembers `draw` for SVG export. If given, `drawFast` draws the same image on screen more
  * cheaply.
  */
-export function drawOn(
+export function drawAndRecord(
   canvas: HTMLCanvasElement,
   context: CanvasRenderingContext2D,
   draw: Draw,
@@ -60,7 +60,7 @@ export class CachedLayer {
   }
 }
 
-export const drawingOf = (canvas: HTMLCanvasElement): Draw | undefined => drawings.get(canvas);
+export const lastDrawingOf = (canvas: HTMLCanvasElement): Draw | undefined => drawings.get(canvas);
 
 /** Resizes and clears the canvas. Returns a context scaled to CSS px, or undefined if the browser has no 2D canvas. */
 export function beginDrawing(

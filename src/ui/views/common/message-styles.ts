@@ -87,8 +87,8 @@ export function drawShape(
       return;
     case 'triangle':
       fillDisc(context, x, y, radius * 0.5, halo);
-      polyline(context, [x - radius, y + radius * 0.7, x, y - radius, x + radius, y + radius * 0.7], halo);
-      polyline(context, [x - radius, y + radius * 0.7, x + radius, y + radius * 0.7], halo);
+      strokePolyline(context, [x - radius, y + radius * 0.7, x, y - radius, x + radius, y + radius * 0.7], halo);
+      strokePolyline(context, [x - radius, y + radius * 0.7, x + radius, y + radius * 0.7], halo);
       return;
     case 'diamond':
       fillDiamond(context, x, y, radius * 1.3);
@@ -103,15 +103,15 @@ export function drawShape(
       if (shape === 'answer') fillDisc(context, x, y, radius * 0.42, colour);
       return;
     case 'check':
-      polyline(
+      strokePolyline(
         context,
         [x - radius * 0.8, y, x - radius * 0.2, y + radius * 0.65, x + radius * 0.9, y - radius * 0.7],
         halo,
       );
       return;
     case 'cross':
-      polyline(context, [x - radius, y, x + radius, y], halo);
-      polyline(context, [x, y - radius, x, y + radius], halo);
+      strokePolyline(context, [x - radius, y, x + radius, y], halo);
+      strokePolyline(context, [x, y - radius, x, y + radius], halo);
       return;
     case 'question':
     case 'reply':
@@ -165,7 +165,7 @@ function fillDiamond(context: CanvasRenderingContext2D, x: number, y: number, ra
   context.fill();
 }
 
-function polyline(context: CanvasRenderingContext2D, coordinates: readonly number[], halo: string): void {
+function strokePolyline(context: CanvasRenderingContext2D, coordinates: readonly number[], halo: string): void {
   context.beginPath();
   for (let i = 0; i + 1 < coordinates.length; i += 2) context.lineTo(coordinates[i] ?? 0, coordinates[i + 1] ?? 0);
   strokeWithHalo(context, context.strokeStyle, context.lineWidth, halo);

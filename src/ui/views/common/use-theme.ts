@@ -47,27 +47,27 @@ function readTheme(): ResolvedTheme {
   };
 }
 
-function refresh(): void {
+function refreshTheme(): void {
   current = readTheme();
   for (const listener of listeners) listener();
 }
 
 function watchTheme(): () => void {
-  const observer = new MutationObserver(refresh);
+  const observer = new MutationObserver(refreshTheme);
   observer.observe(document.documentElement, {
     attributes: true,
     attributeFilter: ['data-theme', 'data-projector', 'data-presents', 'class'],
   });
   const system = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) => matchMedia(query));
-  for (const query of system) query.addEventListener('change', refresh);
+  for (const query of system) query.addEventListener('change', refreshTheme);
   const onResize = () => {
-    if (readTheme().scale !== current?.scale) refresh(); // presentation mode scales text with the window
+    if (readTheme().scale !== current?.scale) refreshTheme(); // presentation mode scales text with the window
   };
   window.addEventListener('resize', onResize);
   return () => {
     observer.disconnect();
     window.removeEventListener('resize', onResize);
-    for (const query of system) query.removeEventListener('change', refresh);
+    for (const query of system) query.removeEventListener('change', refreshTheme);
   };
 }
 
@@ -85,7 +85,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-function snapshot(): ResolvedTheme {
+function getThemeSnapshot(): ResolvedTheme {
   current ??= readTheme();
   return current;
 }
@@ -96,7 +96,7 @@ function snapshot(): ResolvedTheme {
 export const LabelScale = createContext(0);
 
 export function useTheme(): ResolvedTheme {
-  const theme = useSyncExternalStore(subscribe, snapshot);
+  const theme = useSyncExternalStore(subscribe, getThemeSnapshot);
   const least = useContext(LabelScale);
   return useMemo(() => (least > theme.scale ? { ...theme, scale: least } : theme), [theme, least]);
 }

@@ -4,7 +4,7 @@ import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
 import { countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
-import { namesText } from '../../selectors/node-summary';
+import { nodeListText } from '../../selectors/node-summary';
 import { ageText } from './membership-text';
 
 export interface GossipState {
@@ -32,7 +32,7 @@ export const MAX_FULLY_MONITORED = 64;
 const RECENT_TIMEOUTS = 2;
 
 /** Returns the running peers' membership entries for `subject`, omitting peers that do not monitor it. */
-export function beliefsAbout({ view, at, nodes, settings }: GossipState, subject: NodeId): readonly Belief[] {
+export function peerEntriesFor({ view, at, nodes, settings }: GossipState, subject: NodeId): readonly Belief[] {
   const overdueUs = usFromMs(settings.suspectAfterMs + settings.gossipIntervalMs);
   return nodes.flatMap((observer) => {
     const entry = view.membership.get(observer)?.get(subject);
@@ -54,11 +54,11 @@ function highestRanked<T>(candidates: readonly T[], rankOf: (candidate: T) => re
   return top?.candidate;
 }
 
-const isRecent = ({ at, settings }: GossipState, { ended }: SuspicionView): boolean =>
+const hasRecentlyRecovered = ({ at, settings }: GossipState, { ended }: SuspicionView): boolean =>
   ended?.incarnation !== undefined && at - ended.at < RECENT_TIMEOUTS * usFromMs(settings.suspectAfterMs);
 
 /** Returns the nodes that a running peer suspects or has marked down, and since when. */
-function doubtedSince({ view, nodes }: GossipState): Map<NodeId, number> {
+function suspectedSinceByNode({ view, nodes }: GossipState): Map<NodeId, number> {
   const since = new Map<NodeId, number>();
   for (const observer of nodes) {
     if (view.nodes.get(observer)?.state !== 'live') continue;
@@ -79,12 +79,12 @@ function pickSubject(state: GossipState): NodeId | undefined {
     const known = cuts.get(from) ?? { count: 0, since };
     cuts.set(from, { count: known.count + 1, since: Math.max(known.since, since) });
   }
-  const suspectedSince = doubtedSince(state);
+  const suspectedSince = suspectedSinceByNode(state);
   const recoveredFrom = new Map<NodeId, number>();
   for (const suspicion of view.suspicions.suspicions) {
     const { subject, since, ended } = suspicion;
     if (ended === undefined && since < (suspectedSince.get(subject) ?? 0)) suspectedSince.set(subject, since);
-    else if (isRecent(state, suspicion)) recoveredFrom.set(subject, since);
+    else if (hasRecentlyRecovered(state, suspicion)) recoveredFrom.set(subject, since);
   }
   return highestRanked(nodes, (node) => {
     const [cut, suspected, recovered] = [cuts.get(node), suspectedSince.get(node), recoveredFrom.get(node)];
@@ -105,21 +105,21 @@ function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   const { view, nodes } = state;
   const hasFailed = !isResponsive(view, subject);
   const belief = highestRanked(
-    beliefsAbout(state, subject),
+    peerEntriesFor(state, subject),
     ({ observer, status, confirmers, statusSince, roseAt }) => {
       if (status === 'down') return [confirmers.length > 0 ? 5 : 3, -statusSince, 0];
       if (status === 'suspected') return [4, confirmers.length, -statusSince];
       if (hasFailed) return [2, -roseAt, 0];
       if (view.links.cut.has(`${subject}>${observer}`)) return [2, 0, 0];
       const last = lastSuspicion(state, { subject, observer });
-      return last !== undefined && isRecent(state, last) ? [1, last.confirmed.length, 0] : [0, 0, 0];
+      return last !== undefined && hasRecentlyRecovered(state, last) ? [1, last.confirmed.length, 0] : [0, 0, 0];
     },
   );
   return belief?.observer ?? nodes.find((node) => node !== subject && isResponsive(view, node));
 }
 
 /** Fills in the subject or observer that the user has not chosen. Returns undefined for a cluster without nodes. */
-export function focusOf(state: GossipState, subject?: NodeId, observer?: NodeId): Focus | undefined {
+export function resolveFocus(state: GossipState, subject?: NodeId, observer?: NodeId): Focus | undefined {
   const isShown = (node: NodeId | undefined) => node !== undefined && state.nodes.includes(node);
   const shown = isShown(subject) ? subject : pickSubject(state);
   if (shown === undefined) return undefined;
@@ -156,7 +156,9 @@ export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary
   const trouble = isolationText(state, focus, unreached) ?? suspicionText(state, focus, unreached);
   if (trouble !== undefined) return { ...trouble, unreached, isQuiet: false };
   const isQuiet =
-    view.links.cut.size === 0 && nodes.every((node) => isResponsive(view, node)) && doubtedSince(state).size === 0;
+    view.links.cut.size === 0 &&
+    nodes.every((node) => isResponsive(view, node)) &&
+    suspectedSinceByNode(state).size === 0;
   const recovery = recoveryText(state, focus);
   return { ...(recovery ?? healthyText(state, focus, isQuiet)), unreached, isQuiet: isQuiet && recovery === undefined };
 }
@@ -170,7 +172,7 @@ function isolationText(state: GossipState, { subject, observer }: Focus, unreach
   const { view, settings } = state;
   if (!isResponsive(view, subject)) return undefined;
   const isSuspected = observer !== undefined && view.membership.get(observer)?.get(subject)?.status === 'suspected';
-  const isHeard = unreached.length === 0 && !doubtedSince(state).has(subject);
+  const isHeard = unreached.length === 0 && !suspectedSinceByNode(state).has(subject);
   const node = isSuspected ? observer : isHeard ? subject : undefined;
   if (node === undefined || !isResponsive(view, node) || view.nodes.get(node)?.selfDoubt !== true) return undefined;
   const suspects = [...(view.membership.get(node)?.values() ?? [])].filter(({ status }) => status === 'suspected');
@@ -183,20 +185,20 @@ function isolationText(state: GossipState, { subject, observer }: Focus, unreach
 /** Describes a subject that has failed, is unreachable or is believed to have failed. */
 function suspicionText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, at, settings } = state;
-  const beliefs = beliefsAbout(state, subject);
+  const beliefs = peerEntriesFor(state, subject);
   const shown = view.nodes.get(subject);
   const actual = shown === undefined || isResponsive(view, subject) ? 'running' : shown.paused ? 'paused' : 'down';
   const cause =
     actual !== 'running'
       ? `${subject} has sent no heartbeat since it ${actual === 'down' ? 'stopped' : 'was paused'}.`
       : unreached.length > 0
-        ? `${subject} still sends heartbeats, but cut links keep them from ${namesText(unreached)}.`
+        ? `${subject} still sends heartbeats, but cut links keep them from ${nodeListText(unreached)}.`
         : `${subject} is running and reachable.`;
   const own = beliefs.find((belief) => belief.observer === observer);
   const suspicion = own?.status === 'suspected' ? own : undefined;
   const markedDownBy = beliefs.filter(({ status }) => status === 'down').map((belief) => belief.observer);
   if (suspicion === undefined && markedDownBy.length > 0) {
-    const marked = `${namesText(markedDownBy)} ${markedDownBy.length === 1 ? 'has' : 'have'} marked it down`;
+    const marked = `${nodeListText(markedDownBy)} ${markedDownBy.length === 1 ? 'has' : 'have'} marked it down`;
     const outlook =
       actual === 'running' && unreached.length === 0
         ? 'It will refute that with a higher incarnation number.'
@@ -220,16 +222,16 @@ function suspicionText(state: GossipState, { subject, observer }: Focus, unreach
   }
   if (actual === 'running' && unreached.length === 0) return undefined;
   return {
-    headline: `${subject} is ${actual === 'running' ? `cut off from ${namesText(unreached)}` : actual}, but no peer suspects it${beliefs.length > 0 ? ' yet' : ''}`,
+    headline: `${subject} is ${actual === 'running' ? `cut off from ${nodeListText(unreached)}` : actual}, but no peer suspects it${beliefs.length > 0 ? ' yet' : ''}`,
     detail: `${cause} A peer suspects it after ${durationText(settings.suspectAfterMs)} of silence.`,
   };
 }
 
 function recoveryText(state: GossipState, focus: Focus): Sentences | undefined {
   const last = lastSuspicion(state, focus);
-  if (last === undefined || !isRecent(state, last)) return undefined;
+  if (last === undefined || !hasRecentlyRecovered(state, last)) return undefined;
   const { subject, observer } = focus;
-  const how = recoveryOf(state, last);
+  const how = recoveryReason(state, last);
   const incarnation = `incarnation ${last.ended?.incarnation}`;
   return {
     headline: {
@@ -246,7 +248,7 @@ function recoveryText(state: GossipState, focus: Focus): Sentences | undefined {
 }
 
 /** Explains why a suspected node was considered up again. */
-export function recoveryOf({ view }: GossipState, suspicion: SuspicionView): 'refuted' | 'restarted' | 'heard' {
+export function recoveryReason({ view }: GossipState, suspicion: SuspicionView): 'refuted' | 'restarted' | 'heard' {
   const { subject, since, lastRoseAt, verdict, ended } = suspicion;
   const from = lastRoseAt ?? since;
   const refutation = view.suspicions.refutations.findLast(

@@ -3,7 +3,7 @@ import { type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import { type NodeId, nodeId, usFromMs } from '../../../base/ids';
 import type { NodeView } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
-import { beliefsAbout, type Focus, type GossipState, MAX_FULLY_MONITORED } from './gossip-focus';
+import { type Focus, type GossipState, MAX_FULLY_MONITORED, peerEntriesFor } from './gossip-focus';
 import type { Exchange } from './heartbeat-history';
 import { ageText, CELL_SHAPES, type CellState, cellState, describeMembership } from './membership-text';
 
@@ -19,7 +19,7 @@ const MIN_CELL_WIDTH = { words: 63, numbers: 44, symbols: 24 };
 const nameWidth = (nodes: readonly NodeId[]): number =>
   4 + 7.5 * Math.min(7, Math.max(3, ...nodes.map(({ length }) => length)));
 
-export function matrixDetail(nodes: readonly NodeId[], width: number): MatrixDetail {
+export function chooseMatrixDetail(nodes: readonly NodeId[], width: number): MatrixDetail {
   const cellWidth = (width - nameWidth(nodes)) / nodes.length;
   if (nodes.length > MAX_MATRIX_NODES || cellWidth < MIN_CELL_WIDTH.symbols) return 'column';
   if (cellWidth < MIN_CELL_WIDTH.numbers) return 'symbols';
@@ -50,7 +50,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
   const rows = detail === 'column' ? columnRows(state, focus, width) : matrixRows(nodes);
   const isFocus = ([observer, subject]: Pair) => subject === focus.subject && observer === focus.observer;
   const tabStop = rows.flat().find(isFocus) ?? rows[0]?.[0];
-  const choose = (event: SyntheticEvent) => {
+  const chooseCell = (event: SyntheticEvent) => {
     const { observer, subject } = cellOf(event)?.dataset ?? {};
     if (observer !== undefined && subject !== undefined) onChoose(nodeId(subject), nodeId(observer));
   };
@@ -59,7 +59,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
     if (cell === undefined || (step === undefined && event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
     event.stopPropagation();
-    if (step === undefined) return choose(event);
+    if (step === undefined) return chooseCell(event);
     const row = (cell.closest('tr')?.sectionRowIndex ?? 0) + step[0];
     event.currentTarget.tBodies[0]?.rows[row]?.cells[cell.cellIndex + step[1]]?.focus();
   };
@@ -90,7 +90,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
     <table
       className="h-full w-full table-fixed border-separate border-spacing-0.5 text-center text-xs @2xl:text-base"
       style={{ maxHeight: `${rows.length * (detail === 'words' ? 7 : 3.25) + 2.5}rem` }}
-      onClick={choose}
+      onClick={chooseCell}
       onKeyDown={onKeyDown}
     >
       <caption className="sr-only">
@@ -137,7 +137,7 @@ const matrixRows = (nodes: readonly NodeId[]): readonly (readonly Pair[])[] =>
 function columnRows(state: GossipState, { subject }: Focus, width: number): readonly (readonly Pair[])[] {
   const observers =
     state.nodes.length > MAX_FULLY_MONITORED
-      ? beliefsAbout(state, subject)
+      ? peerEntriesFor(state, subject)
           .toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)) // list the subject's monitors first
           .map(({ observer }) => observer)
       : state.nodes.filter((node) => node !== subject);

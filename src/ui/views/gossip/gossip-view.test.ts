@@ -4,9 +4,9 @@ import { nodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { summarizeNode } from '../../selectors/node-summary';
-import { focusOf, summarizeGossip } from './gossip-focus';
+import { resolveFocus, summarizeGossip } from './gossip-focus';
 import { HeartbeatHistory, latestExchange } from './heartbeat-history';
-import { suspicionPath } from './suspicion-path';
+import { suspicionSteps } from './suspicion-path';
 
 const n3 = nodeId('n3');
 
@@ -20,9 +20,9 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
   const view = lab.trace.latest();
   const state = { view, at: lab.now(), nodes: [...view.nodes.keys()], settings: lab.config };
   const [chosen, by] = [subject, observer].map((name) => (name === undefined ? undefined : nodeId(name)));
-  const focus = focusOf(state, chosen, by);
+  const focus = resolveFocus(state, chosen, by);
   if (focus === undefined) throw new Error('the cluster has no nodes');
-  const steps = suspicionPath(state, focus, false);
+  const steps = suspicionSteps(state, focus, false);
   return {
     ...summarizeGossip(state, focus),
     done: steps.filter((step) => step.state === 'done').map(({ title }) => title),

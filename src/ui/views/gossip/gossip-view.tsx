@@ -17,13 +17,13 @@ import { traceIndexOf } from '../../state/view-at';
 import type { ShownView } from '../../state/view-source';
 import { useTheme } from '../common/use-theme';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
-import { type Focus, focusOf, type GossipState, MAX_FULLY_MONITORED, summarizeGossip } from './gossip-focus';
-import { GossipMatrix, type MatrixDetail, matrixDetail } from './gossip-matrix';
+import { type Focus, type GossipState, MAX_FULLY_MONITORED, resolveFocus, summarizeGossip } from './gossip-focus';
+import { chooseMatrixDetail, GossipMatrix, type MatrixDetail } from './gossip-matrix';
 import { HeartbeatChart } from './heartbeat-chart';
 import { type Exchange, HeartbeatHistory, latestExchange } from './heartbeat-history';
 import { CELL_SHAPES } from './membership-text';
 import { SuspicionList } from './suspicion-list';
-import { type PathStep, suspicionPath } from './suspicion-path';
+import { type PathStep, suspicionSteps } from './suspicion-path';
 
 const PLAYING_REFRESH_MS = 500;
 /** In px at the default font size. */
@@ -78,10 +78,10 @@ const GossipPicture = memo(function GossipPicture({ shown, index, subject, obser
   const { view, at } = shown;
   const removed = nodesRemovedBy(view.ring.changes); // membership tables omit removed nodes
   const state = { view, at, nodes: nodesInView(view, lab).filter((node) => !removed.has(node)), settings: lab.config };
-  const focus = focusOf(state, subject, observer);
+  const focus = resolveFocus(state, subject, observer);
   if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
   const { headline, detail, unreached, isQuiet } = summarizeGossip(state, focus);
-  const choose = (node: NodeId, by: NodeId) => {
+  const chooseFocus = (node: NodeId, by: NodeId) => {
     onChoose({ subject: node, observer: by });
     useUiStore.getState().select({ selectedNode: node });
   };
@@ -93,7 +93,7 @@ const GossipPicture = memo(function GossipPicture({ shown, index, subject, obser
       detail={<GlossaryText text={detail} />}
       controls={<Controls nodes={state.nodes} shown={focus.subject} selected={subject} isQuiet={isQuiet} />}
     >
-      <Panels {...{ state, focus, index, isUnreachable }} onChoose={choose} />
+      <GossipPanels {...{ state, focus, index, isUnreachable }} onChoose={chooseFocus} />
     </ViewFrame>
   );
 });
@@ -142,7 +142,7 @@ interface PanelsProps {
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
 
-function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
+function GossipPanels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
   const { trace } = useLab();
   const { scale } = useTheme();
   const [whole, wholeSize] = useSize<HTMLDivElement>();
@@ -159,12 +159,12 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
   const width = (matrixSize?.width ?? 0) / scale;
-  const detail = matrixDetail(state.nodes, width);
+  const detail = chooseMatrixDetail(state.nodes, width);
   const column = isSplit ? 'flex min-w-0 flex-col gap-3' : 'contents';
   return (
     <div ref={whole} className={`grow ${isSplit ? 'grid grid-cols-[43fr_57fr] gap-x-8' : 'flex flex-col gap-4'}`}>
       <div className={column}>
-        <Part
+        <TitledPanel
           name="matrix"
           title={
             detail === 'column'
@@ -182,13 +182,13 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
             )}
           </div>
           <MatrixLegend subject={subject} detail={detail} state={state} />
-        </Part>
+        </TitledPanel>
         <div className={isWide ? 'empty:hidden' : 'order-1 empty:hidden'}>
           {!hidden.includes('exchange') && <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />}
         </div>
       </div>
       <div className={column}>
-        <Part name="plot" title={`The heartbeat counter of ${subject}, as each node knows it`} grows={isWide}>
+        <TitledPanel name="plot" title={`The heartbeat counter of ${subject}, as each node knows it`} grows={isWide}>
           <div
             ref={chart}
             className={`relative grow overflow-hidden rounded-lg border border-line bg-panel ${isWide ? 'min-h-36' : 'min-h-48'}`}
@@ -201,14 +201,18 @@ function Panels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
               />
             )}
           </div>
-        </Part>
+        </TitledPanel>
         {observer !== undefined && (
-          <Part name="detector" title={`How ${observer} decides whether ${subject} is down`} grows={isDetectorAlone}>
+          <TitledPanel
+            name="detector"
+            title={`How ${observer} decides whether ${subject} is down`}
+            grows={isDetectorAlone}
+          >
             <SuspicionSteps
-              steps={suspicionPath(state, focus, isUnreachable)}
+              steps={suspicionSteps(state, focus, isUnreachable)}
               look={isDetectorAlone ? 'large' : isWide ? 'row' : 'list'}
             />
-          </Part>
+          </TitledPanel>
         )}
         <details
           data-optional=""
@@ -232,7 +236,7 @@ interface PartProps {
   readonly children: ReactNode;
 }
 
-function Part({ name, title, grows = false, children }: PartProps) {
+function TitledPanel({ name, title, grows = false, children }: PartProps) {
   return (
     <div data-part={name} className={`flex flex-col gap-1 ${grows ? 'grow' : ''}`}>
       <h3 className="font-semibold wrap-anywhere">{title}</h3>
@@ -293,7 +297,7 @@ function LatestExchange({
     </>
   );
   return (
-    <Part name="exchange" title={title}>
+    <TitledPanel name="exchange" title={title}>
       <ul className="flex min-h-6 flex-wrap items-center gap-1 text-xs">
         {changes.slice(0, MAX_CHANGES).map(({ node, before, after }) => (
           <li key={node} className="rounded-md border border-line bg-panel px-1.5 py-0.5 tabular-nums">
@@ -307,7 +311,7 @@ function LatestExchange({
             .join(', ')}
         </li>
       </ul>
-    </Part>
+    </TitledPanel>
   );
 }
 

@@ -6,7 +6,7 @@ import { useLab } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { nodeColour, nodeTextColour } from '../../format/node-colours';
 import { countText } from '../../format/numbers';
-import { namesText } from '../../selectors/node-summary';
+import { nodeListText } from '../../selectors/node-summary';
 import { type Focus, type GossipState, lastSuspicion, MAX_FULLY_MONITORED } from './gossip-focus';
 import type { FaultPeriod, HeartbeatHistory, HeartbeatSample } from './heartbeat-history';
 
@@ -39,9 +39,9 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const lab = useLab();
   const { subject, observer } = focus;
   const [width, height] = [size.width / scale, size.height / scale];
-  const periods = periodsOf(state, subject, history);
+  const periods = faultPeriodsOf(state, subject, history);
   const [from, to] = timeRange(state, periods, history.since);
-  const series = seriesOf(state, focus, history, from);
+  const series = heartbeatSeriesOf(state, focus, history, from);
   const values = series.flatMap(({ samples }) => samples.flatMap(({ heartbeat }) => heartbeat ?? []));
   const low = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
   const high = values.reduce((a, b) => Math.max(a, b), low + 3);
@@ -57,7 +57,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
     groups.map(({ heartbeat }) => y(heartbeat)),
     bottom,
   );
-  const description = groups.map(({ heartbeat, nodes }) => `${heartbeat} at ${namesText(nodes)}`).join('; ');
+  const description = groups.map(({ heartbeat, nodes }) => `${heartbeat} at ${nodeListText(nodes)}`).join('; ');
   return (
     <svg
       role="img"
@@ -129,7 +129,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
 /**
  * Returns the subject's fault periods, including ongoing faults that began before the start of the recorded history.
  */
-function periodsOf(
+function faultPeriodsOf(
   { view }: GossipState,
   subject: NodeId,
   { periods, since }: HeartbeatHistory,
@@ -159,7 +159,7 @@ function timeRange(
 }
 
 /** Returns the chart's lines, one per node: the subject's first, then the observer's, then the rest. */
-function seriesOf(
+function heartbeatSeriesOf(
   state: GossipState,
   { subject, observer }: Focus,
   history: HeartbeatHistory,

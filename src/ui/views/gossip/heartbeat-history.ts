@@ -60,18 +60,18 @@ export class HeartbeatHistory {
     const { at } = event;
     switch (event.kind) {
       case 'HeartbeatRaised':
-        if (event.node === subject) this.record(subject, at, event.heartbeat);
+        if (event.node === subject) this.recordSample(subject, at, event.heartbeat);
         return;
       case 'MembershipMerged': {
         const row = event.rose.find(([node]) => node === subject);
-        if (row !== undefined && event.node !== 'lab') this.record(event.node, at, row[2]);
+        if (row !== undefined && event.node !== 'lab') this.recordSample(event.node, at, row[2]);
         return;
       }
       case 'NodeKilled':
       case 'NodeCrashed':
       case 'NodeLeft':
       case 'NodeStarted':
-        this.record(event.subject, at, undefined);
+        this.recordSample(event.subject, at, undefined);
         if (event.subject !== subject) return;
         this.updateFaultPeriod('paused', false, at);
         this.updateFaultPeriod('down', event.kind !== 'NodeStarted', at);
@@ -91,7 +91,7 @@ export class HeartbeatHistory {
     }
   }
 
-  private record(observer: NodeId, at: LabTime, heartbeat: number | undefined): void {
+  private recordSample(observer: NodeId, at: LabTime, heartbeat: number | undefined): void {
     const samples = this.samples.get(observer) ?? [];
     if (heartbeat === undefined && samples.length === 0) return;
     samples.push({ at, heartbeat });

@@ -74,11 +74,11 @@ function episodeOf({ subject, suspicions }: SuspicionGroup, refutations: readonl
           : isRemoved
             ? 'removed from the ring'
             : 'no longer suspected',
-    lines: [...suspicions.map(lineOf), ...refuted.map(refutationLine)].sort((a, b) => a.at - b.at),
+    lines: [...suspicions.map(suspicionLine), ...refuted.map(refutationLine)].sort((a, b) => a.at - b.at),
   };
 }
 
-function lineOf(suspicion: SuspicionView): EpisodeLine {
+function suspicionLine(suspicion: SuspicionView): EpisodeLine {
   const { believer, since, verdict, ended, suspectedAt, lastRoseAt } = suspicion;
   const parts = [
     ...(suspectedAt === undefined || lastRoseAt === undefined
@@ -88,7 +88,7 @@ function lineOf(suspicion: SuspicionView): EpisodeLine {
     ...(verdict === undefined
       ? []
       : [verdict.from === undefined ? 'marked down' : `marked down after gossip from ${verdict.from}`]),
-    ...(ended === undefined ? [] : [endText(ended)]),
+    ...(ended === undefined ? [] : [suspicionEndText(ended)]),
   ];
   return { id: `${believer} ${since}`, node: believer, text: parts.join('; '), at: verdict?.at ?? since };
 }
@@ -105,7 +105,7 @@ function confirmationParts({ suspectedAt, confirmed, denied, needed, verdict }: 
   ];
 }
 
-function endText({ incarnation, gone }: NonNullable<SuspicionView['ended']>): string {
+function suspicionEndText({ incarnation, gone }: NonNullable<SuspicionView['ended']>): string {
   if (gone === 'subject') return 'then it was removed from the ring';
   if (gone === 'believer') return 'the observer left the ring';
   return incarnation === undefined ? 'the observer went down' : `up again with incarnation ${incarnation}`;

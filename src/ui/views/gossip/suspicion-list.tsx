@@ -42,7 +42,7 @@ function Episode({ episode }: { readonly episode: SuspicionEpisode }) {
       </p>
       <ul className="mt-0.5">
         {episode.lines.slice(0, MAX_LINES).map((line) => (
-          <Line key={line.id} line={line} />
+          <EpisodeLineItem key={line.id} line={line} />
         ))}
         {more > 0 && <li className="pl-4 text-xs text-ink-2">and {more} more</li>}
       </ul>
@@ -50,7 +50,7 @@ function Episode({ episode }: { readonly episode: SuspicionEpisode }) {
   );
 }
 
-function Line({ line }: { readonly line: EpisodeLine }) {
+function EpisodeLineItem({ line }: { readonly line: EpisodeLine }) {
   const { select, goTo } = useUiStore.getState();
   return (
     <li>

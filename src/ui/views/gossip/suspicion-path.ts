@@ -2,8 +2,8 @@
 import type { LabTime } from '../../../base/ids';
 import type { SuspicionView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { namesText } from '../../selectors/node-summary';
-import { type Focus, type GossipState, lastSuspicion, recoveryOf } from './gossip-focus';
+import { nodeListText } from '../../selectors/node-summary';
+import { type Focus, type GossipState, lastSuspicion, recoveryReason } from './gossip-focus';
 import { ageText } from './membership-text';
 
 export interface PathStep {
@@ -19,7 +19,7 @@ export interface PathStep {
  * Returns the steps of the observer's open or latest suspicion. If that suspicion has ended and the subject is
  * unreachable again, the steps start over.
  */
-export function suspicionPath(state: GossipState, focus: Focus, isUnreachable: boolean): readonly PathStep[] {
+export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: boolean): readonly PathStep[] {
   const { view, at, nodes, settings } = state;
   const last = lastSuspicion(state, focus);
   const suspicion = last?.ended !== undefined && isUnreachable ? undefined : last;
@@ -76,7 +76,7 @@ export function suspicionPath(state: GossipState, focus: Focus, isUnreachable: b
           state: 'done',
           at: verdict.at,
         },
-    lastStep(state, suspicion),
+    suspicionEndStep(state, suspicion),
   ];
 }
 
@@ -92,8 +92,8 @@ function confirmationStep({ view }: GossipState, suspicion: SuspicionView): Path
   const isOpen = verdict === undefined && ended === undefined;
   const isComplete = verdict !== undefined && verdict.from === undefined;
   const parts = [
-    ...(confirmers.length > 0 ? [`${confirmers.length} of ${needed}: ${namesText(confirmers)}`] : []),
-    ...(deniers.length > 0 && !isComplete ? [`${namesText(deniers)} disagreed`] : []),
+    ...(confirmers.length > 0 ? [`${confirmers.length} of ${needed}: ${nodeListText(confirmers)}`] : []),
+    ...(deniers.length > 0 && !isComplete ? [`${nodeListText(deniers)} disagreed`] : []),
   ];
   const waiting = view.nodes.get(believer)?.selfDoubt ? 'no peer responds' : 'asking its peers';
   return {
@@ -105,7 +105,7 @@ function confirmationStep({ view }: GossipState, suspicion: SuspicionView): Path
   };
 }
 
-function lastStep(state: GossipState, suspicion: SuspicionView): PathStep {
+function suspicionEndStep(state: GossipState, suspicion: SuspicionView): PathStep {
   const { believer, subject, ended } = suspicion;
   if (ended === undefined) return UP_AGAIN;
   if (ended.incarnation === undefined) {
@@ -113,7 +113,7 @@ function lastStep(state: GossipState, suspicion: SuspicionView): PathStep {
       ended.gone === undefined ? `${believer} stopped` : `${ended.gone === 'subject' ? subject : believer} left`;
     return { title: 'Ended', caption, state: 'skipped', tone: 'warn', at: ended.at };
   }
-  const how = recoveryOf(state, suspicion);
+  const how = recoveryReason(state, suspicion);
   return {
     title: { refuted: 'Refuted', restarted: 'Restarted', heard: 'Up again' }[how],
     caption: how === 'heard' ? 'new heartbeat' : `up again as incarnation ${ended.incarnation}`,

@@ -5,7 +5,7 @@ import type { MerkleRoundView } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
 import { useViewSelector } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
-import { contextText, summaryText } from '../../format/values';
+import { valuePreviewText, vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import { relationText } from './merkle-text';
 
@@ -146,11 +146,11 @@ function HeldVersions({ node, name, held }: HeldVersionsProps) {
   const text = useViewSelector(({ view }) => {
     const known = view.versions.get(name)?.versions;
     const versions = siblings.map(({ dot, value }) =>
-      `${known?.get(`${dot.actor}:${dot.counter}`)?.label ?? ''} ${summaryText(value)}`.trim(),
+      `${known?.get(`${dot.actor}:${dot.counter}`)?.label ?? ''} ${valuePreviewText(value)}`.trim(),
     );
     return versions.length > 1 ? `${versions.length} siblings: ${versions.join(', ')}` : (versions[0] ?? 'nothing');
   });
-  const clockText = `clock ${contextText(clock)}`;
+  const clockText = `clock ${vectorClockText(clock)}`;
   return (
     <p className="flex gap-2">
       <NodeName node={node} className="font-semibold" />
@@ -159,7 +159,7 @@ function HeldVersions({ node, name, held }: HeldVersionsProps) {
       </span>
       {held && (
         <span className="max-w-[40%] truncate font-mono" title={clockText}>
-          [{contextText(clock)}]
+          [{vectorClockText(clock)}]
         </span>
       )}
     </p>

@@ -27,10 +27,10 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
     const { context } = await lab.get(name);
     return context === undefined ? {} : { context };
   };
-  const write = async (name: string) =>
+  const writeSampleValue = async (name: string) =>
     lab.put(name, sampleValue(name, 10), lab.view('versions').has(name) ? await contextOf(name) : {});
   if (lab.status().transport === 'paused') await lab.play();
-  await Promise.all(keys.map(write));
+  await Promise.all(keys.map(writeSampleValue));
   const options = await contextOf(key);
   // Put no fallback node on the writers' side, so that no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
-import { hashesCompared, sumUnder, type TreeScene } from './merkle-scene';
+import { countHashesCompared, sumBucketsUnder, type TreeScene } from './merkle-scene';
 import { hashesText } from './merkle-text';
 
 /** Shows a finished round's cost in bytes, or a running round's cost so far in keys. */
@@ -25,16 +25,16 @@ export function RoundCost({
   const sent = `${hashes}, ${countText(keysDiffering, 'key')}`;
   if (sentBytes === 0) {
     const all = keys ?? Math.max(round.keysHere, keysDiffering);
-    return <Bars title={`${title} so far`} own={[keysDiffering, sent]} full={[all, countText(all, 'key')]} />;
+    return <CostBars title={`${title} so far`} own={[keysDiffering, sent]} full={[all, countText(all, 'key')]} />;
   }
   return (
-    <Bars
+    <CostBars
       title={title}
       own={[sentBytes, `${sent}: ${bytesText(sentBytes)}`]}
       full={[fullCopyBytes, bytesText(fullCopyBytes)]}
     >
       {sentBytes > fullCopyBytes && 'Merkle trees pay off only if most keys match.'}
-    </Bars>
+    </CostBars>
   );
 }
 
@@ -42,13 +42,13 @@ export function RoundCost({
 export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
   const [differing, all] = [
-    sumUnder(scene.counts.differing, 1, scene.depth),
-    sumUnder(scene.counts.keys, 1, scene.depth),
+    sumBucketsUnder(scene.counts.differing, 1, scene.depth),
+    sumBucketsUnder(scene.counts.keys, 1, scene.depth),
   ];
-  const sent = `${hashesText(hashesCompared(scene))}, ${countText(differing, 'key')}`;
+  const sent = `${hashesText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
   return (
     <div data-optional="">
-      <Bars title="A round now would exchange" own={[differing, sent]} full={[all, countText(all, 'key')]} />
+      <CostBars title="A round now would exchange" own={[differing, sent]} full={[all, countText(all, 'key')]} />
     </div>
   );
 }
@@ -62,7 +62,7 @@ interface BarsProps {
   readonly children?: ReactNode;
 }
 
-function Bars({ title, own, full, children }: BarsProps) {
+function CostBars({ title, own, full, children }: BarsProps) {
   const renderBar = (name: string, [size, text]: Amount, colour: string) => (
     <div>
       <p className="flex justify-between gap-2">

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { layoutTree } from './merkle-layout';
-import { bucketsUnder, hashesCompared, type TreeScene } from './merkle-scene';
+import { bucketsUnder, countHashesCompared, type TreeScene } from './merkle-scene';
 import { describeNode, shortHashes } from './merkle-text';
 
 /** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
@@ -38,7 +38,7 @@ describe('the Merkle layout', () => {
       'bucket 2: both have aaaa; 3 keys skipped',
       'bucket 3: n1 has aaaa, n2 has bbbb; 1 key differs',
     ]);
-    expect([4, 64, 1024].map((buckets) => hashesCompared(sceneOf(buckets, [1])))).toEqual([5, 13, 21]);
+    expect([4, 64, 1024].map((buckets) => countHashesCompared(sceneOf(buckets, [1])))).toEqual([5, 13, 21]);
   });
 
   it('draws a small matching tree in full, with only its root compared', () => {

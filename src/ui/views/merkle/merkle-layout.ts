@@ -1,7 +1,15 @@
 // Lays out a Merkle tree level by level. Matching subtrees are collapsed, as are differing subtrees that do not fit.
 // The work and the drawing are therefore bounded by the available width, not by the number of buckets.
 import type { Size } from '../../browser/use-size';
-import { bucketsUnder, differsAt, isEmptyAt, levelOf, type NodeState, stateOf, type TreeScene } from './merkle-scene';
+import {
+  bucketsUnder,
+  differsAt,
+  isEmptyAt,
+  levelOf,
+  type NodeState,
+  type TreeScene,
+  treeNodeState,
+} from './merkle-scene';
 import { inlineCaption } from './merkle-text';
 
 export interface PlacedNode {
@@ -70,10 +78,10 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
       plan,
       slots.flatMap(({ id }) => id ?? []),
     );
-    const boxesWith = (length: 'long' | 'short') =>
+    const boxesWithCaptions = (length: 'long' | 'short') =>
       slots.map(({ id }) => boxOf(plan, id, id === undefined || expanded.has(id) ? undefined : length));
-    const wordy = boxesWith('long');
-    const boxes = totalWidth(wordy) <= space.width + GAP ? wordy : boxesWith('short');
+    const wordy = boxesWithCaptions('long');
+    const boxes = totalWidth(wordy) <= space.width + GAP ? wordy : boxesWithCaptions('short');
     const xs = spreadPositions(
       slots.map(({ x }) => x),
       boxes.map(({ width }) => width),
@@ -87,7 +95,7 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
         return [];
       }
       const isExpanded = expanded.has(id);
-      const node: PlacedNode = { id, x, y, ...(boxes[i] as Box), state: stateOf(scene, id), isExpanded, parent };
+      const node: PlacedNode = { id, x, y, ...(boxes[i] as Box), state: treeNodeState(scene, id), isExpanded, parent };
       placed.push(node);
       if (isExpanded) return [-1, 1].map((side, k) => ({ id: 2 * id + k, x: x + side * offset, parent: node }));
       return triangles.has(id) ? [{ id: undefined, x, parent: node }] : [];
@@ -129,21 +137,21 @@ function boxOf({ scene, isRoomy }: Plan, id: number | undefined, length: 'long' 
 /** Decides which nodes of a row are expanded and which get a collapsed-subtree triangle, so that the next row fits. */
 function planRow(plan: Plan, ids: readonly number[]) {
   const { scene, lastLevel, isRoomy, focus, isOpened } = plan;
-  const isOnPath = (id: number): boolean => {
+  const isOnPathToFocus = (id: number): boolean => {
     const [first, end] = bucketsUnder(id, scene.depth);
     return focus !== undefined && first <= focus && focus < end;
   };
-  const isWanted = (id: number): boolean => {
+  const shouldExpand = (id: number): boolean => {
     if (!scene.hashes.has(2 * id) && !scene.pending.has(2 * id)) return false;
     if (differsAt(scene, id)) return true;
-    return isOpened ? isOnPath(id) : !differsAt(scene, 1) && levelOf(id) < PREVIEW_LEVELS;
+    return isOpened ? isOnPathToFocus(id) : !differsAt(scene, 1) && levelOf(id) < PREVIEW_LEVELS;
   };
   const inner = ids.filter((id) => levelOf(id) < lastLevel);
   const triangles = new Set(inner.filter((id) => isRoomy && !scene.pending.has(id) && !isEmptyAt(scene, id)));
   const expanded = new Set<number>();
   const triangleWidth = ROOMY_BOX.width + GAP;
   let free = plan.width + GAP - triangles.size * triangleWidth;
-  for (const id of inner.filter(isWanted).sort((a, b) => Number(isOnPath(b)) - Number(isOnPath(a)))) {
+  for (const id of inner.filter(shouldExpand).sort((a, b) => Number(isOnPathToFocus(b)) - Number(isOnPathToFocus(a)))) {
     const children = totalWidth([boxOf(plan, 2 * id, 'short'), boxOf(plan, 2 * id + 1, 'short')]);
     const needed = children - (triangles.has(id) ? triangleWidth : 0);
     if (needed > free && expanded.size > 0) break;

@@ -5,7 +5,7 @@ import { nodeTextColour } from '../../format/node-colours';
 import { truncateMiddle } from '../../format/truncate';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
 import { isEmptyAt, levelOf, type NodeState, type TreeScene } from './merkle-scene';
-import { captionOf, describeNode, nodeName, shortHashes } from './merkle-text';
+import { captionOf, describeNode, shortHashes, treeNodeName } from './merkle-text';
 
 export const STATE_COLOURS: Readonly<Record<NodeState, string>> = {
   differs: 'var(--warn)',
@@ -161,7 +161,7 @@ function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
   );
   if (isBucket) {
     const long = `${what} ${verb}`;
-    return renderTwoLines(0, top + 12, nodeName(node.id, scene.depth), long.length <= MAX_CAPTION ? long : what);
+    return renderTwoLines(0, top + 12, treeNodeName(node.id, scene.depth), long.length <= MAX_CAPTION ? long : what);
   }
   if (node.triangleX === undefined) return null;
   const [x, base, half] = [node.triangleX - node.x, layout.rowHeight - top + 4, node.width / 2 - 4];

@@ -26,7 +26,7 @@ export function bucketsUnder(id: number, depth: number): readonly [number, numbe
   return [first, first + width];
 }
 
-export const sumUnder = (perBucket: readonly number[], id: number, depth: number): number =>
+export const sumBucketsUnder = (perBucket: readonly number[], id: number, depth: number): number =>
   perBucket.slice(...bucketsUnder(id, depth)).reduce((sum, count) => sum + count, 0);
 
 export function differsAt({ hashes }: Pick<TreeScene, 'hashes'>, id: number): boolean {
@@ -40,7 +40,7 @@ export const isEmptyAt = ({ hashes }: TreeScene, id: number): boolean =>
 /** `unvisited`: below a matching node, so anti-entropy never compares it. */
 export type NodeState = 'differs' | 'matches' | 'unvisited' | 'pending';
 
-export function stateOf(scene: TreeScene, id: number): NodeState {
+export function treeNodeState(scene: TreeScene, id: number): NodeState {
   if (scene.pending.has(id) || !scene.hashes.has(id)) return 'pending';
   if (differsAt(scene, id)) return 'differs';
   return id === 1 || differsAt(scene, id >> 1) ? 'matches' : 'unvisited';
@@ -66,9 +66,9 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
 }
 
 /** The number of hashes that a round compares: the root, and both children of every inner node that differs. */
-export function hashesCompared(scene: TreeScene, id = 1): number {
+export function countHashesCompared(scene: TreeScene, id = 1): number {
   if (!differsAt(scene, id) || levelOf(id) === scene.depth) return 1;
-  return 1 + hashesCompared(scene, 2 * id) + hashesCompared(scene, 2 * id + 1);
+  return 1 + countHashesCompared(scene, 2 * id) + countHashesCompared(scene, 2 * id + 1);
 }
 
 /**

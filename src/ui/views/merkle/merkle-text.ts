@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
-import { bucketsUnder, isEmptyAt, levelOf, stateOf, sumUnder, type TreeScene } from './merkle-scene';
+import { bucketsUnder, isEmptyAt, levelOf, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
 
 const numberText = (count: number): string => count.toLocaleString('en');
 
@@ -27,11 +27,14 @@ export function shortHashes([a, b]: readonly [string, string]): readonly [string
 export function comparisonHeadline({ pair: [a, b], hashes, keys, counts }: MerkleComparison): string {
   if (hashes[0][1] === hashes[1][1]) return `The roots match: ${a} and ${b} agree on ${countText(keys, 'key')}`;
   if (counts === undefined) return `${a} and ${b} differ in a range of ${countText(keys, 'key')}`;
-  return `${a} and ${b} differ in ${numberText(sumUnder(counts.differing, 1, levelOf(counts.keys.length)))} of ${countText(keys, 'key')}`;
+  return `${a} and ${b} differ in ${numberText(sumBucketsUnder(counts.differing, 1, levelOf(counts.keys.length)))} of ${countText(keys, 'key')}`;
 }
 
 /** Returns the reason, if any, why two replicas cannot run a round. */
-export function obstacleBetween({ nodes, links }: ClusterView, [a, b]: readonly [NodeId, NodeId]): string | undefined {
+export function whyRoundCannotRun(
+  { nodes, links }: ClusterView,
+  [a, b]: readonly [NodeId, NodeId],
+): string | undefined {
   for (const node of [a, b]) {
     if (nodes.get(node)?.state !== 'live') return `${node} is down, so its tree is built from its disk.`;
     if (nodes.get(node)?.paused === true) return `${node} is paused, so no round can finish.`;
@@ -86,7 +89,7 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
 export const roundLabel = ({ node, peer, startedAt, outcome, keysDiffering }: MerkleRoundView): string =>
   `${clockText(startedAt)} ${node} → ${peer}: ${outcome === 'exchanged' ? countText(keysDiffering, 'key') : OUTCOMES[outcome]}`;
 
-export function nodeName(id: number, depth: number): string {
+export function treeNodeName(id: number, depth: number): string {
   if (id === 1) return 'root';
   const [first, end] = bucketsUnder(id, depth);
   return end - first === 1 ? `bucket ${first}` : `buckets ${first}–${end - 1}`;
@@ -95,11 +98,11 @@ export function nodeName(id: number, depth: number): string {
 /** The contents and outcome of a collapsed node or bucket, e.g. `6 keys` and `skipped`. */
 export function captionOf(scene: TreeScene, id: number): readonly [what: string, verb: string] {
   const { counts, depth } = scene;
-  const state = stateOf(scene, id);
+  const state = treeNodeState(scene, id);
   if (isEmptyAt(scene, id)) return ['empty', ''];
   const [first, end] = bucketsUnder(id, depth);
   const countsDiffering = state === 'differs' && scene.onlyTotals !== true;
-  const keys = counts && sumUnder(countsDiffering ? counts.differing : counts.keys, id, depth);
+  const keys = counts && sumBucketsUnder(countsDiffering ? counts.differing : counts.keys, id, depth);
   const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
   if (!countsDiffering) return [what, state === 'matches' ? 'skipped' : ''];
   if (!keys) return [what, end - first === 1 ? 'differs' : 'to search'];
@@ -110,16 +113,16 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
 export function inlineCaption(scene: TreeScene, id: number): { readonly long: string; readonly short: string } {
   const [what, verb] = captionOf(scene, id);
   const long = `${what} ${verb}`.trim();
-  if (stateOf(scene, id) !== 'differs') return { long, short: what };
+  if (treeNodeState(scene, id) !== 'differs') return { long, short: what };
   if (levelOf(id) < scene.depth)
     return { long, short: verb.startsWith('differ') ? `${what.split(' ')[0]} ${verb}` : what };
-  const name = nodeName(id, scene.depth);
+  const name = treeNodeName(id, scene.depth);
   return { long: what.includes('key') ? `${name}: ${long}` : name, short: name };
 }
 
 /** A tree node's text alternative and tooltip. */
 export function describeNode(scene: TreeScene, id: number): string {
-  const name = nodeName(id, scene.depth);
+  const name = treeNodeName(id, scene.depth);
   const hashes = scene.hashes.get(id);
   if (hashes === undefined) return `${name}: not compared yet`;
   const caption = captionOf(scene, id).join(' ').trim();

@@ -58,7 +58,7 @@ export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) 
               </text>
             ))}
           {stripHeight > 0 && <BucketStrip scene={scene} layout={drawing.layout} {...drawing.space} />}
-          <Nodes scene={scene} layout={drawing.layout} focus={focus} onOpen={onOpen} />
+          <TreeNodes scene={scene} layout={drawing.layout} focus={focus} onOpen={onOpen} />
         </svg>
       )}
     </div>
@@ -76,7 +76,7 @@ interface NodesProps extends Pick<MerkleTreeProps, 'scene' | 'focus' | 'onOpen'>
 }
 
 // The tree is one tab stop. Arrow keys move within it, and Enter lists the keys below a node.
-function Nodes({ scene, layout, focus, onOpen }: NodesProps) {
+function TreeNodes({ scene, layout, focus, onOpen }: NodesProps) {
   const { nodes, boxHeight } = layout;
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
@@ -142,15 +142,15 @@ function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
   const buckets = 2 ** scene.depth;
   const [top, bar] = [height + 16, 12];
   const spans = { matches: '', differs: '' };
-  const visit = (id: number): void => {
+  const collectBucketSpans = (id: number): void => {
     if (!scene.hashes.has(id)) return;
     const state = differsAt(scene, id) ? 'differs' : 'matches';
-    if (state === 'differs' && id < buckets) return void [2 * id, 2 * id + 1].map(visit);
+    if (state === 'differs' && id < buckets) return void [2 * id, 2 * id + 1].map(collectBucketSpans);
     const [first, end] = bucketsUnder(id, scene.depth);
     const length = Math.max(state === 'differs' ? 2 : 0.5, ((end - first) * width) / buckets - 1);
     spans[state] += `M${(first * width) / buckets} ${top}h${length}v${bar}h${-length}z`;
   };
-  visit(1);
+  collectBucketSpans(1);
   return (
     <g data-part="bucket">
       <rect y={top} width={width} height={bar} fill="var(--raised)" />

@@ -17,7 +17,7 @@ import { makeReplicasDiffer, replayRound, runUntilRepaired } from './merkle-acti
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { PredictedCost, RoundCost } from './merkle-cost';
 import { differsAt, type TreeScene } from './merkle-scene';
-import { comparisonHeadline, obstacleBetween, rangeText, roundDetail, roundHeadline } from './merkle-text';
+import { comparisonHeadline, rangeText, roundDetail, roundHeadline, whyRoundCannotRun } from './merkle-text';
 import { MerkleTree } from './merkle-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
@@ -41,8 +41,8 @@ export function MerkleView() {
   const hidden = useContext(HiddenParts) ?? [];
   const onlyTotals = hidden.includes('difference-count');
   const scene = useMemo(() => shown.scene && { ...shown.scene, onlyTotals }, [shown.scene, onlyTotals]);
-  const detail = useDetail(shown);
-  const [isBusy, run] = useTask();
+  const detail = useDetailText(shown);
+  const [isBusy, run] = useExclusiveTask();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
   if (scene === undefined) {
     const isEmpty = survey !== undefined;
@@ -74,14 +74,14 @@ export function MerkleView() {
       </ViewFrame>
     );
   }
-  const open = (bucket: number): void =>
+  const openBucket = (bucket: number): void =>
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
     );
   const summary = round ? (
     <RoundSummary round={round} keys={comparison?.keys} onChoose={choose} />
   ) : (
-    comparison && <NextRound scene={scene} comparison={comparison} onChoose={choose} isBusy={isBusy} run={run} />
+    comparison && <RepairPanel scene={scene} comparison={comparison} onChoose={choose} isBusy={isBusy} run={run} />
   );
   return (
     <ViewFrame
@@ -95,7 +95,7 @@ export function MerkleView() {
             scene={scene}
             focus={choice.bucket ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined)}
             isOpened={choice.bucket !== undefined}
-            onOpen={open}
+            onOpen={openBucket}
           />
           <Legend scene={scene} />
         </div>
@@ -112,7 +112,7 @@ export function MerkleView() {
 }
 
 /** Runs one task at a time and shows its error as a toast. */
-function useTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
+function useExclusiveTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
   const lab = useLab();
   const [isBusy, setBusy] = useState(false);
   const run = (task: () => Promise<void>): void => {
@@ -124,11 +124,11 @@ function useTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) 
   return [isBusy, run];
 }
 
-function useDetail({ round, survey, comparison, scene, problem }: ShownMerkle): string {
+function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkle): string {
   const { config } = useLab();
   const live = useViewSelector((shown) => shown.live);
   const isLesson = useContext(HiddenParts) !== undefined; // lessons have no picker for the replica pair
-  const obstacle = useViewSelector(({ view }) => scene && obstacleBetween(view, scene.pair));
+  const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
   const others = survey.differingCount - Number(differsAt(scene, 1));
@@ -235,7 +235,7 @@ interface NextRoundProps extends Pick<RoundSummaryProps, 'onChoose'> {
 }
 
 /** Shows the cost of repairing the replicas if they differ, or else the cost of their range's last repair. */
-function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps) {
+function RepairPanel({ scene, comparison, onChoose, isBusy, run }: NextRoundProps) {
   const [lab, actions] = [useLab(), useActions()];
   const isDisabled = !useCanAct() || isBusy;
   const last = useViewSelector(({ view }) =>
@@ -243,14 +243,14 @@ function NextRound({ scene, comparison, onChoose, isBusy, run }: NextRoundProps)
       ({ range, repairedHere, repairedThere }) => range === comparison.range && repairedHere + repairedThere > 0,
     ),
   );
-  const isBlocked = useViewSelector(({ view }) => obstacleBetween(view, scene.pair) !== undefined);
+  const isBlocked = useViewSelector(({ view }) => whyRoundCannotRun(view, scene.pair) !== undefined);
   const repair = async (): Promise<void> => {
     for (const node of scene.pair) {
       const { state, paused } = lab.view('nodes').get(node) ?? {};
       if (state !== 'live') await actions.startNode(node);
       else if (paused) await actions.togglePause(node);
     }
-    if (obstacleBetween(lab.trace.latest(), scene.pair) !== undefined) await actions.healAll();
+    if (whyRoundCannotRun(lab.trace.latest(), scene.pair) !== undefined) await actions.healAll();
     const round = await runUntilRepaired(lab, comparison);
     if (round === undefined) return;
     onChoose({ round: round.round });

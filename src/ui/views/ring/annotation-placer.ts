@@ -5,7 +5,7 @@ import {
   type Box,
   boxAround,
   boxesOverlap,
-  collisions,
+  countCollisions,
   isInside,
   nearestDistance,
   type Obstacles,
@@ -67,7 +67,7 @@ export class AnnotationPlacer {
   }
 
   /** Reserves exactly this box, or returns undefined if it is not free. */
-  claim(box: Box): Box | undefined {
+  reserveIfFree(box: Box): Box | undefined {
     if (!this.isFree(box)) return undefined;
     this.obstacles.boxes.push(box);
     return box;
@@ -99,7 +99,7 @@ export class AnnotationPlacer {
     if (at === undefined || this.layout.size === 'dot') return undefined;
     const box = boxAround({ x: at.x, y: at.y + this.layout.nodeRadius + height / 2 - 4 }, width, height);
     const discs = this.obstacles.discs.filter(({ centre }) => centre !== at);
-    if (collisions(box, { ...this.obstacles, discs }) > 0) return undefined;
+    if (countCollisions(box, { ...this.obstacles, discs }) > 0) return undefined;
     this.obstacles.boxes.push(box);
     return box;
   }
@@ -155,7 +155,7 @@ export class AnnotationPlacer {
   private isFree(box: Box): boolean {
     const { width, height } = this.layout;
     const padded = inflateBox(box, 2);
-    return isInside(padded, { x: 0, y: 0, width, height }) && collisions(padded, this.obstacles) === 0;
+    return isInside(padded, { x: 0, y: 0, width, height }) && countCollisions(padded, this.obstacles) === 0;
   }
 
   private costOf(node: NodeId, callout: Callout, style: CalloutStyle): number {
@@ -177,7 +177,7 @@ export class AnnotationPlacer {
       OVER_LABEL_COST * crossedLabels.length +
       (isOnOtherSide ? style.otherSideCost : 0) +
       (others.some((at) => nearestDistance(box, at) < nodeRadius + 10) ? 20 : 0) +
-      style.overBandCost * collisions(box, { boxes: [], discs: [], band: this.layout }) +
+      style.overBandCost * countCollisions(box, { boxes: [], discs: [], band: this.layout }) +
       (samples.every((at) => distance(at, centre) < inner) ? style.insideRingCost : 0)
     );
   }

@@ -4,10 +4,10 @@ import { isLoadRequest } from '../../../base/load-request-ids';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, HintsView, RequestView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
-import { summaryText } from '../../format/values';
-import { type Tone, valuesFound, verdictOf } from '../../selectors/request-summary';
+import { valuePreviewText } from '../../format/values';
+import { countReturnedValues, type Tone, verdictOf } from '../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
-import { availabilityLabel, type SideSummary, storedText, summarizeSide } from './side-summary';
+import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-scene';
 
 export interface ClientAnnotation {
@@ -51,7 +51,7 @@ export function annotationsOf(
   hidesAvailability = false,
   since = 0,
 ): Annotations {
-  const requests = lastRequests(view);
+  const requests = lastRequestPerClient(view);
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
   let partitionedAt = 0;
@@ -68,7 +68,7 @@ export function annotationsOf(
           })),
     clients: requests
       .filter(({ startedAt }) => startedAt >= since)
-      .flatMap((request) => clientOf(request, partitionedAt) ?? [])
+      .flatMap((request) => clientAnnotationOf(request, partitionedAt) ?? [])
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     hints: hintsByHolder(view.hints),
   };
@@ -87,7 +87,7 @@ const clientName = ({ client }: RequestView): string => client ?? 'client';
  * Returns each client's last request, oldest first. The anonymous client usually only sets up data, so it is omitted if
  * a named client made a later request.
  */
-function lastRequests({ requests }: ClusterView): readonly RequestView[] {
+function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[] {
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
     if (last.size === MAX_CLIENTS) break;
@@ -97,17 +97,17 @@ function lastRequests({ requests }: ClusterView): readonly RequestView[] {
   return [...last.values()].reverse();
 }
 
-function clientOf(request: RequestView, partitionedAt: number): ClientAnnotation | undefined {
+function clientAnnotationOf(request: RequestView, partitionedAt: number): ClientAnnotation | undefined {
   const { via, op, key, outcome, startedAt, answeredAt, siblings, merged } = request;
   if (via === 'lab') return undefined;
-  const written = op === 'put' ? ` = ${summaryText(request.value)}` : '';
+  const written = op === 'put' ? ` = ${valuePreviewText(request.value)}` : '';
   const client = { name: clientName(request), node: via, request: `${op} ${key}`, written };
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
   const { text, tone } = verdictOf(request);
-  const hasValue = op === 'get' && tone === 'ok' && valuesFound(request) > 0;
-  const response = hasValue ? `returns ${summaryText((merged ?? siblings?.[0])?.value)}` : text;
+  const hasValue = op === 'get' && tone === 'ok' && countReturnedValues(request) > 0;
+  const response = hasValue ? `returns ${valuePreviewText((merged ?? siblings?.[0])?.value)}` : text;
   const isStale = outcome === 'ok' && request.missed !== undefined;
   return isStale ? { ...client, response: `stale: ${response}`, tone: 'warn' } : { ...client, response, tone };
 }
@@ -131,7 +131,7 @@ export function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | 
   const members = `${name}: ${nodes.join(', ')}`;
   if (summary === undefined) return `${members}.`;
   const { key } = summary;
-  return `${members}. ${key}: ${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}, ${storedText(summary)}.`;
+  return `${members}. ${key}: ${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}, ${storedValuesText(summary)}.`;
 }
 
 /** The text alternative for all labels, without truncation. */

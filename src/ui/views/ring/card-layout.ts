@@ -52,7 +52,7 @@ export function layoutWithCards(
  * Assigns each node group the free card position nearest to its nodes. If positions run out, the smallest groups get no
  * card.
  */
-export function assignSlots(
+export function assignCardSlots(
   groups: readonly NodeGroup[],
   points: ReadonlyMap<NodeId, Point>,
   slots: readonly Box[],

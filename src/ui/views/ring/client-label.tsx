@@ -13,7 +13,7 @@ interface ClientLabelProps {
 const WIDTH = { narrow: 124, min: 144, max: 190 };
 
 /** The width depends only on the request, so that the label stays in place when the response arrives. */
-export const clientSize = ({ request, written }: ClientAnnotation, isWide: boolean) => ({
+export const clientLabelSize = ({ request, written }: ClientAnnotation, isWide: boolean) => ({
   width: isWide ? clamp(Math.ceil(textWidth(request + written)) + 13, WIDTH.min, WIDTH.max) : WIDTH.narrow,
   height: 49,
 });

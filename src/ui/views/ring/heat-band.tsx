@@ -23,7 +23,7 @@ const COLOURS = { keys: 'var(--accent)', requests: 'var(--warn)' } as const;
 export const shadeColour = (metric: HeatMetric, shade: number): string =>
   `color-mix(in srgb, ${COLOURS[metric]} ${shade === 0 ? 0 : 15 + (85 * shade) / SHADES}%, var(--raised))`;
 
-export const maxOf = (heat: readonly HeatSlice[], metric: HeatMetric): number =>
+export const peakSliceCount = (heat: readonly HeatSlice[], metric: HeatMetric): number =>
   Math.max(...heat.map((each) => each[metric]));
 
 export function HeatBand({ layout, heat, arcs, marked, hovered }: HeatBandProps) {
@@ -37,7 +37,7 @@ export function HeatBand({ layout, heat, arcs, marked, hovered }: HeatBandProps)
   return (
     <g transform={`translate(${centre.x} ${centre.y})`}>
       {(['keys', 'requests'] as const).map((metric) => {
-        const peak = maxOf(heat, metric);
+        const peak = peakSliceCount(heat, metric);
         return ALL_SHADES.map((shade) => (
           <path
             key={`${metric} ${shade}`}
@@ -60,13 +60,13 @@ export function HeatBand({ layout, heat, arcs, marked, hovered }: HeatBandProps)
           strokeWidth="2"
         />
       )}
-      {marked !== undefined && <path d={rangesOf(marked, arcs, outer + 3)} fill="var(--ink)" />}
+      {marked !== undefined && <path d={nodeRangesPath(marked, arcs, outer + 3)} fill="var(--ink)" />}
     </g>
   );
 }
 
 /** Path data for a node's token ranges, each at least 2 px wide. */
-function rangesOf(node: NodeId, arcs: readonly RangeArc[], from: number): string {
+function nodeRangesPath(node: NodeId, arcs: readonly RangeArc[], from: number): string {
   const minAngle = 2 / from;
   return arcs
     .filter((range) => range.node === node)

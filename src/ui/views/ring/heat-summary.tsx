@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
 import type { HeatSlice } from './heat';
-import { ALL_SHADES, type HeatMetric, maxOf, shadeColour } from './heat-band';
+import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';
 import type { RingFrame } from './use-ring-scene';
 
 interface HeatSummaryProps {
@@ -57,8 +57,8 @@ export function HeatSummary({ frame, view, heat, marked, scale }: HeatSummaryPro
         </text>
         {!frame.isCompact && (
           <>
-            <Legend metric="keys" label="outside: keys" peak={maxOf(heat, 'keys')} y={16} />
-            <Legend metric="requests" label="inside: requests" peak={maxOf(heat, 'requests')} y={38} />
+            <Legend metric="keys" label="outside: keys" peak={peakSliceCount(heat, 'keys')} y={16} />
+            <Legend metric="requests" label="inside: requests" peak={peakSliceCount(heat, 'requests')} y={38} />
           </>
         )}
       </g>

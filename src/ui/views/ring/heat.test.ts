@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
 import { ringOf } from '../../../lab/settings/ring-queries';
-import { heatOf, SHADES, SLICES, shadeOf, sliceAt } from './heat';
+import { computeHeatSlices, SHADES, SLICES, shadeOf, sliceAt } from './heat';
 import { layoutRing, polar, TURN } from './ring-geometry';
 
 describe('the ring heat map', () => {
@@ -12,7 +12,7 @@ describe('the ring heat map', () => {
     await lab.put(neighbour, 'b');
     await lab.put(far, 'c');
     await lab.get(neighbour);
-    const heat = heatOf(ringOf(lab.config), lab.trace.latest());
+    const heat = computeHeatSlices(ringOf(lab.config), lab.trace.latest());
     expect(heat).toHaveLength(SLICES);
     expect(heat[0]).toEqual({ index: 0, keys: 2, requests: 3, hottest: neighbour });
     expect(heat[SLICES / 2]).toEqual({ index: SLICES / 2, keys: 1, requests: 1, hottest: far });

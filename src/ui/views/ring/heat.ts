@@ -35,7 +35,10 @@ function sliceOf(ring: Ring, key: string): number {
   return sliceIndex;
 }
 
-export function heatOf(ring: Ring, { versions, requests }: Pick<ClusterView, 'versions' | 'requests'>): HeatSlice[] {
+export function computeHeatSlices(
+  ring: Ring,
+  { versions, requests }: Pick<ClusterView, 'versions' | 'requests'>,
+): HeatSlice[] {
   const requestCounts = new Map<string, number>();
   for (const { key } of requests.recent.values()) requestCounts.set(key, (requestCounts.get(key) ?? 0) + 1);
   const slices = Array.from({ length: SLICES }, (_, index) => ({

@@ -43,7 +43,7 @@ export function placeLabel(
   const lengths = [...new Set(LENGTHS.map((limit) => Math.min(name.length, limit)))];
   const near = DISTANCES.flatMap((distance) =>
     lengths.flatMap((characters) =>
-      boxesOutside(dot, walkStart, distance, widthOf(characters), rows).map((box) => ({ box, characters })),
+      candidateBoxesOutside(dot, walkStart, distance, widthOf(characters), rows).map((box) => ({ box, characters })),
     ),
   );
   const far = lengths.flatMap((characters) =>
@@ -70,7 +70,13 @@ export function placeLabel(
 }
 
 /** Candidate boxes at `distance` from the dot, starting radially outwards and then at increasing angles. */
-function boxesOutside(dot: Point, outwards: number, distance: number, width: number, height: number): readonly Box[] {
+function candidateBoxesOutside(
+  dot: Point,
+  outwards: number,
+  distance: number,
+  width: number,
+  height: number,
+): readonly Box[] {
   return SLANTS.map((slant) => {
     const dx = Math.sin(outwards + slant);
     const dy = -Math.cos(outwards + slant);

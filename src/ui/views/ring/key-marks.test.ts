@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { truncateMiddle } from '../../format/truncate';
 import { BADGE_RADIUS } from './key-label';
-import { keyMarks } from './key-marks';
-import { shortToken, spreadAfter, spreadAngles, walkOf } from './key-walk';
+import { layoutKeyMarks } from './key-marks';
+import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
 import { boxAround, boxesOverlap, nearestDistance } from './label-placement';
 import { layoutRing, TURN } from './ring-geometry';
 
@@ -19,7 +19,7 @@ describe('the clockwise walk from a key', () => {
   ].map(({ token, node }) => ({ token: token << 59n, node }));
 
   it('stops at each node’s first token at or after the key’s position', () => {
-    const walk = walkOf(tokens, 2n << 59n, [a, b, c]);
+    const walk = walkPreferenceList(tokens, 2n << 59n, [a, b, c]);
     expect(walk.stops.map(({ node, rank }) => [node, rank])).toEqual([
       [a, 1],
       [b, 2],
@@ -30,7 +30,7 @@ describe('the clockwise walk from a key', () => {
   });
 
   it('lists nodes in ring order but keeps their preference ranks when racks reorder them', () => {
-    const walk = walkOf(tokens, 2n << 59n, [a, c, b]);
+    const walk = walkPreferenceList(tokens, 2n << 59n, [a, c, b]);
     expect(walk.stops.map(({ node, rank }) => [node, rank])).toEqual([
       [a, 1],
       [b, 3],
@@ -39,7 +39,7 @@ describe('the clockwise walk from a key', () => {
   });
 
   it('wraps around the end of the token space', () => {
-    const walk = walkOf(tokens, 10n << 59n, [b, a, c]);
+    const walk = walkPreferenceList(tokens, 10n << 59n, [b, a, c]);
     expect(walk.stops.every(({ angle }) => angle >= walk.start && angle < walk.start + TURN)).toBe(true);
     expect(walk.stops[0]?.node).toBe(b);
   });
@@ -55,7 +55,7 @@ describe('spreading replica rank badges around the ring', () => {
   });
 
   it('keeps every badge at least the minimum gap from the key’s marker', () => {
-    expect(spreadAfter(1, [1, 1, 1], 0.1).map((angle) => Number(angle.toFixed(3)))).toEqual([1.1, 1.2, 1.3]);
+    expect(spreadAnglesAfter(1, [1, 1, 1], 0.1).map((angle) => Number(angle.toFixed(3)))).toEqual([1.1, 1.2, 1.3]);
   });
 });
 
@@ -77,7 +77,7 @@ describe("the selected key's label", () => {
           rank: rank + 1,
           angle: start + ahead,
         }));
-        const { label, badges } = keyMarks(layout, { start, stops }, long, 1);
+        const { label, badges } = layoutKeyMarks(layout, { start, stops }, long, 1);
         expect(label, `a place at ${width}×${height}, ${i}/48`).toBeDefined();
         if (label === undefined) continue;
         const { box } = label;

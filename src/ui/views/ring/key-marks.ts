@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../base/ids';
 import { arcPath } from './band-path';
 import { BADGE_RADIUS, GAPS, type KeyLabel, placeLabel } from './key-label';
-import { type KeyWalk, spreadAfter } from './key-walk';
+import { type KeyWalk, spreadAnglesAfter } from './key-walk';
 import type { Box } from './label-placement';
 import { type Point, polar, type RingLayout, TURN } from './ring-geometry';
 
@@ -28,7 +28,7 @@ export interface KeyMarks {
  * Positions a numbered badge for each node in `walk`, the arc from the key to the last of them, and the key's label.
  * The label avoids the `occupied` boxes.
  */
-export function keyMarks(
+export function layoutKeyMarks(
   layout: RingLayout,
   walk: KeyWalk,
   name: string,
@@ -37,7 +37,7 @@ export function keyMarks(
 ): KeyMarks {
   const { centre, outer } = layout;
   const badgeGap = (2 * BADGE_RADIUS + 2) / (outer + GAPS.badge);
-  const angles = spreadAfter(
+  const angles = spreadAnglesAfter(
     walk.start,
     walk.stops.map((stop) => stop.angle),
     badgeGap,

@@ -17,7 +17,7 @@ export interface KeyWalk {
 }
 
 /** Finds, for each node of the preference list `order`, its first token clockwise from the key. */
-export function walkOf(tokens: readonly Token[], keyToken: bigint, order: readonly NodeId[]): KeyWalk {
+export function walkPreferenceList(tokens: readonly Token[], keyToken: bigint, order: readonly NodeId[]): KeyWalk {
   const start = angleOf(keyToken);
   const nearest = new Map<NodeId, number>();
   for (const { token, node } of tokens) {
@@ -37,7 +37,11 @@ export function spreadAngles(angles: readonly number[], gap: number): readonly n
   const groups: { centre: number; count: number; first: number }[] = [];
   angles.forEach((angle, i) => {
     let group = { centre: angle, count: 1, first: i };
-    for (let before = groups.at(-1); before !== undefined && overlaps(before, group, gap); before = groups.at(-1)) {
+    for (
+      let before = groups.at(-1);
+      before !== undefined && groupsOverlap(before, group, gap);
+      before = groups.at(-1)
+    ) {
       groups.pop();
       const count = before.count + group.count;
       group = {
@@ -54,7 +58,7 @@ export function spreadAngles(angles: readonly number[], gap: number): readonly n
 }
 
 /** Like `spreadAngles`, but also keeps every angle at least `gap` after `start`. */
-export function spreadAfter(start: number, angles: readonly number[], gap: number): readonly number[] {
+export function spreadAnglesAfter(start: number, angles: readonly number[], gap: number): readonly number[] {
   let before = start;
   return spreadAngles(angles, gap).map((angle) => {
     before = Math.max(angle, before + gap);
@@ -62,7 +66,7 @@ export function spreadAfter(start: number, angles: readonly number[], gap: numbe
   });
 }
 
-const overlaps = (
+const groupsOverlap = (
   before: { centre: number; count: number },
   group: { centre: number; count: number },
   gap: number,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
-import { boxAround, boxesBeside, choosePosition, collisions, isInside } from './label-placement';
+import { boxAround, candidateBoxesAround, choosePosition, countCollisions, isInside } from './label-placement';
 import { layoutRing, nodePoints } from './ring-geometry';
 
 const bounds = { x: 0, y: 0, width: 100, height: 100 };
@@ -19,9 +19,9 @@ describe('label placement on the ring', () => {
 
   it('detects a collision anywhere between the inner and outer edge of the ring', () => {
     const band = { centre: { x: 50, y: 50 }, inner: 30, outer: 40 };
-    expect(collisions(boxAround({ x: 50, y: 50 }, 20, 20), { ...nothing, band })).toBe(0);
-    expect(collisions(boxAround({ x: 85, y: 50 }, 4, 4), { ...nothing, band })).toBe(1);
-    expect(collisions(boxAround({ x: 95, y: 50 }, 4, 4), { ...nothing, band })).toBe(0);
+    expect(countCollisions(boxAround({ x: 50, y: 50 }, 20, 20), { ...nothing, band })).toBe(0);
+    expect(countCollisions(boxAround({ x: 85, y: 50 }, 4, 4), { ...nothing, band })).toBe(1);
+    expect(countCollisions(boxAround({ x: 95, y: 50 }, 4, 4), { ...nothing, band })).toBe(0);
   });
 
   it('places the context menu without covering a node, for any ring size', () => {
@@ -32,11 +32,11 @@ describe('label placement on the ring', () => {
       const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius }));
       for (const point of points.values()) {
         const found = choosePosition(
-          boxesBeside(point, layout.nodeRadius + 8, 118, 94),
+          candidateBoxesAround(point, layout.nodeRadius + 8, 118, 94),
           { ...nothing, discs },
           { ...bounds, width: 735, height: 640 },
         );
-        expect(found !== undefined && collisions(found.box, { ...nothing, discs })).toBe(0);
+        expect(found !== undefined && countCollisions(found.box, { ...nothing, discs })).toBe(0);
         expect(found !== undefined && isInside(found.box, { x: 0, y: 0, width: 735, height: 640 })).toBe(true);
       }
     }

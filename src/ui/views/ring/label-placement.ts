@@ -52,7 +52,7 @@ function farthestDistance(box: Box, point: Point): number {
 }
 
 /** How many obstacles a box touches. */
-export function collisions(box: Box, obstacles: Obstacles): number {
+export function countCollisions(box: Box, obstacles: Obstacles): number {
   const band = obstacles.band;
   const overBand =
     band !== undefined &&
@@ -75,7 +75,7 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
   let fewest = Number.POSITIVE_INFINITY;
   for (const candidate of candidates) {
     if (!isInside(candidate.box, bounds)) continue;
-    const touched = collisions(candidate.box, obstacles);
+    const touched = countCollisions(candidate.box, obstacles);
     if (touched === 0) return candidate;
     if (touched < fewest) {
       best = candidate;
@@ -89,7 +89,7 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
  * Returns candidate boxes around a point, in order of preference: below, above, right, left, then diagonal. The
  * sequence repeats at increasing distances.
  */
-export function boxesBeside(
+export function candidateBoxesAround(
   point: Point,
   clear: number,
   width: number,

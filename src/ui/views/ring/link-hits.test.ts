@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
-import { directionOf, isInsidePolygon, isLoop, linksCrossed, nearestLink, nodesInside } from './link-hits';
-import { linkIntent } from './link-intent';
+import { clickedDirection, isInsidePolygon, isLoop, linksCrossed, nearestLink, nodesInside } from './link-hits';
+import { linkClickAction } from './link-intent';
 
 const line = (from: string, to: string, ax: number, ay: number, bx: number, by: number) => ({
   from: nodeId(from),
@@ -20,23 +20,29 @@ describe('the link under a pointer', () => {
   });
 
   it('is selected in both directions mid-link, and in one near an end or with a modifier key', () => {
-    expect(directionOf({ line: flat, along: 0.5 }, false)).toBe('both');
-    expect(directionOf({ line: flat, along: 0.95 }, false)).toBe('forth');
-    expect(directionOf({ line: flat, along: 0.05 }, false)).toBe('back');
-    expect(directionOf({ line: flat, along: 0.6 }, true)).toBe('forth');
-    expect(directionOf({ line: flat, along: 0.4 }, true)).toBe('back');
+    expect(clickedDirection({ line: flat, along: 0.5 }, false)).toBe('both');
+    expect(clickedDirection({ line: flat, along: 0.95 }, false)).toBe('forth');
+    expect(clickedDirection({ line: flat, along: 0.05 }, false)).toBe('back');
+    expect(clickedDirection({ line: flat, along: 0.6 }, true)).toBe('forth');
+    expect(clickedDirection({ line: flat, along: 0.4 }, true)).toBe('back');
   });
 
   it('offers to cut or heal, depending on its state and the pointer’s position', () => {
-    expect(linkIntent({ line: flat, along: 0.5 }, 'no', false)).toMatchObject({ act: 'cut', tooltip: 'Cut n1 ↔ n2' });
-    expect(linkIntent({ line: flat, along: 0.05 }, 'no', false)).toMatchObject({
+    expect(linkClickAction({ line: flat, along: 0.5 }, 'no', false)).toMatchObject({
+      act: 'cut',
+      tooltip: 'Cut n1 ↔ n2',
+    });
+    expect(linkClickAction({ line: flat, along: 0.05 }, 'no', false)).toMatchObject({
       act: 'cut-one-way',
       from: 'n2',
       to: 'n1',
     });
-    expect(linkIntent({ line: flat, along: 0.5 }, 'forth', false).act).toBe('heal');
-    expect(linkIntent({ line: flat, along: 0.95 }, 'forth', false).act).toBe('heal');
-    expect(linkIntent({ line: flat, along: 0.05 }, 'forth', false)).toMatchObject({ act: 'cut-one-way', from: 'n2' });
+    expect(linkClickAction({ line: flat, along: 0.5 }, 'forth', false).act).toBe('heal');
+    expect(linkClickAction({ line: flat, along: 0.95 }, 'forth', false).act).toBe('heal');
+    expect(linkClickAction({ line: flat, along: 0.05 }, 'forth', false)).toMatchObject({
+      act: 'cut-one-way',
+      from: 'n2',
+    });
   });
 });
 

@@ -55,7 +55,7 @@ export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance:
 }
 
 /** Returns the direction towards the nearer node if the click is near an end or `oneWay` is set, otherwise both. */
-export function directionOf(hit: LinkHit, oneWay: boolean): 'both' | 'forth' | 'back' {
+export function clickedDirection(hit: LinkHit, oneWay: boolean): 'both' | 'forth' | 'back' {
   const { a, b } = hit.line;
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   const reach = Math.min(ARROWHEAD_REACH, length / 4);

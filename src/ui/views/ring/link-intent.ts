@@ -1,6 +1,6 @@
 // Determines the action and tooltip for a click on a link.
 import type { NodeId } from '../../../base/ids';
-import { directionOf, type LinkHit } from './link-hits';
+import { clickedDirection, type LinkHit } from './link-hits';
 import type { ShownLink } from './link-lines';
 
 export interface LinkIntent {
@@ -11,8 +11,8 @@ export interface LinkIntent {
 }
 
 /** Cuts a healthy link or heals a cut one. Near an arrowhead, or with Alt or Shift, cuts only one direction. */
-export function linkIntent(hit: LinkHit, cut: ShownLink['cut'], oneWay: boolean): LinkIntent {
-  const direction = directionOf(hit, oneWay);
+export function linkClickAction(hit: LinkHit, cut: ShownLink['cut'], oneWay: boolean): LinkIntent {
+  const direction = clickedDirection(hit, oneWay);
   const forwards = direction !== 'back';
   const from = forwards ? hit.line.from : hit.line.to;
   const to = forwards ? hit.line.to : hit.line.from;

@@ -42,7 +42,7 @@ export function linksToShow(
   const all = nodes.length <= MAX_NODES_WITH_LINKS;
   const pairs = all
     ? nodes.flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
-    : notablePairs(
+    : nodePairsToDraw(
         nodes,
         layout.size === 'heat' ? NO_LINKS : view.links,
         nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
@@ -50,7 +50,7 @@ export function linksToShow(
   const shown = pairs.flatMap(([from, to]) => {
     const cut = cutDirection(view.links, from, to);
     const bothLive = view.nodes.get(from)?.state === 'live' && view.nodes.get(to)?.state === 'live';
-    const label = changeLabel(view.links, from, to);
+    const label = linkOverrideLabel(view.links, from, to);
     const a = points.get(from);
     const b = points.get(to);
     if (a === undefined || b === undefined || (!bothLive && cut === 'no' && label === undefined)) return [];
@@ -84,7 +84,7 @@ function placeMarkersAndLabels(
   const marked = links.map((link) => {
     const middle = interpolatePoint(link.a, link.b, 0.5);
     if (link.cut === 'no' || link.crossesPartition) return { ...link, mark: middle };
-    const mark = freeSpot(link.a, link.b, taken, discs);
+    const mark = findMarkerPosition(link.a, link.b, taken, discs);
     taken.push(mark);
     return { ...link, mark };
   });
@@ -92,7 +92,7 @@ function placeMarkersAndLabels(
   return marked.map((link) => {
     if (link.label === undefined) return { ...link, labelAt: link.mark, labelFrom: undefined };
     const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels];
-    const spot = choosePosition(labelSpots(link, link.label), { boxes, discs, band: undefined }, boundsOf(layout));
+    const spot = choosePosition(labelCandidates(link, link.label), { boxes, discs, band: undefined }, boundsOf(layout));
     const labelAt = spot === undefined ? link.mark : centreOf(spot.box);
     if (spot !== undefined) labels.push(spot.box);
     return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
@@ -105,7 +105,7 @@ export const linkLabelBox = (at: Point, label: string): Box =>
   boxAround(at, label.length * LABEL_CHARACTER + 6, LABEL_HEIGHT);
 
 /** Candidate label positions: on the line first, then at increasing offsets. */
-function labelSpots({ a, b }: BareLink, label: string) {
+function labelCandidates({ a, b }: BareLink, label: string) {
   const length = distance(a, b) || 1;
   const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
   return LABEL_OFFSETS.flatMap((offset) =>
@@ -117,20 +117,20 @@ function labelSpots({ a, b }: BareLink, label: string) {
   );
 }
 
-function notablePairs(
+function nodePairsToDraw(
   nodes: readonly NodeId[],
   links: LinksView,
   focus: NodeId | undefined,
 ): readonly (readonly [NodeId, NodeId])[] {
   const order = new Map(nodes.map((node, i) => [node, i]));
   const pairs = new Map<string, readonly [NodeId, NodeId]>();
-  const add = (one: NodeId, other: NodeId) => {
+  const addPair = (one: NodeId, other: NodeId) => {
     const pair = (order.get(one) ?? 0) < (order.get(other) ?? 0) ? ([one, other] as const) : ([other, one] as const);
     pairs.set(pair.join('-'), pair);
   };
-  for (const { from, to } of links.cut.values()) add(from, to);
-  for (const { from, to } of links.changed.values()) add(from, to);
-  if (focus !== undefined) for (const node of nodes) if (node !== focus) add(focus, node);
+  for (const { from, to } of links.cut.values()) addPair(from, to);
+  for (const { from, to } of links.changed.values()) addPair(from, to);
+  if (focus !== undefined) for (const node of nodes) if (node !== focus) addPair(focus, node);
   return [...pairs.values()];
 }
 
@@ -142,7 +142,7 @@ function cutDirection(links: LinksView, from: NodeId, to: NodeId): ShownLink['cu
   return back ? 'back' : 'no';
 }
 
-function changeLabel(links: LinksView, from: NodeId, to: NodeId): string | undefined {
+function linkOverrideLabel(links: LinksView, from: NodeId, to: NodeId): string | undefined {
   const changed = links.changed.get(`${from}>${to}`) ?? links.changed.get(`${to}>${from}`);
   if (changed === undefined) return undefined;
   const { latency, loss, duplicate } = changed.link;
@@ -172,7 +172,7 @@ const HALO = 8;
  * Finds a point on the link clear of nodes and, if possible, other markers. Falls back to the point with the most
  * clearance.
  */
-function freeSpot(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
+function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
   const clearance = (spot: Point) =>
     Math.min(...discs.map(({ centre, radius }) => distance(centre, spot) - radius + HALO));
   const spots = MARK_SPOTS.map((fraction) => interpolatePoint(a, b, fraction));

@@ -5,11 +5,11 @@ import type { ClusterView } from '../../../trace/views/views';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useStatus } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
-import { beginDrawing, drawOn } from '../common/canvas';
+import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES } from '../common/message-styles';
 import { nodeFill, type ResolvedTheme } from '../common/use-theme';
 import { type MessagePaths, pointOnPath } from './message-paths';
-import { type MessageSprite, nextMotion, spritesAt } from './message-sprites';
+import { type MessageSprite, nextInFlightTime, spritesAt } from './message-sprites';
 import { interpolatePoint, type RingLayout } from './ring-geometry';
 
 interface MessageCanvasProps {
@@ -59,7 +59,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     const context = beginDrawing(canvas.current, area.width, area.height);
     blank.current = sprites.length === 0;
     if (context === undefined) return;
-    drawOn(canvas.current, context, (on) => {
+    drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Omit gossip in large clusters, where it would hide all other traffic.
       for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
@@ -74,7 +74,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
 
   useFrame((at) => {
     if (at !== drawnAt.current) draw(at);
-    return nextMotion(props.view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
+    return nextInFlightTime(props.view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
   });
   // Also redraw on render: selection, hover, size and theme can change while paused.
   useEffect(() => draw(frameClock.now()));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labTime, messageId, nodeId } from '../../../base/ids';
 import type { MessageView } from '../../../trace/views/views';
-import { nextMotion, spriteOf, spritesAt } from './message-sprites';
+import { nextInFlightTime, spriteOf, spritesAt } from './message-sprites';
 
 const flight = (end: MessageView['end'] = undefined): MessageView => ({
   id: messageId('n1>n2#1'),
@@ -44,8 +44,8 @@ describe('a message on the ring', () => {
 
   it('needs animation frames only while in flight, and none if it is too fast to see', () => {
     const messages = { inFlight: new Map(), ended: [ended(11_000, 'delivered')] };
-    expect([0, 6000, 11_000].map((time) => nextMotion(messages, time, 0))).toEqual([1000, 6000, Infinity]);
-    expect(nextMotion(messages, 6000, 33_000)).toBe(Infinity);
+    expect([0, 6000, 11_000].map((time) => nextInFlightTime(messages, time, 0))).toEqual([1000, 6000, Infinity]);
+    expect(nextInFlightTime(messages, 6000, 33_000)).toBe(Infinity);
   });
 
   it('leaves a fading trail when it has arrived', () => {

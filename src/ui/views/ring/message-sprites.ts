@@ -37,7 +37,7 @@ const SLOTS_PER_LINK = 12;
 const PHASES: readonly MessageSprite['phase'][] = ['flying', 'arrived', 'lost'];
 
 export function spritesAt(messages: MessagesView, options: SpriteOptions): MessageSprite[] {
-  if (options.stepStart !== undefined) return stillSprites(messages, options, options.stepStart);
+  if (options.stepStart !== undefined) return frozenStepSprites(messages, options, options.stepStart);
   const sprites: MessageSprite[] = [];
   for (const flight of messages.inFlight.values()) {
     const sprite = spriteOf(flight, options);
@@ -55,7 +55,11 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
 }
 
 /** Returns the lesson step's delivered hints and in-flight messages, without gossip or fading trails. */
-function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions, stepStart: number): MessageSprite[] {
+function frozenStepSprites(
+  { inFlight, ended }: MessagesView,
+  options: SpriteOptions,
+  stepStart: number,
+): MessageSprite[] {
   const sprites = [...inFlight.values(), ...ended].flatMap((flight): MessageSprite[] => {
     const { type, sentAt, end } = flight;
     if (sentAt <= stepStart || MESSAGE_STYLES[type].muted) return [];
@@ -71,7 +75,7 @@ function stillSprites({ inFlight, ended }: MessagesView, options: SpriteOptions,
  * Returns the earliest time at or after `at` when a message is in flight, or Infinity. The trace can already hold later
  * messages, because the display lags behind it. Flights shorter than `minFlightUs` are ignored.
  */
-export function nextMotion({ inFlight, ended }: MessagesView, at: number, minFlightUs: number): number {
+export function nextInFlightTime({ inFlight, ended }: MessagesView, at: number, minFlightUs: number): number {
   let next = Number.POSITIVE_INFINITY;
   const considerMessage = ({ sentAt, due }: MessageView): void => {
     if (due > at && due - sentAt >= minFlightUs) next = Math.min(next, Math.max(at, sentAt));
@@ -143,4 +147,4 @@ const snapToThirds = (along: number): number =>
   along < 1 / 3 ? 0.1 : along < 2 / 3 ? Math.min(along, 0.5) : Math.min(along, 0.9);
 
 /** Fade-out time in µs of lab time: about half a second of wall time, and 8 ms when paused. */
-export const lingerAtPace = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));
+export const fadeOutUsAtPace = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { defaultSettings } from '../../../lab/settings/validate-settings';
-import { describeKeyMovement, movedShare } from '../../selectors/ring-change-summary';
+import { describeKeyMovement, movedKeyFraction } from '../../selectors/ring-change-summary';
 import { movesBetween, movingArcs } from './moving-arcs';
 import { TURN } from './ring-geometry';
 
@@ -33,7 +33,7 @@ describe('ranges moved by a ring change', () => {
     const share = moves.reduce((sum, { start, end }) => sum + (end - start), 0) / TURN;
     expect(share).toBeGreaterThan(0.08);
     expect(share).toBeLessThan(0.3);
-    expect(movedShare(before, after)).toBeCloseTo(share, 1);
+    expect(movedKeyFraction(before, after)).toBeCloseTo(share, 1);
   });
 
   it('are reported as a share of keys, alongside the share that modulo placement would move (rule 5)', () => {

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { useActions } from '../../context/lab-context';
-import { type Box, boxesBeside, choosePosition } from './label-placement';
+import { type Box, candidateBoxesAround, choosePosition } from './label-placement';
 import type { NodeStatus } from './node-status';
 import type { Point, RingLayout } from './ring-geometry';
 
@@ -75,7 +75,7 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, points, s
             onClose();
             void act();
           }}
-          onKeyDown={(event) => moveWithKeys(event, onClose)}
+          onKeyDown={(event) => onMenuKeyDown(event, onClose)}
         >
           {label}
         </button>
@@ -95,7 +95,7 @@ function placeMenu(
   const bounds = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
   const candidates = COLUMNS.flatMap((columns) => {
     const { width, height } = sizeOf(columns);
-    return boxesBeside(at, layout.nodeRadius + 8, width, height).map(({ box }) => ({ box, columns }));
+    return candidateBoxesAround(at, layout.nodeRadius + 8, width, height).map(({ box }) => ({ box, columns }));
   });
   const found = choosePosition(candidates, obstacles, bounds);
   if (found !== undefined) return found;
@@ -105,7 +105,7 @@ function placeMenu(
   return { box: { x, y, width, height }, columns };
 }
 
-function moveWithKeys(event: React.KeyboardEvent<HTMLButtonElement>, onClose: () => void): void {
+function onMenuKeyDown(event: React.KeyboardEvent<HTMLButtonElement>, onClose: () => void): void {
   const { currentTarget, key } = event;
   if (key === 'Escape') {
     event.stopPropagation();

@@ -15,10 +15,10 @@ export interface NodeGroup {
 export function orderByGroup(nodes: readonly NodeId[], groups: readonly NodeGroup[]): readonly NodeId[] {
   const slots = groups.flatMap((group) => group.nodes.map(() => group));
   const rotations = slots.map((_, turn) => [...slots.slice(turn), ...slots.slice(0, turn)]);
-  const countMisplaced = (rotation: readonly NodeGroup[]) =>
+  const misplacedNodes = (rotation: readonly NodeGroup[]) =>
     nodes.filter((node, i) => !rotation[i]?.nodes.includes(node));
-  const best = rotations.reduce((a, b) => (countMisplaced(b).length < countMisplaced(a).length ? b : a), slots);
-  const moving = new Set(countMisplaced(best));
+  const best = rotations.reduce((a, b) => (misplacedNodes(b).length < misplacedNodes(a).length ? b : a), slots);
+  const moving = new Set(misplacedNodes(best));
   return nodes.map((node, i) => {
     const members = best[i]?.nodes ?? [node];
     const placed = members.includes(node) ? node : (members.find((member) => moving.has(member)) ?? node);

@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import { arcPath } from './band-path';
 import type { Quorum } from './node-status';
-import { regionsOf, runsOf } from './region-geometry';
+import { adjacentNodeRuns, regionsOf } from './region-geometry';
 import type { Point } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
 
@@ -51,7 +51,7 @@ export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; 
 function DatacenterOutlines({ frame: { layout, angles, datacenters } }: { readonly frame: RingFrame }) {
   const { centre, orbit, nodeRadius } = layout;
   const width = 2 * nodeRadius + Math.min(16, 0.55 * nodeRadius);
-  return runsOf(angles, datacenters).map(({ group, first, last }) => {
+  return adjacentNodeRuns(angles, datacenters).map(({ group, first, last }) => {
     const d = arcPath(orbit, { start: first - 0.001, end: last + 0.001 });
     return (
       <g

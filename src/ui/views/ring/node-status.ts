@@ -3,13 +3,13 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView, NodeView, RequestView } from '../../../trace/views/views';
 import { describePendingHints } from '../../selectors/held-hints';
 import {
-  briefCondition,
-  conditionsOf,
+  clockAndDiskLabels,
   diskFullText,
-  keysText,
+  keyCountText,
   type RingRole,
   rebuildingText,
   ringRole,
+  shortClockOrDiskLabel,
 } from '../../selectors/node-conditions';
 import { answeredInTime } from '../../selectors/request-anomalies';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
@@ -41,10 +41,10 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
   const shown = view.nodes.get(node);
   const state = shown?.state ?? 'dead';
   const peerView = peerViewOf(node, view, sides);
-  const conditions = shown === undefined ? [] : conditionsOf(shown);
+  const conditions = shown === undefined ? [] : clockAndDiskLabels(shown);
   const waiting = describePendingHints(view.hints, node);
   const parts = [
-    `${node}: ${shown?.state === 'live' ? `live, ${keysText(shown)}` : state === 'dead' ? 'down' : `crashed (${shown?.reason ?? 'no reason given'})`}`,
+    `${node}: ${shown?.state === 'live' ? `live, ${keyCountText(shown)}` : state === 'dead' ? 'down' : `crashed (${shown?.reason ?? 'no reason given'})`}`,
     ...(shown?.paused === true ? ['paused: running but unresponsive'] : []),
     ...(ringRole(view, node) === 'member' ? [] : [ringRole(view, node)]),
     ...(shown?.full === undefined ? [] : [`disk ${diskFullText(shown.full)}`]),
@@ -66,8 +66,8 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
     paused: shown?.paused === true,
     role,
     label,
-    isPlain: shown !== undefined && label === keysText(shown),
-    condition: shown === undefined ? undefined : briefCondition(shown),
+    isPlain: shown !== undefined && label === keyCountText(shown),
+    condition: shown === undefined ? undefined : shortClockOrDiskLabel(shown),
     description: parts.join('; '),
   };
 }
@@ -81,7 +81,7 @@ function statusLabel(peerView: PeerView, shown: NodeView | undefined, role: Ring
   if (peerView.suspicion === 'suspected') return 'suspected';
   if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'down?'; // short enough for a small node
   if (shown.full !== undefined) return 'disk full';
-  return shown.rebuilding === undefined ? keysText(shown) : 'rebuilding';
+  return shown.rebuilding === undefined ? keyCountText(shown) : 'rebuilding';
 }
 
 interface PeerView extends Pick<NodeStatus, 'suspicion' | 'confirmed' | 'needed'> {

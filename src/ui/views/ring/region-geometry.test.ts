@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
-import { assignSlots, layoutWithCards } from './card-layout';
+import { assignCardSlots, layoutWithCards } from './card-layout';
 import { boxesOverlap, isInside, nearestDistance } from './label-placement';
 import { distanceToSegment, nodesInside } from './link-hits';
 import { orderByGroup } from './node-groups';
@@ -42,7 +42,7 @@ it.each(['AB', 'ABABB', 'ABCAC', 'ABCDE', 'AAAAAAAAAAAB', 'ABABBCABCCAB'])(
         for (const at of points.values())
           expect(distanceToSegment(at, ...border).distance).toBeGreaterThan(layout.nodeRadius);
       }
-      const cards = [...assignSlots(groups, points, slots).values()];
+      const cards = [...assignCardSlots(groups, points, slots).values()];
       expect(cards).toHaveLength(Math.min(4, groups.length));
       for (const card of cards) {
         expect(isInside(card, { x: 0, y: 0, ...size })).toBe(true);

@@ -36,7 +36,10 @@ export interface NodeRun {
  * A run is a sequence of adjacent nodes of one group, so a group that is not contiguous has several. REQUIRES: `angles`
  * is in clockwise order.
  */
-export function runsOf(angles: ReadonlyMap<NodeId, number>, groups: readonly NodeGroup[]): readonly NodeRun[] {
+export function adjacentNodeRuns(
+  angles: ReadonlyMap<NodeId, number>,
+  groups: readonly NodeGroup[],
+): readonly NodeRun[] {
   const values = [...angles.values()];
   const groupOf = [...angles.keys()].map((node) => groups.find(({ nodes }) => nodes.includes(node)));
   const count = values.length;
@@ -59,7 +62,7 @@ export function regionsOf(
   groups: readonly NodeGroup[],
   isAtTokens = false,
 ): readonly Region[] {
-  const spans = runsOf(angles, groups);
+  const spans = adjacentNodeRuns(angles, groups);
   const shift = isAtTokens ? 0 : HUB_SHIFT; // nodes at their tokens may be too close for a slanted border
   const hub = spans.reduce((at, { start }) => polar(at, (shift * orbit) / spans.length, start), centre);
   const rim = inner - 3;

@@ -3,10 +3,10 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
-import { summaryText } from '../../format/values';
-import { labelsOf, replicaStatus, summarizeKey } from '../../selectors/key-summary';
+import { valuePreviewText } from '../../format/values';
+import { replicaStatus, summarizeKey, versionLabelsText } from '../../selectors/key-summary';
 import { ringRole } from '../../selectors/node-conditions';
-import { namesText } from '../../selectors/node-summary';
+import { nodeListText } from '../../selectors/node-summary';
 import type { NodeGroup } from './node-groups';
 import type { RingLayout } from './ring-geometry';
 
@@ -66,8 +66,8 @@ export function keyReplicas(
     if (key === undefined || status === 'empty' || (holds.length === 0 && !home.includes(node))) return [];
     const isListed = holds.length <= (byValue ? 1 : MAX_LISTED_VERSIONS);
     const version = byValue && holds.length === 1 ? key.versions.get(holds[0] ?? '') : undefined;
-    const value = version && (version.value === undefined ? 'tombstone,' : summaryText(version.value));
-    const names = value !== undefined && value.length <= MAX_VALUE_CHARACTERS ? value : labelsOf(key, holds);
+    const value = version && (version.value === undefined ? 'tombstone,' : valuePreviewText(version.value));
+    const names = value !== undefined && value.length <= MAX_VALUE_CHARACTERS ? value : versionLabelsText(key, holds);
     const held = holds.length === 0 ? 'empty,' : isListed ? names : String(holds.length);
     if (naming === 'value only') {
       const stored = holds.length === 0 ? 'no value' : isListed ? names.replace(/,$/, '') : `${held} versions`;
@@ -96,7 +96,8 @@ export function keyReplicas(
 
 const MAX_KEY_CHARACTERS = 18;
 
-const namesAre = (nodes: readonly NodeId[]): string => `${namesText(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
+const namesWithIsOrAre = (nodes: readonly NodeId[]): string =>
+  `${nodeListText(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
 
 /**
  * Returns the headline above the ring: the most important fault and the state of the selected key. If there is neither,
@@ -122,7 +123,7 @@ function faultClause(view: ClusterView, { nodes, sides }: DrawnCluster): string 
   };
   for (const [word, applies] of Object.entries(conditions)) {
     const affected = nodes.filter(applies);
-    if (affected.length > 0) return `${namesAre(affected)} ${word}`;
+    if (affected.length > 0) return `${namesWithIsOrAre(affected)} ${word}`;
   }
   const { cut } = view.links;
   let links = 0;
@@ -133,10 +134,10 @@ function faultClause(view: ClusterView, { nodes, sides }: DrawnCluster): string 
 function keyClause({ name, home, labels, siblingCount, current }: KeyReplicas): string {
   const key = truncateMiddle(name, MAX_KEY_CHARACTERS);
   if (home.length === 0) return `${key} has not been written yet`;
-  if (labels.length === 0) return `${key} belongs to ${namesText(home)}`;
+  if (labels.length === 0) return `${key} belongs to ${nodeListText(home)}`;
   const stale = labels.filter(({ status }) => status === 'stale').map(({ node }) => node);
   if (current === undefined)
-    return `${key} has ${siblingCount} siblings${stale.length > 0 ? `, and ${namesAre(stale)} stale` : ''}`;
-  if (stale.length > 0) return `${namesText(stale)} lack${stale.length === 1 ? 's' : ''} ${current} of ${key}`;
-  return `${namesText(labels.map(({ node }) => node))} hold${labels.length === 1 ? 's' : ''} ${current} of ${key}`;
+    return `${key} has ${siblingCount} siblings${stale.length > 0 ? `, and ${namesWithIsOrAre(stale)} stale` : ''}`;
+  if (stale.length > 0) return `${nodeListText(stale)} lack${stale.length === 1 ? 's' : ''} ${current} of ${key}`;
+  return `${nodeListText(labels.map(({ node }) => node))} hold${labels.length === 1 ? 's' : ''} ${current} of ${key}`;
 }

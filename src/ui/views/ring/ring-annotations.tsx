@@ -17,7 +17,7 @@ import {
   type HintAnnotation,
   withoutUserText,
 } from './annotations';
-import { ClientLabel, clientSize } from './client-label';
+import { ClientLabel, clientLabelSize } from './client-label';
 import { BADGE_RADIUS } from './key-label';
 import { type Box, boxAround, centreOf } from './label-placement';
 import { linkLabelBox } from './link-lines';
@@ -29,7 +29,7 @@ import { angleOf, interpolatePoint, polar, type Token, TURN } from './ring-geome
 import { SideCard } from './side-card';
 import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
 import { tokensToLabel } from './token-marks';
-import { type RingFrame, type RingScene, useStepScene } from './use-ring-scene';
+import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
 import { useStableValue } from './use-stable-value';
 
 interface RingAnnotationsProps {
@@ -74,7 +74,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   );
   // Drop the labels that the lesson step hides before placing the rest, so that the rest can use their space. This also
   // applies when the ring is shown beside another view.
-  const hidden = useStepScene()?.hide ?? [];
+  const hidden = useLessonStepScene()?.hide ?? [];
   const shown = {
     ...all,
     ...(hidden.includes('hint') && { hints: [] }),
@@ -173,15 +173,15 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     >
       {caption !== undefined && draw(captionLabel(caption, scale))}
       {replicas.slice(0, MAX_REPLICA_LABELS).map((replica) => {
-        const placed = placeReplica(placer, frame, replica, scale);
+        const placed = placeReplicaLabel(placer, frame, replica, scale);
         return placed && <ReplicaPill key={replica.node} replica={replica} {...placed} scale={scale} />;
       })}
       {tokenLabels(frame, tokens, scale).map(draw)}
-      {slotLabels(frame, slots, scale).map(draw)}
+      {moduloSlotLabels(frame, slots, scale).map(draw)}
       {quorums.map((quorum) => draw(quorumLabel(frame, quorum)))}
       {regions.map((region, i) => {
         const { group, border } = region;
-        const name = placeName(placer, region, frame, scale);
+        const name = placeRegionName(placer, region, frame, scale);
         const card = regions[i - 1]?.group === group ? undefined : cards.get(group);
         return (
           <g key={`${border[1].x} ${border[1].y}`}>
@@ -211,7 +211,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
         return <HintLabel key={hint.node} frame={frame} hint={hint} callout={callout} scale={scale} />;
       })}
       {(isCramped ? [] : clients).map((client) => {
-        const { width, height } = clientSize(client, isLesson);
+        const { width, height } = clientLabelSize(client, isLesson);
         const callout = placer.placeBesideNode(client.node, scaledSize(width, height), clientStyle);
         return callout && <ClientLabel key={client.name} client={client} callout={callout} scale={scale} />;
       })}
@@ -247,7 +247,7 @@ const captionLabel = (key: string, scale: number): TextLabel => ({
   part: 'key',
   texts: [`Replicas of “${key}”`, `“${fitText(key, 90)}”`],
   fill: 'var(--ink)',
-  place: (placer, size) => placer.claim({ x: 14 * scale, y: 9 * scale, ...size }),
+  place: (placer, size) => placer.reserveIfFree({ x: 14 * scale, y: 9 * scale, ...size }),
 });
 
 function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonly Token[], scale: number) {
@@ -274,7 +274,7 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
  * Under `modulo` placement, labels each node's hash remainder: at its arc on the token band, or below the node if the
  * band is hidden.
  */
-const slotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: readonly Token[], scale: number) =>
+const moduloSlotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: readonly Token[], scale: number) =>
   slots.map(
     ({ node }, i): TextLabel => ({
       part: 'remainder',
@@ -302,7 +302,7 @@ function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum): Text
   };
 }
 
-function placeName(
+function placeRegionName(
   placer: AnnotationPlacer,
   region: Region,
   { sides, isCompact, hasBand, layout }: RingFrame,
@@ -322,7 +322,7 @@ function placeName(
 }
 
 /** Places a replica's label on the node's rim if possible, or else beside the node, shortened if necessary. */
-function placeReplica(placer: AnnotationPlacer, frame: RingFrame, replica: ReplicaLabel, scale: number) {
+function placeReplicaLabel(placer: AnnotationPlacer, frame: RingFrame, replica: ReplicaLabel, scale: number) {
   const { node, shortText } = replica;
   const preferred = frame.isCompact ? shortText : replica.text;
   const sizeOf = (text: string) => ({ width: (textWidth(text, 600) + 10) * scale, height: 17 * scale });

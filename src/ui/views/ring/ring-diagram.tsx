@@ -14,7 +14,7 @@ import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
-import { lingerAtPace, type MessageSprite, spritesAt } from './message-sprites';
+import { fadeOutUsAtPace, type MessageSprite, spritesAt } from './message-sprites';
 import { NodeContextMenu } from './node-context-menu';
 import { nodeStatus } from './node-status';
 import { ringHeadline } from './replica-labels';
@@ -22,7 +22,7 @@ import { RingDrawing } from './ring-drawing';
 import { interpretStroke, type Stroke } from './ring-stroke';
 import type { Target } from './ring-targets';
 import { useRingGestures } from './use-ring-gestures';
-import { type RingFrame, type RingScene, useRingFrame, useRingScene, useStepScene } from './use-ring-scene';
+import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRingScene } from './use-ring-scene';
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./message-canvas')).MessageCanvas);
 const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
@@ -54,7 +54,7 @@ export function RingDiagram() {
       )}
       <div ref={container} data-ring="" className="relative min-h-0 flex-1 overflow-hidden select-none">
         {frame !== undefined && scene !== undefined && (
-          <RingParts frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />
+          <RingLayers frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />
         )}
       </div>
     </div>
@@ -69,14 +69,14 @@ interface RingPartsProps {
   readonly onHoverNode: (node: NodeId | undefined) => void;
 }
 
-function RingParts({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
+function RingLayers({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
   const { layout, points, paths } = frame;
   const theme = useTheme();
   const actions = useActions();
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const lesson = useGuidedLesson();
-  const hidesMessages = useStepScene()?.hide?.includes('message');
+  const hidesMessages = useLessonStepScene()?.hide?.includes('message');
   const stepStart = hidesMessages ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
@@ -135,7 +135,7 @@ function RingParts({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
         paths={paths}
         indexOf={frame.indexOf}
         theme={theme}
-        lingerUs={lingerAtPace(pace)}
+        lingerUs={fadeOutUsAtPace(pace)}
         selected={selectedMessage}
         stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
@@ -209,7 +209,7 @@ function clickableMessages(view: ClusterView, pace: number): readonly MessageSpr
   if (pace > MAX_CLICKABLE_PACE) return [];
   return spritesAt(view.messages, {
     at: frameClock.now(),
-    lingerUs: lingerAtPace(pace),
+    lingerUs: fadeOutUsAtPace(pace),
     steps: false,
     cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
   }).filter((sprite) => sprite.phase !== 'arrived');

@@ -22,7 +22,7 @@ import type { Target } from './ring-targets';
 import type { SuspicionLine } from './suspicion-lines';
 import { TokenMarks } from './token-marks';
 import type { RingGestures } from './use-ring-gestures';
-import { type RingFrame, type RingScene, useStepScene } from './use-ring-scene';
+import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
 
 const KeyDots = prefetchedComponent(async () => (await import('./key-dots')).KeyDots);
 const NodeRegions = prefetchedComponent(async () => (await import('./node-regions')).NodeRegions);
@@ -51,7 +51,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;
   const marked = hoveredNode ?? selectedNode;
-  const step = useStepScene();
+  const step = useLessonStepScene();
   const threatened = new Set((meaning?.links ?? []).map((link) => link.id));
   return (
     <svg

@@ -42,7 +42,7 @@ export function RingLinks({ links, hovered, intent, threatened, tinted, scale }:
             ((marks && !link.crossesPartition && lengthOf(link) > MIN_MARKED_LENGTH) || hovered === link.id) && (
               <CutMark link={link} scale={scale} />
             )}
-          {link.label !== undefined && <ChangeLabel link={link} scale={scale} />}
+          {link.label !== undefined && <LinkOverrideLabel link={link} scale={scale} />}
         </g>
       ))}
     </g>
@@ -75,14 +75,14 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
         strokeOpacity={bad && !hovered && !threatened ? strength : 1}
       />
       {(cut === 'forth' || cut === 'back') && !threatened && (
-        <path d={cutHalf(link)} stroke="var(--bad)" strokeWidth="1.4" strokeDasharray="4 4" />
+        <path d={cutHalfPath(link)} stroke="var(--bad)" strokeWidth="1.4" strokeDasharray="4 4" />
       )}
     </>
   );
 }
 
 /** Path for a one-way cut: the half of the link next to the receiver. */
-function cutHalf({ a, b, mark, cut }: ShownLink): string {
+function cutHalfPath({ a, b, mark, cut }: ShownLink): string {
   const end = cut === 'forth' ? b : a;
   return `M${mark.x} ${mark.y}L${end.x} ${end.y}`;
 }
@@ -92,15 +92,15 @@ function OneWayArrows({ link: { a, b, cut, mark }, scale }: { readonly link: Sho
   if (cut !== 'forth' && cut !== 'back') return null;
   const [from, to] = cut === 'forth' ? [a, b] : [b, a];
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const along = ({ x, y }: ShownLink['a']) => Math.hypot(x - from.x, y - from.y) / scale;
+  const distanceAlongLink = ({ x, y }: ShownLink['a']) => Math.hypot(x - from.x, y - from.y) / scale;
   return (
     <g
       transform={`translate(${from.x} ${from.y}) rotate(${degrees}) scale(${scale})`}
       strokeWidth="1.6"
       pointerEvents="none"
     >
-      <path d={`M0 0H${along(mark) - 10}m-7 -4l7 4l-7 4`} stroke="var(--bad)" />
-      <path d={`M${along(to)} 12H0m7 -4l-7 4l7 4`} stroke="var(--ok)" />
+      <path d={`M0 0H${distanceAlongLink(mark) - 10}m-7 -4l7 4l-7 4`} stroke="var(--bad)" />
+      <path d={`M${distanceAlongLink(to)} 12H0m7 -4l-7 4l7 4`} stroke="var(--ok)" />
     </g>
   );
 }
@@ -161,7 +161,7 @@ function Arrowheads({ link, intent }: { readonly link: ShownLink; readonly inten
   });
 }
 
-function ChangeLabel({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
+function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
   const { labelAt, labelFrom } = link;
   return (
     <>

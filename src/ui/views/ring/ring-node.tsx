@@ -76,7 +76,9 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
       {live && pattern !== 'solid' && (
         <circle r={radius} fill="none" stroke={`url(#${props.patterns}${pattern})`} strokeWidth={rim} />
       )}
-      {suspicion === 'suspected' && <Confirmations radius={radius} confirmed={props.confirmed} needed={props.needed} />}
+      {suspicion === 'suspected' && (
+        <ConfirmationDots radius={radius} confirmed={props.confirmed} needed={props.needed} />
+      )}
       {props.partState !== undefined && <RequestProgressRing radius={radius} state={props.partState} />}
       {live && props.paused && <PauseMark radius={radius} />}
       {props.isNamed && <NodeText {...props} />}
@@ -114,7 +116,7 @@ const MAX_PIPS = 6;
  * Draws one dot per confirmation needed to mark the node down, filled once received. If several peers suspect the node,
  * the one with the most confirmations is shown.
  */
-function Confirmations({ radius, confirmed, needed }: Pick<RingNodeProps, 'radius' | 'confirmed' | 'needed'>) {
+function ConfirmationDots({ radius, confirmed, needed }: Pick<RingNodeProps, 'radius' | 'confirmed' | 'needed'>) {
   if (needed > MAX_PIPS) return null;
   const reach = radius + 5.5;
   return Array.from({ length: needed }, (_, i) => `pip ${i + 1}`).map((pip, i) => {

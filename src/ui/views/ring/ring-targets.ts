@@ -4,7 +4,7 @@ import type { MessageView } from '../../../trace/views/views';
 import { type HeatSlice, sliceAt } from './heat';
 import { BADGE_RADIUS } from './key-label';
 import { nearestItem, nearestLink } from './link-hits';
-import { type LinkIntent, linkIntent } from './link-intent';
+import { type LinkIntent, linkClickAction } from './link-intent';
 import type { ShownLink } from './link-lines';
 import { pointOnPath } from './message-paths';
 import type { MessageSprite } from './message-sprites';
@@ -33,22 +33,28 @@ export interface Scene
 const HIT_RADIUS = 12;
 
 export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | undefined {
-  const node = nearest([...scene.points], ([, at]) => at, point, Math.max(HIT_RADIUS, scene.layout.nodeRadius + 2));
+  const node = nearestToPoint(
+    [...scene.points],
+    ([, at]) => at,
+    point,
+    Math.max(HIT_RADIUS, scene.layout.nodeRadius + 2),
+  );
   if (node !== undefined) return { kind: 'node', node: node[0] };
-  const sprite = nearest(
+  const sprite = nearestToPoint(
     scene.sprites(),
     ({ flight, along }) => pointOnPath(scene.paths, flight.from, flight.to, along),
     point,
     HIT_RADIUS,
   );
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
-  const dot = nearest(scene.dots, ({ at }) => at, point, HIT_RADIUS);
+  const dot = nearestToPoint(scene.dots, ({ at }) => at, point, HIT_RADIUS);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
   const onBand = keyMarkAt(scene, point) ?? bandRangeAt(scene, point);
   if (onBand !== undefined) return onBand;
   const hit = nearestLink(point, scene.links, HIT_RADIUS);
   const link = scene.links.find((each) => each === hit?.line);
-  if (hit !== undefined && link !== undefined) return { kind: 'link', link, intent: linkIntent(hit, link.cut, oneWay) };
+  if (hit !== undefined && link !== undefined)
+    return { kind: 'link', link, intent: linkClickAction(hit, link.cut, oneWay) };
   const slice = scene.heat?.[sliceAt(scene.layout, point) ?? -1];
   return slice === undefined ? undefined : { kind: 'slice', slice };
 }
@@ -57,7 +63,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
 function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
-  const badge = nearest(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
+  const badge = nearestToPoint(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
   if (badge !== undefined) return { kind: 'badge', node: badge.node, rank: badge.rank };
   return Math.hypot(dot.x - point.x, dot.y - point.y) <= HIT_RADIUS
     ? { kind: 'key', key: selectedKey.name }
@@ -74,7 +80,12 @@ function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, 
   return node === undefined ? undefined : { kind: 'range', node, range };
 }
 
-function nearest<Item>(items: readonly Item[], where: (item: Item) => Point | undefined, point: Point, reach: number) {
+function nearestToPoint<Item>(
+  items: readonly Item[],
+  where: (item: Item) => Point | undefined,
+  point: Point,
+  reach: number,
+) {
   const distanceTo = (at?: Point) => (at ? Math.hypot(at.x - point.x, at.y - point.y) : Number.POSITIVE_INFINITY);
   return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }

@@ -1,7 +1,7 @@
 // Tooltip that previews the effect of a click or drag on the ring.
 
 import type { NodeId } from '../../../base/ids';
-import { boxesBeside, choosePosition } from './label-placement';
+import { candidateBoxesAround, choosePosition } from './label-placement';
 import type { Point, RingLayout } from './ring-geometry';
 
 interface RingTooltipProps {
@@ -17,7 +17,11 @@ export function RingTooltip({ text, at, layout, points, scale }: RingTooltipProp
   const height = 24 * scale;
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius }));
   const bounds = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
-  const box = choosePosition(boxesBeside(at, 16, width, height), { boxes: [], discs, band: undefined }, bounds)?.box;
+  const box = choosePosition(
+    candidateBoxesAround(at, 16, width, height),
+    { boxes: [], discs, band: undefined },
+    bounds,
+  )?.box;
   if (box === undefined) return null;
   return (
     <div

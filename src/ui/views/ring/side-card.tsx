@@ -3,7 +3,7 @@ import { countText } from '../../format/numbers';
 import { describeSide } from './annotations';
 import type { Box } from './label-placement';
 import type { Region } from './region-geometry';
-import { availabilityLabel, type SideSummary, storedText } from './side-summary';
+import { availabilityLabel, type SideSummary, storedValuesText } from './side-summary';
 import { fitText, textWidth } from './text-fit';
 
 interface SideCardProps {
@@ -63,7 +63,7 @@ export function SideCard({ region: { group, colour }, summary, box, scale }: Sid
             {siblings} {fitText(summary.key, room - textWidth(`${siblings} `))}
           </text>
           <text x={PADDING} y="65">
-            {fitText(storedText(summary), room)}
+            {fitText(storedValuesText(summary), room)}
           </text>
         </>
       )}

@@ -3,7 +3,7 @@ import { RequestModel } from '../../../analysis/what-if/request-model';
 import type { NodeId } from '../../../base/ids';
 import type { LinkSettings, Settings } from '../../../trace/events/event';
 import type { ClusterView } from '../../../trace/views/views';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { summarizeKey } from '../../selectors/key-summary';
 import { isResponsive } from '../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-scene';
@@ -60,7 +60,7 @@ export function summarizeSide(
   };
   const stored = summarizeKey(view, key, (node) => side.includes(node));
   const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
-  const values = isUnknown ? undefined : stored.siblings.map(({ value }) => summaryText(value));
+  const values = isUnknown ? undefined : stored.siblings.map(({ value }) => valuePreviewText(value));
   return { key, read: availability('get'), write: availability('put'), values };
 }
 
@@ -92,5 +92,5 @@ export function availabilityLabel(op: 'read' | 'write', { [op]: availability, qu
   return { yes: `can ${op}`, no: `cannot ${op}`, maybe: `${op} may fail`, hidden: `${op}: ?` }[availability];
 }
 
-export const storedText = ({ values }: SideSummary): string =>
+export const storedValuesText = ({ values }: SideSummary): string =>
   values === undefined ? 'value not in the trace' : values.join(' | ') || 'no value';

@@ -28,7 +28,7 @@ export function suspicionLines(
       const from = points.get(believer);
       const to = points.get(subject);
       const segment = from === undefined || to === undefined ? undefined : linkSegment(from, to, nodeRadius + 4);
-      if (segment !== undefined) lines.push({ believer, subject, kind: status, ...besideLink(segment) });
+      if (segment !== undefined) lines.push({ believer, subject, kind: status, ...offsetFromLink(segment) });
     }
   }
   const ofFocus = lines.filter(({ subject }) => subject === focus);
@@ -39,7 +39,7 @@ export function suspicionLines(
 const SIDE = 7;
 
 /** Offsets a line sideways, so that it overlaps neither the link nor a suspicion in the opposite direction. */
-function besideLink({ a, b }: Pick<SuspicionLine, 'a' | 'b'>): Pick<SuspicionLine, 'a' | 'b'> {
+function offsetFromLink({ a, b }: Pick<SuspicionLine, 'a' | 'b'>): Pick<SuspicionLine, 'a' | 'b'> {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const dx = (-(b.y - a.y) / length) * SIDE;
   const dy = ((b.x - a.x) / length) * SIDE;

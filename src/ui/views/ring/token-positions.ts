@@ -22,13 +22,13 @@ export function tokenAngles(
   ring: Placement,
   next: Placement = ring,
 ): ReadonlyMap<NodeId, number> {
-  const angleIn = ({ tokens, slotOf }: Placement, node: NodeId) => {
+  const tokenAngleIn = ({ tokens, slotOf }: Placement, node: NodeId) => {
     const token = tokens.find((each) => each.node === node)?.token;
     if (token === undefined) return undefined;
     return (angleOf(token) + TURN - (slotOf === undefined ? 0 : TURN / tokens.length / 2)) % TURN;
   };
   const exact = nodes
-    .map((node) => ({ node, angle: angleIn(ring, node) ?? angleIn(next, node) ?? 0 }))
+    .map((node) => ({ node, angle: tokenAngleIn(ring, node) ?? tokenAngleIn(next, node) ?? 0 }))
     .sort((a, b) => a.angle - b.angle);
   const gap = Math.min(
     2 * Math.asin(Math.min(1, (MIN_SPACING * nodeRadius) / 2 / orbit)),

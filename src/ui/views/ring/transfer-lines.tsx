@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { nodeColour } from '../../format/node-colours';
 import { countText } from '../../format/numbers';
-import { type Box, boxAround, collisions } from './label-placement';
+import { type Box, boxAround, countCollisions } from './label-placement';
 import { interpolatePoint, linkSegment, type Point } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
 
@@ -28,7 +28,7 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   const placeLabel = (text: string, a: Point, b: Point): Point | undefined => {
     const spot = SPOTS.map((fraction) => interpolatePoint(a, b, fraction)).find((at) => {
       const box = boxAround(at, (text.length * 0.6 + 0.6) * TEXT_SIZE * scale, 1.5 * TEXT_SIZE * scale);
-      if (collisions(box, { boxes: labels, discs, band: undefined }) > 0) return false;
+      if (countCollisions(box, { boxes: labels, discs, band: undefined }) > 0) return false;
       labels.push(box);
       return true;
     });

@@ -53,7 +53,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     hover(next?.target);
   };
 
-  const stop = () => {
+  const endGesture = () => {
     press.current = undefined;
     setStroke(undefined);
   };
@@ -74,7 +74,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     updateHover(target && { target, at });
   };
 
-  const draw = (start: Press, at: Point, event: PointerEvent<SVGSVGElement>) => {
+  const extendStroke = (start: Press, at: Point, event: PointerEvent<SVGSVGElement>) => {
     const last = stroke?.path.at(-1) ?? start.from;
     const moved = Math.hypot(at.x - last.x, at.y - last.y);
     if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canDraw)) return;
@@ -100,7 +100,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
       onPointerMove: (event) => {
         const at = pointerPosition(event);
         if (press.current === undefined) hoverAt(at, event);
-        else if (press.current.pointer === event.pointerId) draw(press.current, at, event);
+        else if (press.current.pointer === event.pointerId) extendStroke(press.current, at, event);
       },
       onPointerUp: (event) => {
         const start = press.current;
@@ -108,11 +108,11 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
         // Ignore the second click of a double click on a link, because it would undo the cut.
         if (stroke !== undefined) drawn(stroke);
         else if (!start.again || start.target?.kind !== 'link') click(start.target);
-        stop();
+        endGesture();
         updateHover(undefined);
       },
       onPointerLeave: () => updateHover(undefined),
-      onPointerCancel: stop,
+      onPointerCancel: endGesture,
     },
   };
 }

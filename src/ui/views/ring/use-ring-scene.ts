@@ -11,11 +11,11 @@ import { datacenterNames, nodesOfDatacenter } from '../../selectors/datacenters'
 import { type ActiveLesson, currentScene, useGuidedLesson } from '../../state/lesson-player';
 import type { Scene } from '../../state/lesson-scene';
 import { useUiStore } from '../../state/ui-store';
-import { assignSlots, layoutWithCards } from './card-layout';
-import { type HeatSlice, heatOf } from './heat';
+import { assignCardSlots, layoutWithCards } from './card-layout';
+import { computeHeatSlices, type HeatSlice } from './heat';
 import type { KeyDot } from './key-dots';
-import { type KeyMarks, keyMarks } from './key-marks';
-import { shortToken, walkOf } from './key-walk';
+import { type KeyMarks, layoutKeyMarks } from './key-marks';
+import { shortToken, walkPreferenceList } from './key-walk';
 import { keysHeld } from './keys-held';
 import type { Box } from './label-placement';
 import { linksToShow, type ShownLink } from './link-lines';
@@ -104,7 +104,7 @@ const PLACES_PER_TOKEN = 1.5;
 const COMPACT = { width: 400, height: 300 };
 
 /** What the current lesson step shows. Undefined outside a lesson's steps. */
-export function useStepScene(): Scene | undefined {
+export function useLessonStepScene(): Scene | undefined {
   const lesson = useGuidedLesson();
   return lesson && currentScene(lesson);
 }
@@ -112,7 +112,7 @@ export function useStepScene(): Scene | undefined {
 export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number): RingFrame | undefined {
   const lab = useLab();
   const { config } = lab;
-  const step = useStepScene();
+  const step = useLessonStepScene();
   const members = useNodes();
   const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
   const departed = sources.find((source) => !members.includes(source));
@@ -141,10 +141,10 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       ? []
       : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
-  const hides = (part: string) => step?.hide?.includes(part) === true;
-  const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
+  const isPartHidden = (part: string) => step?.hide?.includes(part) === true;
+  const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
-  const cardCount = hides('sides') ? 0 : sides.length;
+  const cardCount = isPartHidden('sides') ? 0 : sides.length;
   const nodeScale = step === undefined ? 1 : scale;
   return useMemo(() => {
     if (size === undefined) return undefined;
@@ -157,7 +157,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
     const groups = sides.length > 0 ? sides : datacenters;
     const points = nodePoints(layout, nodes, angles);
-    const cards = assignSlots(sides, points, slots);
+    const cards = assignCardSlots(sides, points, slots);
     const paths = createMessagePaths(points, layout.nodeRadius);
     const indexOf = (node: NodeId) => Math.max(0, colourIndexOf(lab, node));
     return {
@@ -200,26 +200,26 @@ export function useRingScene(
   const showsQuorums = lesson !== undefined && currentScene(lesson).highlight.includes('quorum');
   return {
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
-    suspicions: frame.layout.size === 'heat' ? [] : suspicionsOf(frame, view, focus),
-    heat: frame.layout.size === 'heat' ? heatOf(frame.ring, view) : undefined,
-    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : dotsOf(frame, view),
+    suspicions: frame.layout.size === 'heat' ? [] : visibleSuspicionLines(frame, view, focus),
+    heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
+    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : keyDotsOf(frame, view),
     parts: new Map(
       [...participantsOf(request)].filter(
         ([, { state, standsInFor }]) => !showsQuorums || (state === 'acknowledged' && standsInFor !== undefined),
       ),
     ),
     quorums: showsQuorums ? latestQuorums(view, shownKey) : [],
-    selectedKey: shownKey === undefined ? undefined : keyScene(frame, shownKey, request, view, scale, lesson),
+    selectedKey: shownKey === undefined ? undefined : selectedKeyScene(frame, shownKey, request, view, scale, lesson),
   };
 }
 
 /** Suspicion across a partition is expected, so it is drawn only for the focused node. */
-const suspicionsOf = ({ points, layout, sides }: RingFrame, view: ClusterView, focus: NodeId | undefined) =>
+const visibleSuspicionLines = ({ points, layout, sides }: RingFrame, view: ClusterView, focus: NodeId | undefined) =>
   suspicionLines(points, layout.nodeRadius, view, focus).filter(
     ({ believer, subject }) => subject === focus || !inDifferentGroups(sides, believer, subject),
   );
 
-function dotsOf({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+function keyDotsOf({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
   if (view.versions.size > MAX_KEY_DOTS) return [];
   return keysHeld(view).map(({ key, siblings }) => ({
     key,
@@ -228,7 +228,7 @@ function dotsOf({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot
   }));
 }
 
-function keyScene(
+function selectedKeyScene(
   frame: RingFrame,
   name: string,
   request: RequestView | undefined,
@@ -248,14 +248,14 @@ function keyScene(
     lesson?.phase === 'asking' && frame.hasBand && !view.versions.has(name)
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
-  const walk = walkOf(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
+  const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
   const hidesStatus = lesson !== undefined && currentScene(lesson).hide?.includes('status');
   const naming = hidesStatus ? 'value only' : lesson === undefined ? 'version' : 'value';
   return {
     name,
     token: tokenText(frame.ring, token),
     replicas: keyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
-    marks: frame.hasBand ? keyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
+    marks: frame.hasBand ? layoutKeyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
   };
 }
 

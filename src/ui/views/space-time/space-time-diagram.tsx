@@ -58,7 +58,7 @@ export function SpaceTimeDiagram({ diagram, marked }: SpaceTimeDiagramProps) {
         </div>
       )}
       <div className="relative w-max min-w-full" style={{ height: rows.length * ROW }}>
-        <Lines diagram={diagram} marked={marked} width={width} from={from} to={to} />
+        <DiagramLines diagram={diagram} marked={marked} width={width} from={from} to={to} />
         <ol className="absolute inset-0 text-xs" style={{ paddingLeft: hosts.length * width + 8 }}>
           {rows.slice(from, to).map(({ host, text }, i) => {
             const row = from + i;
@@ -86,9 +86,9 @@ interface LinesProps extends SpaceTimeDiagramProps {
   readonly to: number;
 }
 
-function Lines({ diagram: { hosts, rows, arrows, spans }, marked, width, from, to }: LinesProps) {
-  const x = (row: number): number => ((rows[row]?.host ?? 0) + 0.5) * width;
-  const y = (row: number): number => (row - from + 0.5) * ROW;
+function DiagramLines({ diagram: { hosts, rows, arrows, spans }, marked, width, from, to }: LinesProps) {
+  const hostX = (row: number): number => ((rows[row]?.host ?? 0) + 0.5) * width;
+  const rowY = (row: number): number => (row - from + 0.5) * ROW;
   const height = (to - from) * ROW;
   const colourOf = (row: number): string => {
     if (marked.size === 0) return nodeColour(rows[row]?.host ?? 0);
@@ -111,10 +111,10 @@ function Lines({ diagram: { hosts, rows, arrows, spans }, marked, width, from, t
         .map((span) => (
           <line
             key={span.from}
-            x1={x(span.from)}
-            x2={x(span.from)}
-            y1={y(span.from)}
-            y2={y(span.to ?? span.from) + (span.to === undefined ? ROW / 2 : 0)}
+            x1={hostX(span.from)}
+            x2={hostX(span.from)}
+            y1={rowY(span.from)}
+            y2={rowY(span.to ?? span.from) + (span.to === undefined ? ROW / 2 : 0)}
             stroke={colourOf(span.from)}
             strokeWidth={Math.min(7, width / 2)}
             strokeDasharray={span.to === undefined ? '2 2' : undefined}
@@ -125,10 +125,10 @@ function Lines({ diagram: { hosts, rows, arrows, spans }, marked, width, from, t
         .map((arrow) => (
           <line
             key={`${arrow.from} ${arrow.to}`}
-            x1={x(arrow.from)}
-            x2={x(arrow.to)}
-            y1={y(arrow.from)}
-            y2={y(arrow.to)}
+            x1={hostX(arrow.from)}
+            x2={hostX(arrow.to)}
+            y1={rowY(arrow.from)}
+            y2={rowY(arrow.to)}
             stroke="var(--ink-2)"
           />
         ))}
@@ -136,8 +136,8 @@ function Lines({ diagram: { hosts, rows, arrows, spans }, marked, width, from, t
         <circle
           // biome-ignore lint/suspicious/noArrayIndexKey: a row is identified by its index
           key={from + i}
-          cx={x(from + i)}
-          cy={y(from + i)}
+          cx={hostX(from + i)}
+          cy={rowY(from + i)}
           r={Math.min(4, width / 3)}
           fill={colourOf(from + i)}
         />

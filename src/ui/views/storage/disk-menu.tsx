@@ -7,7 +7,7 @@ import type { DamagedFile } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { FileInput } from '../../components/fields';
 import { Menu } from '../../components/menu';
-import { ActionItem, MenuItem } from '../../components/menu-item';
+import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 
@@ -32,7 +32,7 @@ export function DiskMenu({ node }: { readonly node: NodeId }) {
           </Button>
         }
       >
-        <ActionItem onSelect={() => void exportDisk(node)}>Export disk</ActionItem>
+        <ClusterActionMenuItem onSelect={() => void exportDisk(node)}>Export disk</ClusterActionMenuItem>
         <MenuItem disabled={!canAct || isLive} onSelect={() => input.current?.click()}>
           Import disk…
         </MenuItem>

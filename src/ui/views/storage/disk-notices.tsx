@@ -11,7 +11,7 @@ export function DiskNotices({ node }: { readonly node: NodeId }) {
   const canAct = useCanAct();
   const state = useViewSelector(({ view }) => view.nodes.get(node));
   const storage = useViewSelector(({ view }) => view.storage.get(node));
-  const replaced = useViewSelector(({ view }) => replacedText(view, node));
+  const replaced = useViewSelector(({ view }) => replacedDiskText(view, node));
   return (
     <>
       {replaced !== undefined && <p className="mb-2 text-xs text-bad">{replaced}</p>}
@@ -66,7 +66,7 @@ function CorruptionList({ storage: { corruptions, unreadable } }: { readonly sto
   );
 }
 
-function replacedText({ storage, nodes, cluster }: ClusterView, node: NodeId): string | undefined {
+function replacedDiskText({ storage, nodes, cluster }: ClusterView, node: NodeId): string | undefined {
   const putAside = storage.get(node)?.putAside;
   if (putAside === undefined) return undefined;
   const { damage, files, bytes, at } = putAside;

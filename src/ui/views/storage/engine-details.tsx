@@ -6,7 +6,7 @@ import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { bytesText, clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
-import { type TracedRead, tracedSteps } from './read-steps';
+import { readFromTrace, type TracedRead } from './read-steps';
 import { rangeText, recordText } from './record-text';
 import { placeText, stepText } from './storage-text';
 
@@ -47,7 +47,7 @@ function LastRead({ read }: { readonly read: TracedRead }) {
       last read <SeekLink at={read.at} />
       {read.isOutdated && ', before the last write'}: <span className="font-mono">{recordText(read.key)}</span>
       <ol className="list-inside list-decimal">
-        {tracedSteps(read).steps.map((step) => (
+        {readFromTrace(read).steps.map((step) => (
           <li key={step.place}>
             {[placeText(step.place), ...stepText(step)].filter((part) => part !== '').join(': ')}
           </li>

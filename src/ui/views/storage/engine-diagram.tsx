@@ -8,8 +8,8 @@ import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
 import { type Entry, isClientTombstone } from './read-steps';
 import { type Card, entriesIn, type Level, type StoragePicture, type TableCard } from './storage-picture';
-import { entriesText, isLatestChange } from './storage-text';
-import { useTableMotion } from './use-table-motion';
+import { entriesText, isCompactionLatestChange } from './storage-text';
+import { useTableAnimation } from './use-table-motion';
 
 interface EngineDiagramProps {
   readonly node: NodeId;
@@ -49,7 +49,11 @@ const BLOOM_STEP = 5.5;
 const LARGE_BLOOM = 4.5;
 const NOTE = 2;
 
-function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['room'], hasTrail: boolean): Layout {
+function chooseCardLayout(
+  { levels, read }: StoragePicture,
+  room: EngineDiagramProps['room'],
+  hasTrail: boolean,
+): Layout {
   const isWide = room.width >= 36;
   const isLarge = room.width >= 58 && room.height >= 40;
   const em = isLarge ? 0.875 : 0.75;
@@ -77,7 +81,7 @@ function layoutOf({ levels, read }: StoragePicture, room: EngineDiagramProps['ro
 }
 
 /** Chooses the largest text size at which the lesson step's visible parts fit the available space. */
-function lessonLayoutOf(
+function chooseLessonCardLayout(
   picture: StoragePicture,
   room: EngineDiagramProps['room'],
   hasTrail: boolean,
@@ -85,7 +89,7 @@ function lessonLayoutOf(
 ): Layout {
   const { log, memtable, levels, read } = picture;
   const lines = hidden.includes('entries') ? 0 : 8;
-  const linesOf = (cards: readonly (Card | undefined)[]) =>
+  const entryLinesFor = (cards: readonly (Card | undefined)[]) =>
     Math.min(
       lines || 1,
       Math.max(...cards.map((card) => (card?.listing && 'entries' in card.listing ? card.listing.entries.length : 1))),
@@ -96,13 +100,13 @@ function lessonLayoutOf(
   const listsTables = !hidden.includes('table-entries') && (isWide || levels.every(({ tables }) => tables.length < 3));
   const topRows = levels.length > 0 && listsTables && isWide ? Math.min(1, top.length) : top.length;
   let height =
-    (topRows === 0 ? 0 : topRows * (CARD + LINE * linesOf(top) + (read ? NOTE : 0))) + (hasTrail ? 3 : 0) + 4;
+    (topRows === 0 ? 0 : topRows * (CARD + LINE * entryLinesFor(top) + (read ? NOTE : 0))) + (hasTrail ? 3 : 0) + 4;
   for (const { tables } of levels) {
     const isSearched = tables.some(({ table }) => read?.steps.some(({ place }) => place === table));
     const card =
       CARD +
       1 +
-      (listsTables ? LINE * linesOf(tables) : 0) +
+      (listsTables ? LINE * entryLinesFor(tables) : 0) +
       (isSearched ? BLOOM_STEP + LARGE_BLOOM + 2 : read ? NOTE : 0);
     height += card * (isWide ? 1 : tables.length);
   }
@@ -118,11 +122,13 @@ function lessonLayoutOf(
 }
 
 export function EngineDiagram({ node, at, storage, picture, room, onFollow }: EngineDiagramProps) {
-  const ref = useTableMotion(node, at, picture);
-  const merge = isLatestChange(storage) && picture.read === undefined ? storage.lastMerge : undefined;
+  const ref = useTableAnimation(node, at, picture);
+  const merge = isCompactionLatestChange(storage) && picture.read === undefined ? storage.lastMerge : undefined;
   const hidden = useContext(HiddenParts);
   const hasTrail = merge !== undefined;
-  const layout = hidden ? lessonLayoutOf(picture, room, hasTrail, hidden) : layoutOf(picture, room, hasTrail);
+  const layout = hidden
+    ? chooseLessonCardLayout(picture, room, hasTrail, hidden)
+    : chooseCardLayout(picture, room, hasTrail);
   const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
   const topColumns = layout.lesson?.topColumns ?? (layout.isWide ? 3 : 1);
   const parts = { storage, picture, layout, onFollow };
@@ -137,7 +143,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
       style={layout.lesson && { fontSize: `${layout.lesson.rem}rem` }}
     >
       <div className="grid gap-2 empty:hidden" style={{ gridTemplateColumns: `repeat(${topColumns}, minmax(0, 1fr))` }}>
-        {hasLog && !isLogLast && <Log {...parts} />}
+        {hasLog && !isLogLast && <LogCard {...parts} />}
         {hasMemory && <Memtables {...parts} />}
       </div>
       <div className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
@@ -156,13 +162,13 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
           </div>
         ))}
       </div>
-      {hasLog && isLogLast && <Log {...parts} />}
+      {hasLog && isLogLast && <LogCard {...parts} />}
       <Legend picture={picture} isCompact={layout.lines === 0} />
     </div>
   );
 }
 
-function listProps(
+function entryListProps(
   { picture: { focus, read }, layout, onFollow }: PartProps,
   card: Card,
   place: string | number,
@@ -172,9 +178,9 @@ function listProps(
   return { listing: card.listing, lines, focus, isFound, onFollow };
 }
 
-function Log(props: PartProps) {
+function LogCard(props: PartProps) {
   const { log, read } = props.picture;
-  const list = listProps(props, log, 'log');
+  const list = entryListProps(props, log, 'log');
   return (
     <div className="grid min-w-0 grid-cols-1 grid-rows-[auto_1fr] gap-1 rounded-xl bg-raised p-2 pt-1">
       <p className="text-ink-2">
@@ -210,7 +216,7 @@ function Memtables(props: PartProps) {
             place="memtable"
             read={read}
             tag={props.storage.isReplayed && !read ? 'rebuilt from log' : undefined}
-            list={listProps(props, memtable, 'memtable')}
+            list={entryListProps(props, memtable, 'memtable')}
           >
             <RangeBar span={[0, memtable.share]} />
           </EngineCard>
@@ -222,7 +228,7 @@ function Memtables(props: PartProps) {
             read={read}
             passedOver="Not needed"
             tag="awaits flush"
-            list={listProps(props, immutable, 'immutable')}
+            list={entryListProps(props, immutable, 'immutable')}
           >
             <RangeBar span={[0, 1]} />
           </EngineCard>
@@ -268,7 +274,7 @@ function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly
         style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
       >
         {shown.map((table) => (
-          <Table key={table.table} table={table} {...props} />
+          <SSTableCard key={table.table} table={table} {...props} />
         ))}
       </div>
     </div>
@@ -285,7 +291,7 @@ function shownTables(tables: readonly TableCard[], { read, focus = '' }: Storage
   return tables.filter((table) => chosen.includes(table));
 }
 
-function Table({ table: card, ...props }: PartProps & { readonly table: TableCard }) {
+function SSTableCard({ table: card, ...props }: PartProps & { readonly table: TableCard }) {
   const { read, keyAt } = props.picture;
   const { table, smallest, largest, span } = card;
   return (
@@ -296,17 +302,17 @@ function Table({ table: card, ...props }: PartProps & { readonly table: TableCar
       passedOver={card.coversKey ? 'Not needed: the read ended earlier' : 'Skipped: the key is outside its range'}
       range={[smallest, largest]}
       isFeatured={props.layout.lesson !== undefined && (props.layout.isWide || props.picture.read?.steps.length === 2)}
-      list={listProps(props, card, table)}
-      tag={read ? undefined : tagOf(props.storage, card)}
+      list={entryListProps(props, card, table)}
+      tag={read ? undefined : recentChangeTag(props.storage, card)}
     >
       <RangeBar span={span} marker={keyAt} />
     </EngineCard>
   );
 }
 
-function tagOf(storage: StorageView, { table, level }: TableCard): string | undefined {
+function recentChangeTag(storage: StorageView, { table, level }: TableCard): string | undefined {
   if (storage.merging?.inputs.some((input) => input.table === table)) return 'compacting';
-  if (isLatestChange(storage)) {
+  if (isCompactionLatestChange(storage)) {
     if (!storage.lastMerge?.outputs.includes(table)) return undefined;
     return level === storage.lastMerge.outputLevel ? 'compacted' : 'then moved down';
   }

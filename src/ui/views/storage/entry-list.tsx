@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { type Entry, isClientTombstone } from './read-steps';
 import { dataKeyOf, recordText } from './record-text';
 import type { Card } from './storage-picture';
@@ -44,7 +44,7 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
   const isPartial = hasEarlier || hasLater;
   const fitting = Math.min(entries.length, entries.length <= lines && !isPartial ? lines : lines - 1);
   const count = lines === 0 ? Number(isFound) : isExpanded ? entries.length : fitting;
-  const first = isLog ? entries.length - count : windowStart(entries, focus, count);
+  const first = isLog ? entries.length - count : firstVisibleEntryIndex(entries, focus, count);
   const shown = entries.slice(first, first + count);
   const omitted = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
   return (
@@ -78,7 +78,7 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
   );
 }
 
-function windowStart(entries: readonly Entry[], focus: string | undefined, count: number): number {
+function firstVisibleEntryIndex(entries: readonly Entry[], focus: string | undefined, count: number): number {
   const next = entries.findIndex(({ key }) => key >= (focus ?? ''));
   const centre = next < 0 ? entries.length : next;
   const before = focus === 'd/' ? 0 : Math.floor(count / 2);
@@ -131,5 +131,5 @@ function valueText(entry: Entry): string {
   if (isClientTombstone(entry)) return 'client tombstone';
   const { versions, siblings, bytes } = entry.value;
   if (versions === 0) return `${bytes} B`;
-  return versions === 1 ? summaryText(siblings[0]?.value) : `${versions} siblings`;
+  return versions === 1 ? valuePreviewText(siblings[0]?.value) : `${versions} siblings`;
 }

@@ -40,7 +40,7 @@ export const isClientTombstone = ({ value }: Entry): boolean =>
   value.siblings.every((sibling) => sibling.value === undefined);
 
 /** A read as the trace reports it, without Bloom bits. */
-export function tracedSteps({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {
+export function readFromTrace({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {
   const steps: ReadStep[] = [{ place: 'memtable', outcome: memtable === 'miss' ? 'miss' : 'found' }];
   if (immutable !== 'absent') steps.push({ place: 'immutable', outcome: immutable === 'miss' ? 'miss' : 'found' });
   for (const { table, bloom, block, cache, found: holds } of tables) {
@@ -54,7 +54,7 @@ export function tracedSteps({ key, memtable, immutable, tables, found }: TracedR
  * Simulates a read of the inspected key. It is reported as the real, traced read only if both took the same steps. The
  * steps can differ because a metrics-only load changes the engine without emitting trace events.
  */
-export function inspectedSteps(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
+export function simulateRead(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
   const steps: ReadStep[] = [];
   let entry: Entry | undefined;
   for (const { step, entries } of candidateSteps(contents)) {
@@ -62,8 +62,8 @@ export function inspectedSteps(contents: StorageContents, traced: TracedRead | u
     entry = entries.find(({ key }) => key === contents.key);
     if (!PASSED.includes(step.outcome)) break;
   }
-  const real = traced?.key === contents.key && !traced.isOutdated ? tracedSteps(traced).steps : [];
-  const tookPlace = pathOf(real) === pathOf(steps);
+  const real = traced?.key === contents.key && !traced.isOutdated ? readFromTrace(traced).steps : [];
+  const tookPlace = stepsComparisonKey(real) === stepsComparisonKey(steps);
   return {
     key: contents.key,
     tookPlace,
@@ -76,7 +76,7 @@ const PASSED: readonly ReadStep['outcome'][] = ['miss', 'filtered', 'false-posit
 
 // Serialises the steps for comparison. A miss and a false positive are treated alike, because the trace does not
 // distinguish a table without a Bloom filter from one whose filter gave a false positive.
-const pathOf = (steps: readonly ReadStep[]): string =>
+const stepsComparisonKey = (steps: readonly ReadStep[]): string =>
   steps.map(({ place, outcome }) => `${place} ${outcome === 'false-positive' ? 'miss' : outcome}`).join();
 
 function* candidateSteps(contents: StorageContents): Generator<{ step: ReadStep; entries: readonly Entry[] }> {

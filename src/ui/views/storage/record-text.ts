@@ -3,11 +3,11 @@
 /** Returns the client's key for a data record, with the engine's hex escapes undone. Undefined for other records. */
 export function dataKeyOf(key: string): string | undefined {
   if (!key.startsWith('d/')) return undefined;
-  const decode = (escapes: string) =>
+  const decodeHexEscapes = (escapes: string) =>
     new TextDecoder('utf-8', { ignoreBOM: true }).decode(
       Uint8Array.from(escapes.split('\\x').slice(1), (hex) => Number.parseInt(hex, 16)),
     );
-  return key.slice(2).replace(/(?:\\x[0-9a-f]{2})+/g, decode);
+  return key.slice(2).replace(/(?:\\x[0-9a-f]{2})+/g, decodeHexEscapes);
 }
 
 /** Labels a record, e.g. `cart:alice` or `hint for n3: cart:alice`. */
@@ -23,6 +23,7 @@ export function recordText(key: string): string {
 
 /** Labels both ends of a key range. An end that is not a client's key is labelled just "hints" or "metadata". */
 export function rangeText(smallest: string, largest: string): readonly [string, string] {
-  const label = (key: string) => (key.startsWith('d/') ? recordText(key) : key.startsWith('h/') ? 'hints' : 'metadata');
-  return [label(smallest), label(largest)];
+  const boundLabel = (key: string) =>
+    key.startsWith('d/') ? recordText(key) : key.startsWith('h/') ? 'hints' : 'metadata';
+  return [boundLabel(smallest), boundLabel(largest)];
 }

@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
-import { type Card, pictureOf, type StoragePicture } from './storage-picture';
-import { currentRead, interestingNode } from './storage-subject';
-import { summaryOf } from './storage-text';
+import { buildStoragePicture, type Card, type StoragePicture } from './storage-picture';
+import { currentRead, pickNodeToShow } from './storage-subject';
+import { summarizeStorage } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
 
 type Lab = Awaited<ReturnType<typeof create>>;
 const N1 = nodeId('n1');
 const NODES = ['n1', 'n2', 'n3', 'n4'].map(nodeId);
 
-async function shown(lab: Lab, node: NodeId, key: string, follows: Parameters<typeof pictureOf>[2] = 'key') {
+async function shown(lab: Lab, node: NodeId, key: string, follows: Parameters<typeof buildStoragePicture>[2] = 'key') {
   const { result } = await lab.inspect({ kind: 'Engine', node, key: `d/${key}` });
   const storage = lab.view('storage').get(node);
   if (storage === undefined) throw new Error(`${node} has not started`);
-  const picture = pictureOf(storage, result, follows);
-  return { picture, ...summaryOf(node, storage, picture) };
+  const picture = buildStoragePicture(storage, result, follows);
+  return { picture, ...summarizeStorage(node, storage, picture) };
 }
 
 const entriesOf = (card: Card | undefined) => (card?.listing && 'entries' in card.listing ? card.listing.entries : []);
@@ -189,7 +189,7 @@ describe('the Storage view', () => {
     expect((await shown(lab, N1, 'cart 2')).headline).toBe('n1 found “cart 2” in SSTable 4 using its block cache');
 
     const storage = lab.view('storage').get(N1);
-    const uninspected = storage && pictureOf(storage, undefined, 'traced');
+    const uninspected = storage && buildStoragePicture(storage, undefined, 'traced');
     expect(uninspected?.levels[0]?.tables.map(({ table }) => table)).toEqual([8, 6, 4]);
     expect(uninspected?.read?.steps.at(-1)).toMatchObject({ place: 4, outcome: 'found', cache: 'hit' });
     await lab.close();
@@ -201,7 +201,7 @@ describe('the Storage view', () => {
     expect(NODES.map((node) => currentRead(lab.trace.latest(), node))).toEqual(NODES.map(() => undefined));
     for (const key of ['a', 'b', 'c', 'd\\\n']) {
       await lab.get(key);
-      const node = interestingNode(lab.trace.latest(), NODES, undefined) ?? N1;
+      const node = pickNodeToShow(lab.trace.latest(), NODES, undefined) ?? N1;
       expect((await shown(lab, node, key, 'traced')).headline).toMatch(/found .* in the memtable/);
     }
     await lab.close();

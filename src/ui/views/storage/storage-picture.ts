@@ -9,7 +9,7 @@ import type {
   Unlisted,
 } from '../../../trace/views/views';
 import { bytesText } from '../../format/numbers';
-import { type Entry, type FollowedRead, inspectedSteps, tracedSteps } from './read-steps';
+import { type Entry, type FollowedRead, readFromTrace, simulateRead } from './read-steps';
 
 export interface Card {
   readonly title: string;
@@ -48,14 +48,14 @@ export interface StoragePicture {
  * Builds the Storage view's cards. `follows` selects the read to show: none, the node's last real read ('traced'), or
  * the path that a read of the inspected key would take ('key').
  */
-export function pictureOf(
+export function buildStoragePicture(
   storage: StorageView,
   contents: StorageContents | undefined,
   follows: 'nothing' | 'traced' | 'key',
 ): StoragePicture {
   const { isOpen, memtableLimitBytes, lastRead } = storage;
-  const traced = lastRead?.isOutdated === false ? tracedSteps(lastRead) : undefined;
-  const path = follows !== 'nothing' && isOpen ? (contents ? inspectedSteps(contents, lastRead) : traced) : undefined;
+  const traced = lastRead?.isOutdated === false ? readFromTrace(lastRead) : undefined;
+  const path = follows !== 'nothing' && isOpen ? (contents ? simulateRead(contents, lastRead) : traced) : undefined;
   const read = follows === 'key' || path?.tookPlace ? path : undefined;
   const tables = tablesOf(storage, contents);
   const axis = keyAxis(tables, read);
@@ -82,7 +82,7 @@ export function pictureOf(
   return {
     focus: contents?.key,
     keyAt: axis.keyAt,
-    log: logOf(storage, contents),
+    log: buildLogCard(storage, contents),
     memtable: isOpen ? memtable : undefined,
     immutable:
       isOpen && immutable
@@ -114,7 +114,7 @@ function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
  * Returns the picture without the parts named in `hidden`: 'read' (the read's path), 'unsearched' (tables that the read
  * skipped) and 'metadata' (the node's internal records).
  */
-export function withoutParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
+export function withoutHiddenParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
   const read = hidden.includes('read') ? undefined : picture.read;
   const withoutMetadata = <Kind extends Card>(card: Kind): Kind => {
@@ -159,7 +159,7 @@ function tablesOf({ isOpen, tables }: StorageView, contents: StorageContents | u
     .map((table) => ({ ...table, listing: undefined }));
 }
 
-function logOf({ logBytes, olderLogBytes }: StorageView, contents: StorageContents | undefined): Card {
+function buildLogCard({ logBytes, olderLogBytes }: StorageView, contents: StorageContents | undefined): Card {
   const title = 'Write-ahead log';
   const logs = contents?.logs;
   if (logs === undefined || 'unlisted' in logs) {

@@ -23,7 +23,7 @@ export function currentRead({ storage, requests }: ClusterView, node: NodeId): T
  * Picks the node to show: the replica that searched the most tables for the latest get, else a node that holds `key`,
  * else one with any data. Under load, requests are ignored, because the choice would change constantly.
  */
-export function interestingNode(
+export function pickNodeToShow(
   view: ClusterView,
   nodes: readonly NodeId[],
   key: string | undefined,

@@ -18,7 +18,11 @@ export const entriesText = (count: number, adjective = ''): string =>
 export const placeText = (place: ReadStep['place']): string =>
   typeof place === 'number' ? `SSTable ${place}` : place === 'memtable' ? 'the memtable' : 'the immutable memtable';
 
-export function summaryOf(node: NodeId, storage: StorageView, { read, levels, memtable }: StoragePicture): Summary {
+export function summarizeStorage(
+  node: NodeId,
+  storage: StorageView,
+  { read, levels, memtable }: StoragePicture,
+): Summary {
   if (read) return readSummary(node, read);
   const count = levels.reduce((sum, level) => sum + level.tables.length, 0);
   const tables = count === 0 ? 'no SSTables' : countText(count, 'SSTable');
@@ -39,7 +43,7 @@ export function summaryOf(node: NodeId, storage: StorageView, { read, levels, me
       detail: `Level ${merging.level} ${because}. Each write advances the compaction.`,
     };
   }
-  if (lastMerge && isLatestChange(storage)) {
+  if (lastMerge && isCompactionLatestChange(storage)) {
     const { inputs, outputLevel, droppedVersions } = lastMerge;
     const dropped = droppedVersions === 0 ? '' : ` and dropped ${entriesText(droppedVersions, 'obsolete ')}`;
     return {
@@ -58,18 +62,18 @@ export function summaryOf(node: NodeId, storage: StorageView, { read, levels, me
 }
 
 /** Whether a compaction, rather than a flush, was the latest change to the tables. */
-export const isLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
+export const isCompactionLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
   lastMerge !== undefined && lastMerge.at >= (lastFlush?.at ?? 0);
 
 function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: FollowedRead): Summary {
   const name = `“${truncateMiddle(recordText(key), 32)}”`;
-  const count = (outcome: ReadStep['outcome']) => steps.filter((step) => step.outcome === outcome).length;
+  const countStepsWith = (outcome: ReadStep['outcome']) => steps.filter((step) => step.outcome === outcome).length;
   const blocks = steps.filter(({ outcome, block }) => block !== undefined && outcome !== 'filtered');
   const fromDisk = blocks.filter(({ cache }) => cache !== 'hit').length;
   const reads = tookPlace ? fromDisk : blocks.length;
   const free = blocks.length > 0 ? 'using its block cache' : 'without a disk read';
   const cost = reads === 0 ? free : `with ${countText(reads, tookPlace ? 'disk read' : 'block read')}`;
-  const [filtered, falsePositives] = [count('filtered'), count('false-positive')];
+  const [filtered, falsePositives] = [countStepsWith('filtered'), countStepsWith('false-positive')];
   const detail =
     filtered === 0
       ? 'A read checks memory first, then SSTables from newest to oldest.'

@@ -20,8 +20,8 @@ import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
 import { dataKeyOf } from './record-text';
 import { entriesIn, type StoragePicture } from './storage-picture';
-import { currentRead, interestingNode } from './storage-subject';
-import { type Summary, summaryOf } from './storage-text';
+import { currentRead, pickNodeToShow } from './storage-subject';
+import { type Summary, summarizeStorage } from './storage-text';
 import { type EngineSnapshot, useEngineSnapshot } from './use-engine-snapshot';
 
 const FILL_LABEL = 'Write until the memtables are full';
@@ -30,7 +30,7 @@ export function StorageView() {
   const nodes = useNodes();
   const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // the node may have left the cluster
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  const node = useViewSelector(({ view }) => selected ?? interestingNode(view, nodes, selectedKey));
+  const node = useViewSelector(({ view }) => selected ?? pickNodeToShow(view, nodes, selectedKey));
   const [ref, size] = useSize<HTMLDivElement>();
   const rem = 16 * useTheme().scale;
   return (
@@ -53,7 +53,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   // Remember `selectedKey` along with the key chosen here, so that selecting a key elsewhere overrides this choice.
   const [choice, setChoice] = useState({ key: '', selectedKey });
   const chosen = choice.selectedKey === selectedKey ? choice.key : '';
-  const follow = (key: string) => setChoice({ key, selectedKey });
+  const followKey = (key: string) => setChoice({ key, selectedKey });
   const readKey = useViewSelector(({ view }) => dataKeyOf(currentRead(view, node)?.key ?? ''));
   const key = chosen || (readKey ?? selectedKey ?? '');
   const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '' });
@@ -71,7 +71,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
       name="storage"
       headline={headline}
       detail={detail === '' ? undefined : <GlossaryText text={detail} />}
-      controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={follow} />}
+      controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={followKey} />}
       action={hasTables || !isLive || snapshot === undefined ? undefined : canFill ? fill : samples}
     >
       <div aria-busy={isBusy} className="in-[.lesson-stage]:my-auto">
@@ -81,8 +81,8 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
         )}
         {snapshot !== undefined && engine !== undefined && (
           <section aria-label="Engine">
-            <EngineDiagram node={snapshot.node} at={snapshot.at} {...engine} room={room} onFollow={follow} />
-            <Footer node={snapshot.node} {...engine} canFill={canFill} onRead={() => follow('')} />
+            <EngineDiagram node={snapshot.node} at={snapshot.at} {...engine} room={room} onFollow={followKey} />
+            <Footer node={snapshot.node} {...engine} canFill={canFill} onRead={() => followKey('')} />
           </section>
         )}
       </div>
@@ -98,7 +98,7 @@ function headingOf(wanted: NodeId, isLive: boolean, snapshot: EngineSnapshot | u
     return { headline, detail: '' };
   }
   const { imported } = engine.storage;
-  if (imported === undefined) return summaryOf(node, engine.storage, engine.picture);
+  if (imported === undefined) return summarizeStorage(node, engine.storage, engine.picture);
   return {
     headline: `${node} reads its imported disk when it starts`,
     detail: `Imported: ${countText(imported.records, 'record')} in ${countText(imported.files, 'file')}, ${bytesText(imported.bytes)}.`,
@@ -156,8 +156,8 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
   const { get, fillMemtables } = useActions();
   const canAct = useCanAct();
   const [showsDetails, setShowsDetails] = useState(false);
-  const stored = storage.isOpen ? keyInTable(picture) : undefined;
-  const read = (key: string) => {
+  const stored = storage.isOpen ? pickKeyFromOldestTable(picture) : undefined;
+  const sendGet = (key: string) => {
     onRead();
     useUiStore.getState().select({ selectedNode: node });
     void get(undefined, key, { via: node });
@@ -166,7 +166,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
     <div data-controls="" data-optional="" className="mt-2">
       <div className="flex flex-wrap gap-2">
         {stored !== undefined && (
-          <Button size="small" disabled={!canAct} onClick={() => read(stored)}>
+          <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
             Read a key from an SSTable
           </Button>
         )}
@@ -185,7 +185,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
 }
 
 /** Picks a live key from the oldest table that has one, so that reading the key also probes the newer tables. */
-function keyInTable({ levels }: StoragePicture): string | undefined {
+function pickKeyFromOldestTable({ levels }: StoragePicture): string | undefined {
   const tables = levels.flatMap((level) => level.tables).reverse();
   const listed = tables.flatMap(({ listing }) => (listing && 'entries' in listing ? listing.entries : []));
   const current = listed.filter(({ isShadowed, value }) => !isShadowed && value !== undefined).map(({ key }) => key);

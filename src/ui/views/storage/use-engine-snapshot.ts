@@ -8,7 +8,7 @@ import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
 import { HiddenParts } from '../common/view-frame';
 import { dataKeyOf } from './record-text';
-import { pictureOf, type StoragePicture, withoutParts } from './storage-picture';
+import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
 import { currentRead } from './storage-subject';
 
 /** During playback, the view switches to another read at most this often. */
@@ -64,8 +64,8 @@ export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot |
     const read = currentRead(view, asked.node);
     const isTraced = read !== undefined && dataKeyOf(read.key) === asked.key;
     const follows = isTraced ? 'traced' : 'nothing';
-    const whole = storage && pictureOf(storage, result, asked.isChosen && result ? 'key' : follows);
-    const picture = whole && hidden ? withoutParts(whole, hidden) : whole;
+    const whole = storage && buildStoragePicture(storage, result, asked.isChosen && result ? 'key' : follows);
+    const picture = whole && hidden ? withoutHiddenParts(whole, hidden) : whole;
     return { node: asked.node, at, engine: storage && picture && { storage, picture }, problem };
   }, [inspection, asked, lab, views, hidden]);
   const [kept, keep] = useState(fresh);

@@ -21,7 +21,11 @@ interface Drawn {
 const TIMING = { duration: 700, easing: 'ease-in-out' } as const;
 
 /** Returns a ref for the positioned element that contains the cards. */
-export function useTableMotion(node: NodeId, at: LabTime, picture: StoragePicture): RefObject<HTMLDivElement | null> {
+export function useTableAnimation(
+  node: NodeId,
+  at: LabTime,
+  picture: StoragePicture,
+): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   const drawn = useRef<Drawn>(undefined);
   useLayoutEffect(() => {
@@ -39,7 +43,7 @@ export function useTableMotion(node: NodeId, at: LabTime, picture: StoragePictur
     };
     drawn.current = now;
     if (before?.node !== node || at <= before.at || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    animate(root, cards, before, now);
+    animateTableChanges(root, cards, before, now);
   });
   return ref;
 }
@@ -52,7 +56,12 @@ const boxOf = (card: HTMLElement): Box => ({
   height: card.offsetHeight,
 });
 
-function animate(root: HTMLElement, cards: ReadonlyMap<string, HTMLElement>, before: Drawn, now: Drawn): void {
+function animateTableChanges(
+  root: HTMLElement,
+  cards: ReadonlyMap<string, HTMLElement>,
+  before: Drawn,
+  now: Drawn,
+): void {
   const changed = [...now.levels].filter(([table, level]) => before.levels.get(table) !== level);
   if (changed.length === 0) return;
   const inputs = [...before.levels.keys()].flatMap((table) =>

@@ -2,7 +2,7 @@
 import { nodeFill, type ResolvedTheme } from '../common/use-theme';
 import { type Burst, burstText } from './message-bursts';
 import { laneY, type TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xOf } from './timeline-scale';
+import { type TimeWindow, xAtTime } from './timeline-scale';
 
 export interface BurstDrawOptions {
   readonly layout: TimelineLayout;
@@ -32,8 +32,8 @@ export function drawBursts(
     for (const { node, from, sent, lost } of burst.columns) {
       const y = laneY(layout, node, scroll);
       if (y === undefined || y < 0 || y > layout.height) continue;
-      const x = Math.round(xOf(from, window, layout.plot));
-      const width = Math.round(xOf(from + burst.columnUs, window, layout.plot)) - x - 1;
+      const x = Math.round(xAtTime(from, window, layout.plot));
+      const width = Math.round(xAtTime(from + burst.columnUs, window, layout.plot)) - x - 1;
       const foot = Math.round(y + BASELINE * layout.laneHeight);
       context.globalAlpha = SENT_ALPHA;
       context.fillStyle = nodeFill(theme, indexOf(node));
@@ -56,8 +56,8 @@ export function labelBursts(
   const size = 12 * theme.scale;
   for (const [i, burst] of bursts.entries()) {
     context.font = `500 ${size}px ${theme.sans}`;
-    const x = Math.max(layout.plot.left, xOf(burst.from, window, layout.plot));
-    const room = xOf(bursts[i + 1]?.from ?? window.to, window, layout.plot) - x;
+    const x = Math.max(layout.plot.left, xAtTime(burst.from, window, layout.plot));
+    const room = xAtTime(bursts[i + 1]?.from ?? window.to, window, layout.plot) - x;
     const wordings = [
       `${burstText(burst)} · bars count messages sent per node · zoom in for details`,
       burstText(burst),

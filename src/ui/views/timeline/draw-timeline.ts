@@ -7,7 +7,7 @@ import { nodeFill } from '../common/use-theme';
 import { cutText } from './cut-intervals';
 import { type BurstDrawOptions, drawBursts, labelBursts } from './draw-bursts';
 import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY } from './timeline-layout';
-import { ticksOf, xOf } from './timeline-scale';
+import { ticksOf, xAtTime } from './timeline-scale';
 import type { DrawnArrow, TimelineScene } from './timeline-scene';
 
 export interface TimelineDrawOptions extends BurstDrawOptions {
@@ -39,7 +39,7 @@ export function drawTimeline(
   composite: CompositeLayer = (_, layer, alpha) => layer(context, alpha),
 ): void {
   const isSelected = ({ arrow }: DrawnArrow) => arrow.id === options.selectedMessage;
-  const isOfSelected = ({ arrow }: DrawnArrow) =>
+  const isOfSelectedRequest = ({ arrow }: DrawnArrow) =>
     options.selectedRequest !== undefined && arrow.request === options.selectedRequest;
   clipLanes(context, options);
   composite('ground', (on) => drawBackground(on, scene, options), 1);
@@ -48,7 +48,7 @@ export function drawTimeline(
     (on, alpha) => drawMessages(on, scene, options, alpha),
     options.selectedRequest === undefined ? 1 : 0.3,
   );
-  for (const drawn of scene.arrows) if (isOfSelected(drawn)) drawArrow(context, drawn, options);
+  for (const drawn of scene.arrows) if (isOfSelectedRequest(drawn)) drawArrow(context, drawn, options);
   for (const drawn of scene.arrows)
     if (isSelected(drawn) || drawn.arrow === options.hovered) drawArrow(context, drawn, options, true);
   for (const drawn of scene.spans)
@@ -242,11 +242,11 @@ function drawLine(
 function drawHead(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions): void {
   const { shape } = MESSAGE_STYLES[drawn.arrow.type];
   const colour = colourOf(drawn, options);
-  const draw = (as: Shape, radius: number) =>
+  const drawHeadShape = (as: Shape, radius: number) =>
     drawShape(context, as, drawn.x2, drawn.y2, radius, colour, options.theme.bg);
-  if (drawn.flying) draw(shape, 3);
-  else if (shape === 'check') draw('dot', 4.5);
-  else draw(shape, shape === 'question' || shape === 'reply' ? 4 : 3);
+  if (drawn.flying) drawHeadShape(shape, 3);
+  else if (shape === 'check') drawHeadShape('dot', 4.5);
+  else drawHeadShape(shape, shape === 'question' || shape === 'reply' ? 4 : 3);
 }
 
 function strokeLine(
@@ -272,7 +272,7 @@ const NOT_KEPT = 'not retained';
 /** Shades the time before the retained trace, so that it is not mistaken for inactivity. */
 function shadeDiscardedHistory(context: Context, { beginsAt, window, layout, theme }: TimelineDrawOptions): void {
   const { left, right } = layout.plot;
-  const x = Math.min(right, xOf(beginsAt, window, layout.plot));
+  const x = Math.min(right, xAtTime(beginsAt, window, layout.plot));
   if (beginsAt <= 0 || x <= left) return;
   context.fillStyle = theme.line;
   context.fillRect(left - 4, 0, x - left + 4, layout.height);
@@ -287,7 +287,7 @@ function shadeDiscardedHistory(context: Context, { beginsAt, window, layout, the
 /** Dims everything after the playhead while viewing history. */
 function dimAfterPlayhead(context: Context, { dimAfter, window, layout, theme }: TimelineDrawOptions): void {
   if (dimAfter === undefined || dimAfter >= window.to) return;
-  const x = Math.max(layout.plot.left, xOf(dimAfter, window, layout.plot));
+  const x = Math.max(layout.plot.left, xAtTime(dimAfter, window, layout.plot));
   context.fillStyle = theme.bg;
   context.globalAlpha = 0.62;
   context.fillRect(x, 0, layout.width - x, layout.height);
@@ -329,7 +329,7 @@ function drawTicks(context: Context, { layout, window, scroll, theme }: Timeline
   const { above, below } = countHiddenLanes(layout, scroll);
   const corner = above + below > 0 ? 10 : -14; // leave space for the button that scrolls the lanes
   for (const { at, text } of ticksOf(window, layout.plot, 96 * theme.scale)) {
-    const x = Math.round(xOf(at, window, layout.plot)) + 0.5;
+    const x = Math.round(xAtTime(at, window, layout.plot)) + 0.5;
     const half = context.measureText(text).width / 2;
     context.beginPath();
     context.moveTo(x, layout.axisY - AXIS / 2);

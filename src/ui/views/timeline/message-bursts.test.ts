@@ -4,15 +4,15 @@ import { nodeId } from '../../../base/ids';
 import { create } from '../../../lab/node-lab';
 import { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import { layoutTimeline } from './timeline-layout';
-import { xOf } from './timeline-scale';
-import { type SceneOptions, sceneOf, type TimelineScene } from './timeline-scene';
+import { xAtTime } from './timeline-scale';
+import { buildTimelineScene, type SceneOptions, type TimelineScene } from './timeline-scene';
 
 const layout = layoutTimeline(1000, 200, ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), true, 1);
 const window = { from: 0, to: 8_000_000 };
 const CUT_AT = 500_000;
 const tracks = new TimelineTracks();
 const scene = (moment: Partial<SceneOptions> = {}) =>
-  sceneOf(tracks, { window, layout, scroll: 0, knownUntil: window.to, ...moment });
+  buildTimelineScene(tracks, { window, layout, scroll: 0, knownUntil: window.to, ...moment });
 const singles = ({ arrows }: TimelineScene) => arrows.flatMap(({ arrow, muted }) => (muted ? [] : arrow));
 const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
 
@@ -63,7 +63,7 @@ describe('a crowded timeline', () => {
   it('merges requests into bars without omitting a request or changing its outcome', () => {
     const { spans, joined } = scene();
     const bars = [...spans, ...joined];
-    const x = (at = 0) => xOf(at, window, layout.plot);
+    const x = (at = 0) => xAtTime(at, window, layout.plot);
     const bare = tracks.spans.filter(
       ({ node, outcome, from, to }) =>
         !bars.some(
@@ -89,7 +89,7 @@ it('a zoomed-in timeline draws every request and message of a burst that is stil
   burst.catchUp(lab.trace);
   await lab.close();
   const between = (from: number, to: number) =>
-    sceneOf(burst, { window: { from, to }, layout, scroll: 0, knownUntil: 6000 });
+    buildTimelineScene(burst, { window: { from, to }, layout, scroll: 0, knownUntil: 6000 });
   expect(singles(between(5000, 50_000))).toHaveLength(1200);
   expect(singles(between(0, 10_000))).toHaveLength(1200);
   expect(between(0, 10_000).spans).toHaveLength(600);

@@ -31,7 +31,7 @@ const MIN_COLUMN_PX = 3;
 const DETAIL_WINDOW_US = 20_000;
 
 /** Whether the window is so short that every message is drawn individually, however many there are. */
-export const isZoomedIn = ({ from, to }: TimeWindow): boolean => to - from <= DETAIL_WINDOW_US;
+export const showsEveryMessage = ({ from, to }: TimeWindow): boolean => to - from <= DETAIL_WINDOW_US;
 
 /** Partitions the arrows into bursts and individual arrows. They must be sorted by send time. */
 export function findBursts(
@@ -40,7 +40,7 @@ export function findBursts(
   usPerPx: number,
   knownUntil: number,
 ): { readonly bursts: readonly Burst[]; readonly single: readonly Arrow[] } {
-  if (arrows.length <= AGGREGATION_THRESHOLD || isZoomedIn(window)) return { bursts: [], single: arrows };
+  if (arrows.length <= AGGREGATION_THRESHOLD || showsEveryMessage(window)) return { bursts: [], single: arrows };
   // A power-of-two bucket width keeps the buckets stable while panning and zooming.
   const columnUs = 2 ** Math.ceil(Math.log2(MIN_COLUMN_PX * usPerPx));
   const runs = splitAtGaps(arrows, GAP_PX * usPerPx);

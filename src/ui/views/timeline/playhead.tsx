@@ -38,7 +38,7 @@ export function Playhead({ ref, at, now, beginsAt, live, height, usPerPx, goTo }
     goTo(target);
   };
 
-  const drag = (event: PointerEvent<HTMLDivElement>) => {
+  const onDragMove = (event: PointerEvent<HTMLDivElement>) => {
     if (dragStart.current !== undefined) goTo(dragStart.current.at + (event.clientX - dragStart.current.x) * usPerPx());
   };
 
@@ -60,7 +60,7 @@ export function Playhead({ ref, at, now, beginsAt, live, height, usPerPx, goTo }
         event.currentTarget.setPointerCapture(event.pointerId);
         dragStart.current = { x: event.clientX, at };
       }}
-      onPointerMove={drag}
+      onPointerMove={onDragMove}
       onPointerUp={() => {
         dragStart.current = undefined;
       }}

@@ -4,7 +4,7 @@ import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../../components/icon-button';
 import { compareRuns } from '../../state/run-differences';
 import { closeRun, comparedRunIds, labOf, MAIN_RUN, showRun, useRuns } from '../../state/runs';
-import { type Plot, type TimeWindow, xOf } from './timeline-scale';
+import { type Plot, type TimeWindow, xAtTime } from './timeline-scale';
 
 const ROW = matchMedia('(pointer: coarse)').matches ? 44 : 20;
 const TURN = 14;
@@ -45,7 +45,7 @@ export function RunTracks({ drawer }: RunTracksProps) {
 
   const draw: DrawRunTracks = (window, plot) => {
     const { left, right } = plot;
-    const place = (time: number): number => xOf(time, window, plot);
+    const place = (time: number): number => xAtTime(time, window, plot);
     // Measure all labels before moving any, to avoid layout thrashing.
     const labels = Array.from((list.current?.children ?? []) as Iterable<HTMLElement>, (label) => ({
       label,

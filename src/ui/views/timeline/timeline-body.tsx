@@ -12,7 +12,7 @@ import { Playhead } from './playhead';
 import type { DrawRunTracks } from './run-tracks';
 import { sameTimelineTarget, type TimelineTarget, timelineTargetAt } from './timeline-hits';
 import { AXIS, countHiddenLanes, layoutTimeline, type TimelineLayout } from './timeline-layout';
-import { timeOf } from './timeline-scale';
+import { timeAtX } from './timeline-scale';
 import { timelineTooltipText } from './tooltip-text';
 import type { TimeWindowControl } from './use-time-window';
 import { useTimelineDrawing } from './use-timeline-drawing';
@@ -88,7 +88,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     hovered: hover?.target,
   });
 
-  const show = () => (currentLanes() === lanes ? redraw() : forceRender()); // forceRender redraws too
+  const redrawOrRerender = () => (currentLanes() === lanes ? redraw() : forceRender()); // forceRender redraws too
 
   const targetAt = (x: number, y: number, touch: boolean) =>
     timelineTargetAt(drawn.current.scene, x, y, touch ? HIT_RADIUS.touch : HIT_RADIUS.mouse);
@@ -98,11 +98,11 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     window: control.current,
     zoom: (factor, time) => {
       control.zoom(factor, time, { now: lab.now(), playing: live && transport === 'playing' });
-      show();
+      redrawOrRerender();
     },
     move: (byUs) => {
       control.move(byUs);
-      show();
+      redrawOrRerender();
     },
     point: (x, y, touch) => {
       const target = targetAt(x, y, touch);
@@ -112,7 +112,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     click: (x, y, touch) => {
       const target = targetAt(x, y, touch);
       if (target !== undefined) selectTarget(target, now);
-      else if (x >= layout.plot.left) goTo(timeOf(x, control.current(), layout.plot), now);
+      else if (x >= layout.plot.left) goTo(timeAtX(x, control.current(), layout.plot), now);
     },
   });
 
@@ -132,7 +132,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
           />
         </div>
       </div>
-      <MoreLanes layout={layout} scroll={scroll} scrollTo={(top) => scroller.current?.scrollTo({ top })} />
+      <MoreLanesButton layout={layout} scroll={scroll} scrollTo={(top) => scroller.current?.scrollTo({ top })} />
       <Playhead
         ref={playhead}
         at={live ? now : shownAt}
@@ -188,7 +188,7 @@ interface MoreLanesProps {
 }
 
 /** The button sits in the empty corner between the lane labels and the axis. */
-function MoreLanes({ layout, scroll, scrollTo }: MoreLanesProps) {
+function MoreLanesButton({ layout, scroll, scrollTo }: MoreLanesProps) {
   const { above, below } = countHiddenLanes(layout, scroll);
   if (above + below === 0) return null;
   const page = layout.laneHeight * Math.max(1, layout.names.length - above - below - 2);

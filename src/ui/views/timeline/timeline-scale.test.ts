@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import {
   easedLength,
-  followWindow,
   NOW_AT,
-  pageWindow,
+  pagedWindow,
   panWindow,
   revealTime,
-  spanAtPace,
   ticksOf,
-  timeOf,
-  xOf,
+  timeAtX,
+  windowFollowingNow,
+  windowLengthAtPace,
+  xAtTime,
   zoomWindow,
 } from './timeline-scale';
 
@@ -18,24 +18,24 @@ const window = { from: 1_000_000, to: 2_000_000 };
 
 describe('times and timeline pixel positions', () => {
   it('convert back and forth without loss', () => {
-    for (const x of [50, 333, 1050]) expect(xOf(timeOf(x, window, plot), window, plot)).toBeCloseTo(x);
+    for (const x of [50, 333, 1050]) expect(xAtTime(timeAtX(x, window, plot), window, plot)).toBeCloseTo(x);
   });
 });
 
 describe('the timeline’s visible time window', () => {
   it('follows the current time with a margin and never starts before zero', () => {
-    expect(followWindow(10_000_000, 8_000_000)).toEqual({
+    expect(windowFollowingNow(10_000_000, 8_000_000)).toEqual({
       from: 10_000_000 - NOW_AT * 8_000_000,
       to: 10_000_000 + (1 - NOW_AT) * 8_000_000,
     });
-    expect(followWindow(100, 8_000_000)).toEqual({ from: 0, to: 8_000_000 });
+    expect(windowFollowingNow(100, 8_000_000)).toEqual({ from: 0, to: 8_000_000 });
   });
 
   it('spans seconds at full speed and milliseconds in slow motion', () => {
-    expect(spanAtPace(1)).toBe(8_000_000);
-    expect(spanAtPace(0.02)).toBe(160_000);
-    expect(spanAtPace(0.0001)).toBe(60_000);
-    expect(spanAtPace(Number.POSITIVE_INFINITY)).toBe(32_000_000);
+    expect(windowLengthAtPace(1)).toBe(8_000_000);
+    expect(windowLengthAtPace(0.02)).toBe(160_000);
+    expect(windowLengthAtPace(0.0001)).toBe(60_000);
+    expect(windowLengthAtPace(Number.POSITIVE_INFINITY)).toBe(32_000_000);
   });
 
   it('animates gradually to a new length and reaches it exactly', () => {
@@ -48,7 +48,7 @@ describe('the timeline’s visible time window', () => {
   it('zooms within its limits while keeping the anchor time in place', () => {
     const near = zoomWindow(window, 0.5, 1_250_000);
     expect(near.to - near.from).toBe(500_000);
-    expect(xOf(1_250_000, near, plot)).toBeCloseTo(xOf(1_250_000, window, plot));
+    expect(xAtTime(1_250_000, near, plot)).toBeCloseTo(xAtTime(1_250_000, window, plot));
     const nearest = zoomWindow(window, 1e-9, 1_250_000);
     expect(nearest.to - nearest.from).toBeGreaterThanOrEqual(1000);
     expect(zoomWindow(window, 100, 1_900_000).from).toBe(0);
@@ -97,7 +97,7 @@ describe('time axis ticks', () => {
 
 it('during playback, the visible time window stays still until the playhead nears its right edge', () => {
   const window = { from: 1000, to: 2000 };
-  expect(pageWindow(window, 1950, 1000)).toBe(window);
-  expect(pageWindow(window, 1990, 1000)).toEqual({ from: 1390, to: 2390 });
-  expect(pageWindow(window, 1500, 100)).toEqual({ from: 1450, to: 1550 });
+  expect(pagedWindow(window, 1950, 1000)).toBe(window);
+  expect(pagedWindow(window, 1990, 1000)).toEqual({ from: 1390, to: 2390 });
+  expect(pagedWindow(window, 1500, 100)).toEqual({ from: 1450, to: 1550 });
 });

@@ -18,18 +18,18 @@ export const NOW_AT = 0.9;
 const PAGE_STARTS_AT = 0.6;
 const PAGE_TURNS_AT = 0.98;
 
-export const xOf = (time: number, window: TimeWindow, plot: Plot): number =>
+export const xAtTime = (time: number, window: TimeWindow, plot: Plot): number =>
   plot.left + ((time - window.from) / (window.to - window.from)) * (plot.right - plot.left);
 
-export const timeOf = (x: number, window: TimeWindow, plot: Plot): number =>
+export const timeAtX = (x: number, window: TimeWindow, plot: Plot): number =>
   window.from + ((x - plot.left) / Math.max(1, plot.right - plot.left)) * (window.to - window.from);
 
 /** Returns the lab time that passes in eight wall seconds at this pace, clamped to between 60 ms and 60 s. */
-export const spanAtPace = (pace: number): number =>
+export const windowLengthAtPace = (pace: number): number =>
   Math.min(60_000_000, Math.max(60_000, (Number.isFinite(pace) ? pace : 4) * 8_000_000));
 
 /** Returns a window with `now` at `NOW_AT`, never starting before zero. */
-export function followWindow(now: number, lengthUs: number): TimeWindow {
+export function windowFollowingNow(now: number, lengthUs: number): TimeWindow {
   const from = Math.max(0, now - NOW_AT * lengthUs);
   return { from, to: from + lengthUs };
 }
@@ -38,7 +38,7 @@ export function followWindow(now: number, lengthUs: number): TimeWindow {
  * Returns the window that follows playback a page at a time, which is steadier and cheaper than scrolling. The window
  * stays still until `now` nears its right edge. If its length changes, `now` keeps its position on screen.
  */
-export function pageWindow(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
+export function pagedWindow(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
   const place = (now - window.from) / (window.to - window.from);
   const isInside = place >= 0 && place <= PAGE_TURNS_AT;
   if (isInside && Math.abs(window.to - window.from - lengthUs) < 1) return window;

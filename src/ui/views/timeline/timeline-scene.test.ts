@@ -6,7 +6,7 @@ import { sampleSettings } from '../../../trace/testing/sample-settings';
 import { cutIntervals, cutText } from './cut-intervals';
 import { timelineTargetAt } from './timeline-hits';
 import { laneY, layoutTimeline } from './timeline-layout';
-import { sceneOf } from './timeline-scene';
+import { buildTimelineScene } from './timeline-scene';
 import { timelineTooltipText } from './tooltip-text';
 
 const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
@@ -124,7 +124,7 @@ describe('timeline tracks', () => {
     ]);
     const layout = layoutTimeline(1000, 160, [n1, n2, n3], false, 1);
     const window = { from: 800_000, to: 1_000_000 };
-    expect(sceneOf(tracks, { window, layout, scroll: 0, knownUntil: 1_000_000 }).arrows).toHaveLength(1);
+    expect(buildTimelineScene(tracks, { window, layout, scroll: 0, knownUntil: 1_000_000 }).arrows).toHaveLength(1);
   });
 
   it('drop items that ended before the retained trace', () => {
@@ -262,14 +262,14 @@ describe('the timeline scene', () => {
   const moment = { window: { from: 40_000, to: 80_000 }, layout, scroll: 0, knownUntil: 80_000 };
 
   it('omits messages that ended before the window and truncates those in flight', () => {
-    expect(sceneOf(tracks, moment).arrows.map(({ arrow }) => arrow.id)).toEqual(['n1>n2#2']);
-    const [half] = sceneOf(tracks, { ...moment, knownUntil: 55_000 }).arrows;
+    expect(buildTimelineScene(tracks, moment).arrows.map(({ arrow }) => arrow.id)).toEqual(['n1>n2#2']);
+    const [half] = buildTimelineScene(tracks, { ...moment, knownUntil: 55_000 }).arrows;
     expect(half?.flying).toBe(true);
     expect(half?.y2).toBeCloseTo(((laneY(layout, 'n1', 0) ?? 0) + (laneY(layout, 'n2', 0) ?? 0)) / 2);
   });
 
   it('finds the arrow near the pointer, and none farther away', () => {
-    const scene = sceneOf(tracks, moment);
+    const scene = buildTimelineScene(tracks, moment);
     const arrow = scene.arrows[0];
     if (arrow === undefined) throw new Error('no arrow');
     const middle = { x: (arrow.x1 + arrow.x2) / 2, y: (arrow.y1 + arrow.y2) / 2 };

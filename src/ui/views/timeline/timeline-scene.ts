@@ -3,16 +3,16 @@ import type { NodeId } from '../../../base/ids';
 import {
   type Arrow,
   type Downtime,
+  itemsStartingBetween,
   type Span,
-  startingBetween,
   type TimelineTracks,
 } from '../../../trace/log/timeline-tracks';
 import { lossPosition } from '../common/loss-position';
 import { MESSAGE_STYLES } from '../common/message-styles';
 import { type CutInterval, cutIntervals } from './cut-intervals';
-import { type Burst, findBursts, isZoomedIn } from './message-bursts';
+import { type Burst, findBursts, showsEveryMessage } from './message-bursts';
 import { FAULTS, laneY, type TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xOf } from './timeline-scale';
+import { type TimeWindow, xAtTime } from './timeline-scale';
 
 export interface DrawnArrow {
   readonly arrow: Arrow;
@@ -60,17 +60,17 @@ const SPAN_ABOVE_LANE = 0.3;
 const usPerPxOf = ({ window, layout }: SceneOptions): number =>
   (window.to - window.from) / (layout.plot.right - layout.plot.left);
 
-export function sceneOf(tracks: TimelineTracks, options: SceneOptions): TimelineScene {
-  return { ...messagesOf(tracks, options), ...barsOf(tracks, options) };
+export function buildTimelineScene(tracks: TimelineTracks, options: SceneOptions): TimelineScene {
+  return { ...layoutMessages(tracks, options), ...layoutBars(tracks, options) };
 }
 
-function messagesOf(tracks: TimelineTracks, options: SceneOptions): Pick<TimelineScene, 'arrows' | 'bursts'> {
+function layoutMessages(tracks: TimelineTracks, options: SceneOptions): Pick<TimelineScene, 'arrows' | 'bursts'> {
   const { window, knownUntil, selectedRequest, selectedMessage } = options;
   const [from, to] = [window.from - tracks.longestFlightUs, Math.min(window.to, knownUntil + 1)];
   const gossip: Arrow[] = [];
   const others: Arrow[] = [];
   const selected: Arrow[] = [];
-  for (const arrow of startingBetween(tracks.arrows, ({ sentAt }) => sentAt, from, to)) {
+  for (const arrow of itemsStartingBetween(tracks.arrows, ({ sentAt }) => sentAt, from, to)) {
     if (Math.max(arrow.due, arrow.endedAt ?? 0) < window.from) continue;
     (arrow.type === 'Gossip' ? gossip : others).push(arrow);
     if (arrow.id === selectedMessage || (selectedRequest !== undefined && arrow.request === selectedRequest))
@@ -78,10 +78,10 @@ function messagesOf(tracks: TimelineTracks, options: SceneOptions): Pick<Timelin
   }
   const { bursts, single } = findBursts(others, window, usPerPxOf(options), knownUntil);
   const hidden = selected.filter((arrow) => !single.includes(arrow) && !gossip.includes(arrow));
-  return { bursts, arrows: arrowsOf([...gossip, ...single, ...hidden], options) };
+  return { bursts, arrows: layoutArrows([...gossip, ...single, ...hidden], options) };
 }
 
-function arrowsOf(
+function layoutArrows(
   shown: readonly Arrow[],
   { window, layout, scroll, knownUntil }: SceneOptions,
 ): readonly DrawnArrow[] {
@@ -102,9 +102,9 @@ function arrowsOf(
     arrows.push({
       arrow,
       muted: MESSAGE_STYLES[arrow.type].muted,
-      x1: xOf(arrow.sentAt, window, layout.plot),
+      x1: xAtTime(arrow.sentAt, window, layout.plot),
       y1,
-      x2: xOf(end, window, layout.plot),
+      x2: xAtTime(end, window, layout.plot),
       y2: y1 + (receiver - y1) * fraction,
       flying,
     });
@@ -112,10 +112,10 @@ function arrowsOf(
   return arrows;
 }
 
-function barsOf(tracks: TimelineTracks, options: SceneOptions): Omit<TimelineScene, 'arrows' | 'bursts'> {
+function layoutBars(tracks: TimelineTracks, options: SceneOptions): Omit<TimelineScene, 'arrows' | 'bursts'> {
   const { window, layout, scroll, knownUntil, selectedRequest } = options;
   const until = Math.min(window.to, knownUntil);
-  const bar = <Item>(
+  const placeBar = <Item>(
     item: Item,
     lane: NodeId | string,
     start: number,
@@ -126,22 +126,22 @@ function barsOf(tracks: TimelineTracks, options: SceneOptions): Omit<TimelineSce
     const to = Math.min(end ?? until, until);
     if (y === undefined || start > until || to < window.from) return [];
     const clampedFrom = Math.max(start, window.from);
-    return [{ item, x1: xOf(clampedFrom, window, layout.plot), x2: xOf(to, window, layout.plot), y: y - lift }];
+    return [{ item, x1: xAtTime(clampedFrom, window, layout.plot), x2: xAtTime(to, window, layout.plot), y: y - lift }];
   };
   const visible = tracks.spansBetween(window.from, until).filter(({ to = until }) => to >= window.from);
-  const requests = isZoomedIn(window)
+  const requests = showsEveryMessage(window)
     ? visible.map(singleSpan)
     : joinSpans(visible, usPerPxOf(options), selectedRequest);
-  const barOf = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
-    bar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
+  const placeRequestBar = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
+    placeBar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
   return {
-    spans: requests.filter(({ count }) => count === 1).flatMap(barOf),
-    joined: requests.filter(({ count }) => count > 1).flatMap(barOf),
-    downtimes: tracks.downtimes.flatMap((down) => bar(down, down.node, down.from, down.to, 0)),
+    spans: requests.filter(({ count }) => count === 1).flatMap(placeRequestBar),
+    joined: requests.filter(({ count }) => count > 1).flatMap(placeRequestBar),
+    downtimes: tracks.downtimes.flatMap((down) => placeBar(down, down.node, down.from, down.to, 0)),
     cuts: cutIntervals(tracks.cuts, window.from, until).flatMap((interval) =>
-      bar(interval, FAULTS, interval.from, interval.to, 0),
+      placeBar(interval, FAULTS, interval.from, interval.to, 0),
     ),
-    reloads: tracks.reloads.flatMap((at) => (at < window.from || at > until ? [] : [xOf(at, window, layout.plot)])),
+    reloads: tracks.reloads.flatMap((at) => (at < window.from || at > until ? [] : [xAtTime(at, window, layout.plot)])),
   };
 }
 

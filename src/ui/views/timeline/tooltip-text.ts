@@ -14,7 +14,7 @@ const DOWNTIME_LABELS: Partial<Record<Downtime['why'], string>> = {
   crashed: 'crashed',
 };
 
-const ms = (us: number): number => us / 1000;
+const usToMs = (us: number): number => us / 1000;
 
 export function timelineTooltipText(target: TimelineTarget): string {
   switch (target.kind) {
@@ -28,7 +28,7 @@ export function timelineTooltipText(target: TimelineTarget): string {
       const what = DOWNTIME_LABELS[why] ?? 'down';
       return to === undefined
         ? `${node} ${what} since ${clockText(from)}`
-        : `${node} ${what} for ${durationText(ms(to - from))}`;
+        : `${node} ${what} for ${durationText(usToMs(to - from))}`;
     }
     case 'cut':
       return `${cutText(target.stretch.links)} from ${clockText(target.stretch.from)}`;
@@ -44,5 +44,5 @@ function describeArrow(arrow: Arrow): string {
 function describeSpan({ op, key, node, from, to, outcome }: Span): string {
   const name = truncateMiddle(key, 28);
   const where = node === 'lab' ? 'no live node' : node;
-  return `${op} ${name} at ${where} · ${outcome}${to === undefined ? '' : ` · ${durationText(ms(to - from))}`}`;
+  return `${op} ${name} at ${where} · ${outcome}${to === undefined ? '' : ` · ${durationText(usToMs(to - from))}`}`;
 }

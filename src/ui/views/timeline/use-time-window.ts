@@ -2,12 +2,12 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import {
   easedLength,
-  followWindow,
-  pageWindow,
+  pagedWindow,
   panWindow,
   revealTime,
-  spanAtPace,
   type TimeWindow,
+  windowFollowingNow,
+  windowLengthAtPace,
   zoomWindow,
 } from './timeline-scale';
 
@@ -35,14 +35,14 @@ const MIN_FITTED_US = 50_000;
  * the same, except that it shrinks to show a pending request in detail.
  */
 function targetLength({ pace, busy }: { readonly pace: number; readonly busy: boolean }, before: number): number {
-  if (pace > 0) return spanAtPace(pace);
+  if (pace > 0) return windowLengthAtPace(pace);
   return busy ? Math.min(before, STEPPING_LENGTH_US) : before;
 }
 
 export function useTimeWindow(): TimeWindowControl {
   const [follows, setFollows] = useState(true);
   const state = useRef<{ window: TimeWindow; length: number; chosen: boolean; wanted: number; follows: boolean }>({
-    window: followWindow(0, DEFAULT_WINDOW_US),
+    window: windowFollowingNow(0, DEFAULT_WINDOW_US),
     length: DEFAULT_WINDOW_US,
     chosen: false,
     wanted: DEFAULT_WINDOW_US,
@@ -65,7 +65,7 @@ export function useTimeWindow(): TimeWindowControl {
         if (now - s.window.to > s.length) s.wanted = Math.max(s.wanted, DEFAULT_WINDOW_US);
         if (!s.chosen) s.wanted = targetLength(lab, s.wanted);
         s.length = skipEasing ? s.wanted : easedLength(s.length, s.wanted);
-        const next = lab.pace > 0 ? pageWindow(s.window, now, s.length) : followWindow(now, s.length);
+        const next = lab.pace > 0 ? pagedWindow(s.window, now, s.length) : windowFollowingNow(now, s.length);
         if (next.from !== s.window.from || next.to !== s.window.to) s.window = next;
       },
       zoom: (factor: number, at: number, { now, playing }: { readonly now: number; readonly playing: boolean }) => {

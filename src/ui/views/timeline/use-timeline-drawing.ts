@@ -4,13 +4,13 @@ import type { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useUiStore } from '../../state/ui-store';
-import { beginDrawing, CachedLayer, drawOn, shallowEqual } from '../common/canvas';
+import { beginDrawing, CachedLayer, drawAndRecord, shallowEqual } from '../common/canvas';
 import { type CompositeLayer, drawTimeline, type TimelineDrawOptions } from './draw-timeline';
 import type { DrawRunTracks } from './run-tracks';
 import type { TimelineTarget } from './timeline-hits';
 import type { TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xOf } from './timeline-scale';
-import { sceneOf, type TimelineScene } from './timeline-scene';
+import { type TimeWindow, xAtTime } from './timeline-scale';
+import { buildTimelineScene, type TimelineScene } from './timeline-scene';
 import type { TimeWindowControl } from './use-time-window';
 
 interface DrawingInputs extends Pick<TimelineDrawOptions, 'layout' | 'scroll' | 'theme' | 'indexOf'> {
@@ -67,13 +67,13 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
   const cacheTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
 
   /** Moves the window and the playhead. Returns whether the window has changed. */
-  const moveTo = (time: number, minStepPx = 0): boolean => {
+  const advanceWindowAndPlayhead = (time: number, minStepPx = 0): boolean => {
     const { playhead, tracks, control, layout } = inputs;
     const before = control.current();
     tracks.catchUp(lab.trace);
     if (live) control.advance(time, { pace, busy: tracks.busy }, pace === 0 || reducedMotion.matches);
     const hasMoved = control.current() !== before;
-    const x = xOf(time, control.current(), layout.plot);
+    const x = xAtTime(time, control.current(), layout.plot);
     if (!hasMoved && Math.abs(x - playheadX.current) < minStepPx) return false;
     playheadX.current = x;
     inputs.drawBeside.current?.(control.current(), layout.plot);
@@ -87,11 +87,11 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
     if (canvas.current === null) return;
     const known = lab.now();
     const knownUntil = live ? Math.min(time, known) : known;
-    const selectionDeps = isAggregated(drawn.current.scene) ? [selectedRequest, selectedMessage] : [];
+    const selectionDeps = hasAggregatedItems(drawn.current.scene) ? [selectedRequest, selectedMessage] : [];
     const deps = [devicePixelRatio, window.from, window.to, knownUntil, tracks.seen, layout, scroll, ...selectionDeps];
     const moment = { window, layout, scroll, knownUntil, selectedRequest, selectedMessage };
     const isNew = !shallowEqual(deps, drawn.current.deps);
-    const scene = isNew ? sceneOf(tracks, moment) : drawn.current.scene;
+    const scene = isNew ? buildTimelineScene(tracks, moment) : drawn.current.scene;
     drawn.current = { scene, deps, window, time, seen: tracks.seen };
     const context = beginDrawing(canvas.current, layout.width, layout.height);
     if (context === undefined) return;
@@ -112,7 +112,7 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
     const composite: CompositeLayer = (name, layer, alpha) =>
       layers[name].drawOn(context, layout, [...deps, theme], layer, alpha);
     const isStatic = !live || pace === 0;
-    drawOn(
+    drawAndRecord(
       canvas.current,
       context,
       drawAllLayers,
@@ -122,7 +122,7 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
     if (isNew && isStatic) cacheTimer.current = setTimeout(redraw, CACHE_DELAY_MS);
   };
   const redraw = () => {
-    moveTo(frameClock.now());
+    advanceWindowAndPlayhead(frameClock.now());
     draw(frameClock.now());
   };
   // Redraw as rarely as possible. The window stands still while the playhead crosses it, so gossip and bursts are
@@ -131,10 +131,10 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
   useFrame((time) => {
     const { tracks, control, layout } = inputs;
     const grows = !live || (tracks.busy && drawn.current.scene.bursts.length === 0);
-    const hasMoved = moveTo(time, grows ? 0 : IDLE_STEP_PX);
+    const hasMoved = advanceWindowAndPlayhead(time, grows ? 0 : IDLE_STEP_PX);
     skip.current = !skip.current;
     const next = { window: control.current(), time, seen: tracks.seen };
-    if (hasMoved || (grows && !skip.current && !looksTheSame(drawn.current, next, layout))) draw(time);
+    if (hasMoved || (grows && !skip.current && !isChangeInvisible(drawn.current, next, layout))) draw(time);
     return hasMoved ? time : Number.POSITIVE_INFINITY;
   });
   // Also redraw on render: hover, selection, size and theme can change while paused.
@@ -146,13 +146,13 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
  * Whether the scene has bursts or joined request bars. Only such scenes depend on the selection, because selected items
  * are drawn separately.
  */
-const isAggregated = ({ bursts, joined }: TimelineScene): boolean => bursts.length + joined.length > 0;
+const hasAggregatedItems = ({ bursts, joined }: TimelineScene): boolean => bursts.length + joined.length > 0;
 
 /**
  * Whether the change since the last drawing is too small to see. New events lie within the elapsed time, so they are
  * too small to see if that time is.
  */
-function looksTheSame(drawn: Drawn, next: Omit<Drawn, 'scene' | 'deps'>, { plot }: TimelineLayout): boolean {
+function isChangeInvisible(drawn: Drawn, next: Omit<Drawn, 'scene' | 'deps'>, { plot }: TimelineLayout): boolean {
   const usPerPx = (next.window.to - next.window.from) / (plot.right - plot.left);
   const shiftUs = Math.max(
     Math.abs(next.window.from - drawn.window.from),

@@ -2,7 +2,7 @@
 
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 import { pointerPosition } from '../common/canvas';
-import { type Plot, type TimeWindow, timeOf } from './timeline-scale';
+import { type Plot, type TimeWindow, timeAtX } from './timeline-scale';
 
 export interface TimelineGestureActions {
   readonly plot: Plot | undefined;
@@ -41,7 +41,7 @@ export function useTimelineGestures(
     const window = actions.window();
     const perPx = (window.to - window.from) / (plot.right - plot.left);
     if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) actions.move(event.deltaX * perPx);
-    else actions.zoom(Math.exp(event.deltaY * 0.0016), timeOf(x, window, plot));
+    else actions.zoom(Math.exp(event.deltaY * 0.0016), timeAtX(x, window, plot));
   });
 
   useEffect(() => {
@@ -53,7 +53,7 @@ export function useTimelineGestures(
     };
   }, [canvas, playhead]);
 
-  const drag = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>, plot: Plot) => {
+  const panByDrag = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>, plot: Plot) => {
     const window = actions.window();
     const perPx = (window.to - window.from) / (plot.right - plot.left);
     const others = [...presses.current].filter(([id]) => id !== event.pointerId).map(([, other]) => other);
@@ -64,7 +64,7 @@ export function useTimelineGestures(
     }
     const before = Math.abs(press.x - other.x);
     const after = Math.abs(x - other.x);
-    if (before > 8 && after > 8) actions.zoom(before / after, timeOf(other.x, window, plot));
+    if (before > 8 && after > 8) actions.zoom(before / after, timeAtX(other.x, window, plot));
   };
 
   return {
@@ -82,7 +82,7 @@ export function useTimelineGestures(
       }
       if (actions.plot === undefined || (!press.moved && Math.hypot(x - press.x, y - press.y) < DRAG_THRESHOLD_PX))
         return;
-      drag(press, x, event, actions.plot);
+      panByDrag(press, x, event, actions.plot);
       presses.current.set(event.pointerId, { x, y, moved: true });
     },
     onPointerUp: (event: PointerEvent<HTMLCanvasElement>) => {

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { useUiStore, type ViewPosition } from '../../state/ui-store';
 import type { Explanation } from './causes';
-import { stepTime } from './lane-layout';
+import { stepTimeText } from './lane-layout';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
@@ -40,7 +40,7 @@ export function CauseList({ name, explanation }: { readonly name: string; readon
                 goTo(position);
               }}
             >
-              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTime(at)}</span>
+              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTimeText(at)}</span>
               <span className="min-w-0 wrap-anywhere">{text}</span>
             </button>
           </li>

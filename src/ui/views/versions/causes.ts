@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import { covers } from '../../../trace/events/causality';
 import type { VersionNode } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { contextText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 import type { KeyModel, Read } from './key-model';
 import { type Clue, countBefore, type Frame, laneId } from './key-trace';
 import type { Pair, Relation } from './relation';
@@ -35,21 +35,21 @@ export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyM
     writeCause(version, model, loser === undefined && kind !== 'truncated' && version === b ? a : undefined),
   );
   if (kind === 'truncated')
-    return explanation(`Why ${a.label} is a false sibling`, [
+    return buildExplanation(`Why ${a.label} is a false sibling`, [
       ...writes,
       truncationCause(a, model),
-      firstMeetingCause(a, b, model),
+      keptAsSiblingsCause(a, b, model),
     ]);
   const separation = separationCause(a, b, model);
   if (loser === undefined)
-    return explanation(`Why ${b.label} did not replace ${a.label}`, [
+    return buildExplanation(`Why ${b.label} did not replace ${a.label}`, [
       contextCause(b, model),
       separation,
       ...writes,
-      firstMeetingCause(a, b, model),
+      keptAsSiblingsCause(a, b, model),
     ]);
   const winner = loser === a ? b : a;
-  return explanation(`Why ${winner.label} overwrote ${loser.label}`, [
+  return buildExplanation(`Why ${winner.label} overwrote ${loser.label}`, [
     ...(kind === 'timestamps' ? [a, b].map((version) => skewCause(version, model)) : []),
     separation,
     ...writes,
@@ -68,7 +68,7 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
       ? `${missed.request.client ?? 'A client'} read ${label}.`
       : `The write of ${label} was acknowledged${missed.request === undefined ? '' : ` with W=${missed.request.needed}`}.`;
   const quorum = `${request.client ?? 'A client'} read with R=${request.needed} from ${nodesText(responders)}`;
-  return explanation('Why the read was stale', [
+  return buildExplanation('Why the read was stale', [
     version && writeCause(version, model, undefined),
     ...responders.slice(0, 3).map((node) => version && delayCause(version, node, read, model)),
     { at: missed.at, text: visible, request: missed.request?.request },
@@ -76,7 +76,7 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
   ]);
 }
 
-function explanation(title: string, found: readonly (Cause | undefined)[]): Explanation {
+function buildExplanation(title: string, found: readonly (Cause | undefined)[]): Explanation {
   const unique = new Map(found.flatMap((cause) => (cause === undefined ? [] : [[cause.text, cause] as const])));
   return { title, causes: [...unique.values()].sort((a, b) => a.at - b.at) };
 }
@@ -90,14 +90,14 @@ function writeCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode
   const wrote = `${client ?? 'A client'} wrote ${label} via ${coordinator}`;
   if (unseen === undefined) return { at, request, text: `${wrote}.` };
   if (context.length === 0) return { at, request, text: `${wrote} without a context.` };
-  const known = parents.length === 0 ? contextText(context) : `of ${shortLabels(key, parents)}`;
+  const known = parents.length === 0 ? vectorClockText(context) : `of ${shortLabels(key, parents)}`;
   return { at, request, text: `${wrote} with the context ${known}, which lacks ${unseen.label}.` };
 }
 
 /** Finds the response that gave the writing client its context. */
 function contextCause({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
   if (context.length === 0) return undefined;
-  const response = causesBefore(mintedAt, model).findLast(
+  const response = cluesBefore(mintedAt, model).findLast(
     (clue) => clue.kind === 'response' && clue.client === client && parents.every((id) => clue.ids.includes(id)),
   );
   if (response?.kind !== 'response') return undefined;
@@ -126,7 +126,7 @@ function faultBetween(from: NodeId, to: NodeId, at: LabTime, { past }: KeyModel)
   return stopped && { at: stopped.at, text: `${node} ${stopped.how === 'down' ? 'went down' : 'was paused'}.` };
 }
 
-function firstMeetingCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
+function keptAsSiblingsCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   for (const { lanes } of framesFrom(b.mintedAt, model))
     for (const { node, holds, at, owner } of lanes.values())
       if (owner === undefined && holds.includes(a.id) && holds.includes(b.id))
@@ -137,11 +137,11 @@ function firstMeetingCause(a: VersionNode, b: VersionNode, model: KeyModel): Cau
 function truncationCause({ dot }: VersionNode, { key }: KeyModel): Cause | undefined {
   const note = key.notes.find((each) => each.kind === 'truncated' && covers(each.dropped, dot));
   if (note?.kind !== 'truncated') return undefined;
-  return { at: note.at, text: `${note.node} truncated the clock and dropped ${contextText(note.dropped)}.` };
+  return { at: note.at, text: `${note.node} truncated the clock and dropped ${vectorClockText(note.dropped)}.` };
 }
 
 function skewCause({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
-  const skew = causesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
+  const skew = cluesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
   if (skew?.kind !== 'skew') return undefined;
   const offset = `${durationText(Math.abs(skew.offsetMs))} ${skew.offsetMs < 0 ? 'behind' : 'ahead'}`;
   return { at: skew.at, text: `${coordinator}’s clock was ${skew.offsetMs === 0 ? 'adjusted' : `set ${offset}`}.` };
@@ -183,7 +183,7 @@ function framesFrom(at: LabTime, { past: { frames, first, end } }: KeyModel): re
   return frames.slice(from, Math.min(end, from + MAX_SEARCH));
 }
 
-function causesBefore(at: LabTime, { past: { clues, cluesEnd } }: KeyModel): readonly Clue[] {
+function cluesBefore(at: LabTime, { past: { clues, cluesEnd } }: KeyModel): readonly Clue[] {
   const end = Math.min(cluesEnd, countBefore(clues, 'at', at + 1));
   return clues.slice(Math.max(0, end - MAX_SEARCH), end);
 }

@@ -2,7 +2,7 @@
 import type { VersionNode } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import type { KeyModel } from './key-model';
 import type { Relation } from './relation';
@@ -56,9 +56,9 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
               <th scope="row" className="text-left font-normal wrap-anywhere">
                 <NodeName node={actor} />
               </th>
-              <Entry text={String(left)} isAhead={!byTime && left > right} isDot={a.dot.actor === actor} />
-              <td className="text-ink-2">{signOf(left, right)}</td>
-              <Entry text={String(right)} isAhead={!byTime && right > left} isDot={b.dot.actor === actor} />
+              <ClockEntry text={String(left)} isAhead={!byTime && left > right} isDot={a.dot.actor === actor} />
+              <td className="text-ink-2">{comparisonSign(left, right)}</td>
+              <ClockEntry text={String(right)} isAhead={!byTime && right > left} isDot={b.dot.actor === actor} />
             </tr>
           ))}
           {byTime && (
@@ -66,9 +66,9 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
               <th scope="row" className="text-left font-sans font-normal">
                 time
               </th>
-              <Entry text={clockText(timeA, decimals)} isAhead={relation.loser === b} isDot={false} />
-              <td className="text-ink-2">{signOf(timeA, timeB)}</td>
-              <Entry text={clockText(timeB, decimals)} isAhead={relation.loser === a} isDot={false} />
+              <ClockEntry text={clockText(timeA, decimals)} isAhead={relation.loser === b} isDot={false} />
+              <td className="text-ink-2">{comparisonSign(timeA, timeB)}</td>
+              <ClockEntry text={clockText(timeB, decimals)} isAhead={relation.loser === a} isDot={false} />
             </tr>
           )}
         </tbody>
@@ -83,9 +83,9 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
   );
 }
 
-const signOf = (left: number, right: number): string => (left === right ? '=' : left < right ? '<' : '>');
+const comparisonSign = (left: number, right: number): string => (left === right ? '=' : left < right ? '<' : '>');
 
-function Entry({
+function ClockEntry({
   text,
   isAhead,
   isDot,
@@ -106,7 +106,7 @@ function Entry({
 }
 
 function VersionLink({ version: { label, request, mintedAt, value } }: { readonly version: VersionNode }) {
-  const open = () => {
+  const goToVersion = () => {
     const { select, goTo } = useUiStore.getState();
     if (request !== undefined) select({ selectedRequest: request });
     goTo({ at: mintedAt });
@@ -114,9 +114,9 @@ function VersionLink({ version: { label, request, mintedAt, value } }: { readonl
   return (
     <button
       type="button"
-      title={`${summaryText(value)}\nGo to the moment that ${label} was written`}
+      title={`${valuePreviewText(value)}\nGo to the moment that ${label} was written`}
       className="group p-0.5"
-      onClick={open}
+      onClick={goToVersion}
     >
       <span className="rounded-sm bg-accent px-1 font-sans font-semibold text-accent-ink group-hover:underline">
         {label}

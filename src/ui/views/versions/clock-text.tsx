@@ -2,7 +2,7 @@
 import { useLab } from '../../context/lab-context';
 import { colourIndexOf } from '../../context/nodes';
 import { nodeTextColour } from '../../format/node-colours';
-import { contextText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 import type { ShownClock } from './version-text';
 
 interface ClockTextProps extends ShownClock {
@@ -14,10 +14,10 @@ export function ClockText({ clock, dot, dropped = [], note, characters }: ClockT
   const lab = useLab();
   const own = clock.filter(({ actor }) => actor === dot?.actor);
   const kept = [...own, ...clock.filter((entry) => !own.includes(entry))];
-  if (contextText(kept).length > characters)
-    while (kept.length > 1 && contextText(kept).length + 3 > characters) kept.pop();
+  if (vectorClockText(kept).length > characters)
+    while (kept.length > 1 && vectorClockText(kept).length + 3 > characters) kept.pop();
   return (
-    <span data-part="clock" title={contextText(clock)} className="w-full truncate font-mono">
+    <span data-part="clock" title={vectorClockText(clock)} className="w-full truncate font-mono">
       {clock
         .filter((entry) => kept.includes(entry))
         .map(({ actor, counter }, i) => {

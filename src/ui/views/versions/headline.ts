@@ -5,7 +5,7 @@ import type { VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
-import { overwrittenBy } from './relation';
+import { latestWriteLostTo } from './relation';
 import { labelsWithValue, shortLabels } from './version-text';
 
 /** A placeholder for the key's name in a headline. The view replaces it with the key chooser. */
@@ -45,7 +45,7 @@ export function headlineOf(model: KeyModel): Headline {
     const headline = `${KEY} has ${summary.siblings.length} siblings`;
     return { headline, detail: detail || `Every replica holds ${all}, until a put with their context replaces them.` };
   }
-  const lost = overwrittenBy(current, model);
+  const lost = latestWriteLostTo(current, model);
   if (lost !== undefined) {
     // The discard counts as pending only if a replica is behind. A hint alone may carry a write that all replicas have
     // already discarded.

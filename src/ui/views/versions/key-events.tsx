@@ -3,7 +3,7 @@
 import type { KeyNote, KeyView } from '../../../trace/views/views';
 import { describeKeyNote, falseSiblingsIn } from '../../selectors/key-notes';
 import { useUiStore } from '../../state/ui-store';
-import { stepTime } from './lane-layout';
+import { stepTimeText } from './lane-layout';
 
 const MAX_EVENTS = 8;
 
@@ -33,7 +33,7 @@ export function KeyEvents({ keyView }: { readonly keyView: KeyView }) {
                 goTo({ at: note.at });
               }}
             >
-              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTime(note.at)}</span>
+              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTimeText(note.at)}</span>
               <span className={`min-w-0 wrap-anywhere ${TONES[note.kind]}`}>
                 {text}
                 {nodes.length > 1 && <span className="text-ink-2"> (at {nodes.join(' ')})</span>}

@@ -4,14 +4,14 @@ import { randomStream } from '../../../base/random';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { create } from '../../../lab/node-lab';
 import { versionId } from '../../../trace/events/causality';
-import { contextText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 import { explainPair, explainStaleRead } from './causes';
 import { headlineOf } from './headline';
-import { createModelSelector, interestingKey, type KeyModel } from './key-model';
+import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 import { laneId } from './key-trace';
 import { layoutLanes } from './lane-layout';
-import { interestingPair, relationOf } from './relation';
-import { looksOrdered, shownClock } from './version-text';
+import { pickPairToCompare, relationOf } from './relation';
+import { hasMisleadingClockOrder, shownClock } from './version-text';
 
 const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: false } as const;
 
@@ -23,12 +23,12 @@ async function open(config: Parameters<typeof create>[0], seed = 1, key = 'k') {
 
 function clocksOf(model: KeyModel) {
   const versions = [...model.key.versions.values()];
-  return versions.map((version) => shownClock(version, model, looksOrdered(versions), 22));
+  return versions.map((version) => shownClock(version, model, hasMisleadingClockOrder(versions), 22));
 }
 
 /** Returns the view's headline, the relation between the two versions that it compares, and the causes. */
 function story(model: KeyModel) {
-  const pair = interestingPair(model);
+  const pair = pickPairToCompare(model);
   const relation = pair && relationOf(pair, model);
   const explanation = model.staleRead
     ? explainStaleRead(model.staleRead, model)
@@ -132,7 +132,7 @@ describe('the explanation of a key’s versions', () => {
     const { lab, model } = await open({ ...QUIET, versioning });
     for (const client of ['phone', 'laptop', 'phone']) await lab.client(client).put('k', client, { via: 'n1' });
     await lab.whenIdle();
-    const shown = clocksOf(model()).map(({ clock, note }) => `${contextText(clock)} ${note}`);
+    const shown = clocksOf(model()).map(({ clock, note }) => `${vectorClockText(clock)} ${note}`);
     expect(shown.slice(1)).toEqual(clocks);
     expect(story(model()).relation?.explanation).toMatch(explanation);
     await lab.close();
@@ -187,7 +187,7 @@ describe('the explanation of a key’s versions', () => {
     const { lab, model } = await open({ nodes: 3 });
     for (const key of ['k', 'k', 'other']) await lab.put(key, 1);
     await lab.whenIdle();
-    expect([interestingKey(lab.trace.latest()), interestingKey(lab.trace.latest(), 'other')]).toEqual(['k', 'k']);
+    expect([pickKeyToShow(lab.trace.latest()), pickKeyToShow(lab.trace.latest(), 'other')]).toEqual(['k', 'k']);
     const before = model();
     await lab.put('other', 2);
     await lab.runFor(5000);

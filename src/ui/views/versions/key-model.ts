@@ -73,7 +73,7 @@ export function createModelSelector(lab: ObservableLab, name: string) {
   const keyTrace = new KeyTrace(lab.trace, name);
   let last: { readonly inputs: readonly unknown[]; readonly model: KeyModel } | undefined;
   return (view: ClusterView, selected: RequestId | undefined, stored?: StoredRecords): KeyModel => {
-    const past = keyTrace.upTo(view);
+    const past = keyTrace.historyUpTo(view);
     const { versions, ring, cluster } = view;
     const inputs: unknown[] = [
       versions.get(name),
@@ -106,7 +106,7 @@ function buildModel(
   const steps = withCurrentState(stepsOf(past, view, key, home, selected), key, summary);
   const read =
     steps.find((step) => step.read !== undefined && step.read.request.request === selected)?.read ??
-    olderStaleRead(selected, view, key) ??
+    selectedStaleRead(selected, view, key) ??
     steps.findLast((step) => step.read !== undefined)?.read;
   const isRelevant =
     read?.request.request === selected || summary.siblings.every((one) => one.mintedAt <= (read?.at ?? 0));
@@ -116,10 +116,10 @@ function buildModel(
 }
 
 /** Returns the selected request if it is a stale read of this key, however long ago. */
-function olderStaleRead(selected: RequestId | undefined, view: ClusterView, key: KeyView): Read | undefined {
+function selectedStaleRead(selected: RequestId | undefined, view: ClusterView, key: KeyView): Read | undefined {
   const request = selected && view.requests.recent.get(selected);
   if (request?.key !== key.key || request.missed === undefined || request.answeredAt === undefined) return undefined;
-  return readOf(request, request.answeredAt, [], view, key);
+  return buildRead(request, request.answeredAt, [], view, key);
 }
 
 function stepsOf(
@@ -137,12 +137,12 @@ function stepsOf(
     at ??= frame.at;
     if (recent[i + 1]?.step === frame.step) continue;
     const request = frame.read === undefined ? undefined : view.requests.recent.get(frame.read);
-    const read = request === undefined ? undefined : readOf(request, frame.at, reads, view, key);
+    const read = request === undefined ? undefined : buildRead(request, frame.at, reads, view, key);
     if (read !== undefined) reads.push(read);
     const step = { ...frame, at, read };
     at = undefined;
     const before = steps.at(-1);
-    if (frame.lanes.size === 0 || (read === undefined && before !== undefined && looksSame(before, step, home)))
+    if (frame.lanes.size === 0 || (read === undefined && before !== undefined && stepsLookSame(before, step, home)))
       continue;
     // A wipe stops and restarts its node at the same instant, so drop the step in which the node is stopped.
     if (before?.at === step.at && before.read === undefined && before.stopped.size > 0) steps.pop();
@@ -152,7 +152,7 @@ function stepsOf(
   return steps.slice(-MAX_STEPS);
 }
 
-const looksSame = (a: Step, b: Step, home: readonly NodeId[]): boolean =>
+const stepsLookSame = (a: Step, b: Step, home: readonly NodeId[]): boolean =>
   a.lanes === b.lanes &&
   a.cut === b.cut &&
   [...home, ...[...b.lanes.values()].flatMap(({ node, holds }) => (holds.length === 0 ? [] : node))].every(
@@ -162,18 +162,18 @@ const looksSame = (a: Step, b: Step, home: readonly NodeId[]): boolean =>
 const isRepeatedRead = (a: Read | undefined, b: Read | undefined): boolean =>
   a !== undefined && b !== undefined && a.missed?.id === b.missed?.id && sameIds(a.returned, b.returned);
 
-function readOf(request: RequestView, at: LabTime, earlier: readonly Read[], view: ClusterView, key: KeyView): Read {
+function buildRead(request: RequestView, at: LabTime, earlier: readonly Read[], view: ClusterView, key: KeyView): Read {
   const tookMs = (at - request.startedAt) / 1000;
   return {
     request,
     at,
     returned: request.siblings?.map(({ dot }) => versionId(dot)) ?? [],
     responders: request.replicas.flatMap(({ node, ms }) => (ms !== undefined && ms <= tookMs ? node : [])),
-    missed: missedWrite(request, view) ?? missedRead(request, earlier, key),
+    missed: findMissedAcknowledgedWrite(request, view) ?? findMissedEarlierRead(request, earlier, key),
   };
 }
 
-function missedWrite(request: RequestView, view: ClusterView): MissedVersion | undefined {
+function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): MissedVersion | undefined {
   const { missed } = request;
   if (missed === undefined) return undefined;
   const explanation = anomalyOf(request, view)?.explanation ?? '';
@@ -184,7 +184,11 @@ function missedWrite(request: RequestView, view: ClusterView): MissedVersion | u
  * Detects a read that misses a version that an earlier read returned. This can happen with a write that was never
  * acknowledged.
  */
-function missedRead(request: RequestView, earlier: readonly Read[], key: KeyView): MissedVersion | undefined {
+function findMissedEarlierRead(
+  request: RequestView,
+  earlier: readonly Read[],
+  key: KeyView,
+): MissedVersion | undefined {
   // Skip the check after a tombstone purge, clock truncation or discarded write, because even a fresh read's context
   // may then not cover every version read earlier.
   if (key.notes.some(({ kind }) => kind === 'reaped' || kind === 'truncated' || kind === 'overruled')) return undefined;
@@ -231,7 +235,7 @@ const CANDIDATES = { recent: 30, oldest: 100 } as const;
  * Picks the key to show when none is selected: one with siblings, else one whose replicas differ, else the latest.
  * `preferred` wins among equals.
  */
-export function interestingKey({ versions, requests }: ClusterView, preferred?: string): string | undefined {
+export function pickKeyToShow({ versions, requests }: ClusterView, preferred?: string): string | undefined {
   const names = [...requests.recent.values()]
     .slice(-CANDIDATES.recent)
     .map(({ key }) => key)
@@ -240,6 +244,6 @@ export function interestingKey({ versions, requests }: ClusterView, preferred?: 
   for (const name of versions.keys()) if (names.push(name) >= CANDIDATES.recent + CANDIDATES.oldest) break;
   const keys = names.flatMap((name) => versions.get(name) ?? []);
   const hasSiblings = ({ holders }: KeyView) => [...holders.values()].some(({ holds }) => holds.length > 1);
-  const differs = ({ holders }: KeyView) => new Set([...holders.values()].map(({ holds }) => holds[0])).size > 1;
-  return (keys.find(hasSiblings) ?? keys.find(differs) ?? keys[0])?.key;
+  const replicasDiffer = ({ holders }: KeyView) => new Set([...holders.values()].map(({ holds }) => holds[0])).size > 1;
+  return (keys.find(hasSiblings) ?? keys.find(replicasDiffer) ?? keys[0])?.key;
 }

@@ -6,7 +6,7 @@ import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { describeTombstone } from '../../selectors/tombstones';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
@@ -17,11 +17,11 @@ import { ClockComparison } from './clock-comparison';
 import { KeyEvents } from './key-events';
 import type { KeyModel } from './key-model';
 import { PreferenceList } from './preference-list';
-import { interestingPair, type Pair, pairOf, partnerOf, relationOf } from './relation';
+import { orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare, relationOf } from './relation';
 import { ReplicaLanes } from './replica-lanes';
 import type { FollowedKey } from './use-key-model';
 import { VersionGraph } from './version-graph';
-import { textSizes } from './version-text';
+import { scaledTextVariables } from './version-text';
 
 /** The minimum width for a two-column layout, in px at the default text size. */
 const TWO_COLUMNS = 760;
@@ -33,7 +33,7 @@ const MAX_ZOOM = 1.25;
  */
 const LANES_WIDTH = 640;
 
-export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
+export function KeyVersionsLayout({ followed }: { readonly followed: FollowedKey }) {
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   const [width, height] = [(size?.width ?? 0) / scale, (size?.height ?? 0) / scale];
@@ -44,8 +44,8 @@ export function KeyPicture({ followed }: { readonly followed: FollowedKey }) {
   return (
     <div ref={container} className={`relative grow ${width >= TWO_COLUMNS ? 'min-h-96' : isWide ? 'min-h-56' : ''}`}>
       {size !== undefined && (
-        <div style={textSizes(scale * zoom)} className={isWide ? 'absolute inset-0 flex gap-6' : undefined}>
-          <Parts
+        <div style={scaledTextVariables(scale * zoom)} className={isWide ? 'absolute inset-0 flex gap-6' : undefined}>
+          <KeyVersionsPanels
             followed={followed}
             unit={scale * zoom}
             isWide={isWide}
@@ -66,13 +66,13 @@ interface PartsProps {
   readonly isSideways: boolean;
 }
 
-function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsProps) {
+function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSideways }: PartsProps) {
   const hidden = useContext(HiddenParts) ?? [];
   const [column, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / unit;
   const [pickedIds, setPickedIds] = useState<readonly string[]>([]);
   const picked = pickedIds.flatMap((id) => model.key.versions.get(id) ?? []);
-  const toggle = ({ id }: VersionNode) =>
+  const togglePicked = ({ id }: VersionNode) =>
     setPickedIds((ids) => (ids.includes(id) ? ids.filter((other) => other !== id) : [...ids.slice(-1), id]));
   const pair = chosenPair(picked, model);
   const relation = pair && relationOf(pair, model);
@@ -86,7 +86,11 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
   const compared = (isCompared && !hidden.includes('details') && pair) || picked;
   const hasGraph = !hidden.includes('graph');
   const graph = width > 0 && hasGraph && (
-    <VersionGraph {...{ model, textOf, width, unit, isSideways, compared, picked }} fills={isWide} onPick={toggle} />
+    <VersionGraph
+      {...{ model, textOf, width, unit, isSideways, compared, picked }}
+      fills={isWide}
+      onPick={togglePicked}
+    />
   );
   const lanes = width > 0 && <ReplicaLanes model={model} width={width} isAlone={!hasGraph} />;
   const comparison = compared.length > 0 && <ClockComparison versions={compared} relation={relation} model={model} />;
@@ -125,9 +129,9 @@ function Parts({ followed: { model, textOf }, unit, isWide, isSideways }: PartsP
 }
 
 function chosenPair([first, second]: readonly VersionNode[], model: KeyModel): Pair | undefined {
-  if (first === undefined) return interestingPair(model);
-  const other = second ?? partnerOf(first, model);
-  return other && pairOf(first, other);
+  if (first === undefined) return pickPairToCompare(model);
+  const other = second ?? pickVersionToCompare(first, model);
+  return other && orderByCreation(first, other);
 }
 
 const SHOWN_AT_FIRST = 5;
@@ -137,10 +141,10 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
   const { select, choose } = useUiStore.getState();
   const canAct = useCanAct();
   const [isExpanded, setExpanded] = useState(false);
-  const siblings = model.summary.siblings.toSorted((a, b) => (pairOf(a, b)[0] === a ? -1 : 1));
+  const siblings = model.summary.siblings.toSorted((a, b) => (orderByCreation(a, b)[0] === a ? -1 : 1));
   if (siblings.length === 0) return null;
   const title = siblings.length > 1 ? 'Siblings' : 'Value';
-  const resolve = () => {
+  const openResolveDialog = () => {
     select({ selectedKey: model.name });
     choose({ dialog: 'resolve' });
   };
@@ -151,7 +155,7 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
           <GlossaryText text={title} />
         </h3>
         {siblings.length > 1 && (
-          <Button size="small" data-controls="" disabled={!canAct} onClick={resolve}>
+          <Button size="small" data-controls="" disabled={!canAct} onClick={openResolveDialog}>
             Resolve…
           </Button>
         )}
@@ -164,10 +168,10 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
               <TombstoneText version={version} model={model} />
             ) : (
               <span
-                title={summaryText(version.value)}
+                title={valuePreviewText(version.value)}
                 className="line-clamp-3 min-w-0 font-mono break-all text-ellipsis"
               >
-                {summaryText(version.value)}
+                {valuePreviewText(version.value)}
               </span>
             )}
           </li>

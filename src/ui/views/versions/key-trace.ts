@@ -93,8 +93,8 @@ export class KeyTrace {
   ) {}
 
   /** Returns the history that led to `view`, which must come from the same trace. */
-  upTo(view: ClusterView): KeyPast {
-    this.scan();
+  historyUpTo(view: ClusterView): KeyPast {
+    this.scanNewEvents();
     const opened = this.sessions.get(view.cluster.session);
     const playhead = (opened ?? 0) + view.counts.events;
     const { frames, clues } = this;
@@ -103,7 +103,7 @@ export class KeyTrace {
     return { frames, first, end, clues, cluesEnd, isComplete: opened !== undefined };
   }
 
-  private scan(): void {
+  private scanNewEvents(): void {
     const { firstIndex, length } = this.trace;
     if (firstIndex < this.from || firstIndex > this.next) {
       // Start over: this is the first scan, earlier sessions were restored, or unscanned events were dropped.
@@ -117,9 +117,10 @@ export class KeyTrace {
     this.from = firstIndex;
     for (; this.next < length; this.next++) {
       const event = this.trace.eventAt(this.next) as LabEvent;
-      if (!('key' in event)) this.applyToCluster(event);
-      else if (event.key === this.key) this.applyToKey(event, event.node as NodeId);
-      else if (event.kind === 'VersionStored' && event.cause === 'recovered') this.recoveryOf(event.node).keys++;
+      if (!('key' in event)) this.applyClusterEvent(event);
+      else if (event.key === this.key) this.applyKeyEvent(event, event.node as NodeId);
+      else if (event.kind === 'VersionStored' && event.cause === 'recovered')
+        this.recoveryProgressOf(event.node).keys++;
     }
   }
 
@@ -129,15 +130,15 @@ export class KeyTrace {
     for (const map of [this.requests, this.writesInFlight, this.recovered]) map.clear();
   }
 
-  private applyToKey(event: LabEvent, node: NodeId): void {
+  private applyKeyEvent(event: LabEvent, node: NodeId): void {
     const { at } = event;
-    const drop = (how: Arrival) => this.updateHolding({ node, owner: undefined, holds: [], how, at });
+    const clearReplica = (how: Arrival) => this.updateHolding({ node, owner: undefined, holds: [], how, at });
     if (event.kind === 'VersionStored') {
-      if (event.cause === 'recovered') this.recoveryOf(node).hasKey = true;
+      if (event.cause === 'recovered') this.recoveryProgressOf(node).hasKey = true;
       this.updateHolding({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
-    } else if (event.kind === 'TombstoneReaped') drop('purged');
-    else if (event.kind === 'KeyHandedOff' && event.hintFor === undefined) drop('moved');
-    else if (event.kind === 'RecordUnreadable' && event.what === 'copy') drop('lost');
+    } else if (event.kind === 'TombstoneReaped') clearReplica('purged');
+    else if (event.kind === 'KeyHandedOff' && event.hintFor === undefined) clearReplica('moved');
+    else if (event.kind === 'RecordUnreadable' && event.what === 'copy') clearReplica('lost');
     else if (event.kind === 'KeyHandedOff' || event.kind.startsWith('Hint')) this.applyToHints(event);
     else if (event.kind === 'RequestReceived' && !this.requests.has(event.request))
       this.requests.set(event.request, event);
@@ -146,7 +147,7 @@ export class KeyTrace {
       this.writesInFlight.set(event.id, event.request);
   }
 
-  private applyToCluster(event: LabEvent): void {
+  private applyClusterEvent(event: LabEvent): void {
     const { at } = event;
     switch (event.kind) {
       case 'MessageDelivered':
@@ -159,24 +160,24 @@ export class KeyTrace {
         return;
       case 'LinkCut':
       case 'LinkHealed':
-        this.changeLink(`${event.from}>${event.to}`, event.kind === 'LinkCut', at);
+        this.recordLinkChange(`${event.from}>${event.to}`, event.kind === 'LinkCut', at);
         return;
       case 'NodeKilled':
       case 'NodeCrashed':
       case 'NodePaused':
-        this.changeNode(event.subject, event.kind === 'NodePaused' ? 'paused' : 'down', at);
+        this.recordNodeState(event.subject, event.kind === 'NodePaused' ? 'paused' : 'down', at);
         return;
       case 'NodeResumed':
-        this.changeNode(event.subject, undefined, at);
+        this.recordNodeState(event.subject, undefined, at);
         return;
       case 'NodeStarted':
         this.recovered.delete(event.subject);
-        this.changeNode(event.subject, undefined, at);
-        if (event.freshDisk) this.wipe(event);
+        this.recordNodeState(event.subject, undefined, at);
+        if (event.freshDisk) this.clearNodeLanes(event);
         return;
       case 'DiskWiped':
       case 'NodeLeft':
-        this.wipe(event);
+        this.clearNodeLanes(event);
         return;
       case 'HintsRecovered':
         this.finishRecovery(event, event.node as NodeId);
@@ -188,20 +189,20 @@ export class KeyTrace {
     }
   }
 
-  private recoveryOf(node: string) {
+  private recoveryProgressOf(node: string) {
     const known = this.recovered.get(node) ?? { keys: 0, hasKey: false };
     this.recovered.set(node, known);
     return known;
   }
 
   private finishRecovery(event: EventOf<'HintsRecovered'>, node: NodeId): void {
-    const { keys, hasKey } = this.recoveryOf(node);
+    const { keys, hasKey } = this.recoveryProgressOf(node);
     if (!hasKey && keys < MAX_TRACED_KEYS_AT_START)
       this.updateHolding({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
     this.applyToHints({ ...event, hints: event.hints.filter(({ key }) => key === this.key) });
   }
 
-  private wipe(event: EventOf<'DiskWiped' | 'NodeLeft' | 'NodeStarted'>): void {
+  private clearNodeLanes(event: EventOf<'DiskWiped' | 'NodeLeft' | 'NodeStarted'>): void {
     const how = event.kind === 'NodeLeft' ? 'moved' : 'wiped';
     this.updateHolding({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
     this.applyToHints(event);
@@ -227,7 +228,7 @@ export class KeyTrace {
     const { client } = received;
     if (client !== undefined)
       this.clues.push({ kind: 'response', index: this.next, at, client, isRead, ids: idsOf(siblings) });
-    if (isRead) this.record(at, event.request, true, event.request);
+    if (isRead) this.appendFrame(at, event.request, true, event.request);
   }
 
   private endMessage(event: EventOf<'MessageDelivered' | 'MessageLost'>): void {
@@ -244,13 +245,13 @@ export class KeyTrace {
     this.state = { ...this.state, lanes: new Map(this.state.lanes).set(id, holding) };
     const { how, at } = holding;
     const topic = how === 'coordinated' || how === 'replicated' || how === 'hint' ? 'write' : how;
-    this.record(at, topic, how === 'coordinated' || this.step.lanes.has(id) || at - this.step.at > STEP_US);
+    this.appendFrame(at, topic, how === 'coordinated' || this.step.lanes.has(id) || at - this.step.at > STEP_US);
     this.step.lanes.add(id);
   }
 
   // Records a link cut or heal. A partition changes many links at one instant; they share one frame, so that the map of
   // cut links is copied only once.
-  private changeLink(link: string, isCut: boolean, at: LabTime): void {
+  private recordLinkChange(link: string, isCut: boolean, at: LabTime): void {
     if (this.state.cut.has(link) === isCut) return;
     const last = this.frames.at(-1);
     const isSameFault = this.step.topic === 'links' && last?.at === at && last.cut === this.state.cut;
@@ -259,19 +260,19 @@ export class KeyTrace {
     else cut.delete(link);
     this.state = { ...this.state, cut };
     if (isSameFault) this.frames.pop();
-    this.record(at, 'links', !isSameFault);
+    this.appendFrame(at, 'links', !isSameFault);
   }
 
-  private changeNode(node: NodeId, how: 'down' | 'paused' | undefined, at: LabTime): void {
+  private recordNodeState(node: NodeId, how: 'down' | 'paused' | undefined, at: LabTime): void {
     if (this.state.stopped.get(node)?.how === how) return;
     const stopped = new Map(this.state.stopped);
     if (how === undefined) stopped.delete(node);
     else stopped.set(node, { at, how });
     this.state = { ...this.state, stopped };
-    this.record(at, 'nodes', at !== this.step.at);
+    this.appendFrame(at, 'nodes', at !== this.step.at);
   }
 
-  private record(at: LabTime, topic: string, startsStep: boolean, read?: RequestId): void {
+  private appendFrame(at: LabTime, topic: string, startsStep: boolean, read?: RequestId): void {
     if (startsStep || topic !== this.step.topic)
       this.step = { number: this.step.number + 1, topic, at, lanes: new Set() };
     this.frames.push({ ...this.state, index: this.next, at, step: this.step.number, read });

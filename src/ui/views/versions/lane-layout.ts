@@ -63,7 +63,7 @@ const widthOf = (text: string): number => text.length * 6.6 + 16;
 const READ_MARK = 14;
 
 /** Formats a column's time: `1.285 s` during the first minute, and in minutes and seconds after that. */
-export const stepTime = (at: number): string =>
+export const stepTimeText = (at: number): string =>
   at < 60_000_000 ? `${(Math.floor(at / 1000) / 1000).toFixed(3)} s` : clockText(at);
 
 export const readText = ({ key }: KeyModel, { returned, missed }: Read): string =>
@@ -95,13 +95,13 @@ export function layoutLanes(model: KeyModel, width: number): LaneLayout {
 /** Clips the lanes to the steps from `first` on, and measures the columns. */
 function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
   const steps = model.steps.slice(first);
-  const clip = (segment: Segment) =>
+  const clipSegment = (segment: Segment) =>
     segment.to <= first ? [] : { ...segment, from: Math.max(0, segment.from - first), to: segment.to - first };
   const lanes = all
-    .map((lane) => ({ ...lane, segments: lane.segments.flatMap(clip) }))
+    .map((lane) => ({ ...lane, segments: lane.segments.flatMap(clipSegment) }))
     .filter(({ role, segments }) => role === 'home' || segments.some(({ holds }) => holds.length > 0));
   const widths = steps.map(({ at, read }) =>
-    Math.max(widthOf(stepTime(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
+    Math.max(widthOf(stepTimeText(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
     // A label may spill into later columns of its segment, but only up to the first marker of a read.
@@ -133,9 +133,9 @@ function lanesOf(model: KeyModel): readonly Lane[] {
 
 function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: NodeId | undefined): readonly Segment[] {
   const id = laneId(node, owner);
-  const isSame = (a: Step, b: Step) =>
+  const isLaneUnchanged = (a: Step, b: Step) =>
     a.lanes.get(id) === b.lanes.get(id) && a.stopped.get(node) === b.stopped.get(node);
-  return groupConsecutive(steps, isSame).flatMap(({ from, to, first }) => {
+  return groupConsecutive(steps, isLaneUnchanged).flatMap(({ from, to, first }) => {
     const holding = first.lanes.get(id);
     const holds = holding?.holds ?? [];
     if (holds.length === 0 && (owner !== undefined || !home.includes(node))) return [];

@@ -12,7 +12,7 @@ export function PreferenceList({ model: { name, settings, ringChanges, home } }:
   const { select, choose } = useUiStore.getState();
   const ring = ringOf(settings, ringChanges);
   const token = ring.tokenOf(name);
-  const explain = () => {
+  const showKeyOnRing = () => {
     select({ selectedKey: name });
     choose({ explained: 'key', phoneTab: 'ring', stage: 'ring' });
   };
@@ -23,7 +23,7 @@ export function PreferenceList({ model: { name, settings, ringChanges, home } }:
         <h3 className="font-semibold">
           <GlossaryText text="Preference list" />
         </h3>
-        <Button look="link" data-controls="" className="text-xs" onClick={explain}>
+        <Button look="link" data-controls="" className="text-xs" onClick={showKeyOnRing}>
           Why these nodes?
         </Button>
       </div>

@@ -5,7 +5,7 @@ import { counterOf, covers } from '../../../trace/events/causality';
 import { falseSiblings } from '../../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
-import { compareRegisterDots, isLater } from '../../selectors/key-summary';
+import { compareCpVersions, isWrittenLater } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 
 export type Pair = readonly [older: VersionNode, newer: VersionNode];
@@ -27,10 +27,10 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
   const descends = covers(late.context, early.dot);
   const hasTimes = a.writtenMs !== undefined && b.writtenMs !== undefined;
   if (settings.consistency !== 'cp' && settings.conflicts === 'last-write-wins' && hasTimes) {
-    const [loser, winner] = isLater(a, b) ? [b, a] : [a, b];
-    if (!descends || loser === late) return { rows, loser, ...byTimestamp(winner, loser, descends) };
+    const [loser, winner] = isWrittenLater(a, b) ? [b, a] : [a, b];
+    if (!descends || loser === late) return { rows, loser, ...explainTimestampOrder(winner, loser, descends) };
   }
-  if (isTruncated(early, late, descends, key)) {
+  if (looksConcurrentAfterTruncation(early, late, descends, key)) {
     const title = `${a.label} and ${b.label} only look concurrent`;
     if (settings.versioning === 'plain' && !key.notes.some(({ kind }) => kind === 'truncated')) {
       const explanation = `${late.label} descends from ${early.label}, but with plain clocks all siblings share one clock, so the replica cannot tell.`;
@@ -47,7 +47,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
     return { kind: 'descends', rows, title: `${late.label} descends from ${early.label}`, explanation };
   }
   if (settings.consistency === 'cp') {
-    const [loser, winner] = compareRegisterDots(a.dot, b.dot) > 0 ? [b, a] : [a, b];
+    const [loser, winner] = compareCpVersions(a.dot, b.dot) > 0 ? [b, a] : [a, b];
     const explanation = `The writes were concurrent. CP mode keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
     return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
   }
@@ -55,7 +55,12 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
 }
 
 /** True if `late` descends from `early`, but clock truncation has made the two look concurrent. */
-function isTruncated(early: VersionNode, late: VersionNode, isCovered: boolean, key: KeyView): boolean {
+function looksConcurrentAfterTruncation(
+  early: VersionNode,
+  late: VersionNode,
+  isCovered: boolean,
+  key: KeyView,
+): boolean {
   const ids = [early.id, late.id];
   if (isCovered) return [...key.holders.values()].some(({ holds }) => ids.every((id) => holds.includes(id)));
   return falseSiblings(ids, key.versions).includes(early.id);
@@ -63,7 +68,7 @@ function isTruncated(early: VersionNode, late: VersionNode, isCovered: boolean, 
 
 const byNumber = new Intl.Collator('en', { numeric: true });
 
-function byTimestamp(winner: VersionNode, loser: VersionNode, descends: boolean) {
+function explainTimestampOrder(winner: VersionNode, loser: VersionNode, descends: boolean) {
   const order = descends ? `${loser.label} descends from ${winner.label}` : 'The writes are concurrent';
   const rule = winner.writtenMs === loser.writtenMs ? 'breaks the tie by node name' : 'keeps the later timestamp';
   const explanation = `${order}, but last-write-wins ignores the clocks and ${rule}. ${loser.label} is discarded.`;
@@ -88,37 +93,37 @@ function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows
 }
 
 /** Orders two versions by creation. */
-export const pairOf = (a: VersionNode, b: VersionNode): Pair =>
+export const orderByCreation = (a: VersionNode, b: VersionNode): Pair =>
   a.mintedAt < b.mintedAt || (a.mintedAt === b.mintedAt && byNumber.compare(a.label, b.label) < 0) ? [a, b] : [b, a];
 
 /** Picks two versions to compare: siblings, or those involved in a stale read, a lost write or the last change. */
-export function interestingPair(model: KeyModel): Pair | undefined {
+export function pickPairToCompare(model: KeyModel): Pair | undefined {
   const { key, summary, staleRead } = model;
-  const find = (id: string | undefined) => (id === undefined ? undefined : key.versions.get(id));
-  const [missed, returned] = [find(staleRead?.missed?.id), find(staleRead?.returned[0])];
+  const findVersion = (id: string | undefined) => (id === undefined ? undefined : key.versions.get(id));
+  const [missed, returned] = [findVersion(staleRead?.missed?.id), findVersion(staleRead?.returned[0])];
   const isCandidate = (one: VersionNode | undefined): one is VersionNode =>
     one !== undefined && (summary.siblings.length < 2 || summary.siblings.includes(one));
   if (isCandidate(missed)) {
-    const rival = isCandidate(returned) ? returned : summary.siblings.length > 1 && partnerOf(missed, model);
-    if (rival) return pairOf(missed, rival);
+    const rival = isCandidate(returned) ? returned : summary.siblings.length > 1 && pickVersionToCompare(missed, model);
+    if (rival) return orderByCreation(missed, rival);
   }
-  const falseSibling = find([...falseSiblingsIn(key)][0]);
+  const falseSibling = findVersion([...falseSiblingsIn(key)][0]);
   const newest = newestOf(summary.siblings) ?? [...key.versions.values()].at(-1);
   const other = falseSibling === newest ? undefined : falseSibling;
-  const partner = newest === undefined ? undefined : (other ?? partnerOf(newest, model));
-  return newest === undefined || partner === undefined ? undefined : pairOf(newest, partner);
+  const partner = newest === undefined ? undefined : (other ?? pickVersionToCompare(newest, model));
+  return newest === undefined || partner === undefined ? undefined : orderByCreation(newest, partner);
 }
 
 /** Picks the version that is most useful to compare with the given one. */
-export function partnerOf(version: VersionNode, model: KeyModel): VersionNode | undefined {
+export function pickVersionToCompare(version: VersionNode, model: KeyModel): VersionNode | undefined {
   const { key, summary } = model;
   const rivals = summary.siblings.filter((one) => one !== version);
   const rival = newestOf(rivals.filter(({ dot }) => dot.actor !== version.dot.actor)) ?? newestOf(rivals);
-  return rival ?? overwrittenBy(version, model) ?? key.versions.get(version.parents.at(-1) ?? '');
+  return rival ?? latestWriteLostTo(version, model) ?? key.versions.get(version.parents.at(-1) ?? '');
 }
 
 /** Returns the latest concurrent write that was discarded, or will be, in favour of `winner`. */
-export function overwrittenBy(winner: VersionNode, { key, summary }: KeyModel): VersionNode | undefined {
+export function latestWriteLostTo(winner: VersionNode, { key, summary }: KeyModel): VersionNode | undefined {
   const discarded = key.notes.flatMap((note) =>
     note.kind === 'overruled' && note.winner.id === winner.id ? note.losers : [],
   );
@@ -127,4 +132,4 @@ export function overwrittenBy(winner: VersionNode, { key, summary }: KeyModel): 
 }
 
 const newestOf = (versions: readonly VersionNode[]): VersionNode | undefined =>
-  versions.reduce<VersionNode | undefined>((a, b) => (a === undefined ? b : pairOf(a, b)[1]), undefined);
+  versions.reduce<VersionNode | undefined>((a, b) => (a === undefined ? b : orderByCreation(a, b)[1]), undefined);

@@ -5,10 +5,18 @@ import type { HintView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
-import { labelsOf } from '../../selectors/key-summary';
+import { versionLabelsText } from '../../selectors/key-summary';
 import { useUiStore } from '../../state/ui-store';
 import type { KeyModel } from './key-model';
-import { type Lane, type LaneLayout, layoutLanes, readText, type Segment, type Span, stepTime } from './lane-layout';
+import {
+  type Lane,
+  type LaneLayout,
+  layoutLanes,
+  readText,
+  type Segment,
+  type Span,
+  stepTimeText,
+} from './lane-layout';
 import { CURRENT_LOOKS } from './version-status';
 
 /** Below this width, in px, the lane labels omit the word “home”. */
@@ -34,7 +42,7 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
   const { steps, lanes, cuts, edges } = layout;
   const [left, right] = [`${(100 * nameWidth) / width}%`, `${(100 * STATUS_WIDTH) / width}%`];
   const margins = { marginLeft: left, marginRight: right };
-  const column = (i: number) => spanStyle(edges, { from: i, to: i + 1 });
+  const columnStyle = (i: number) => spanStyle(edges, { from: i, to: i + 1 });
   const began = steps[0]?.at ?? 0;
   return (
     <section aria-label="Versions by node" data-part="lanes" className="text-xs">
@@ -77,7 +85,7 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
                     data-read={read.missed === undefined ? 'fresh' : 'stale'}
                     data-part={read.missed === undefined ? 'read' : 'read stale'}
                     title={`${read.request.client ?? 'A client'} read from ${read.responders.join(' ')}`}
-                    style={column(i)}
+                    style={columnStyle(i)}
                     className="absolute inset-y-0 flex items-center justify-end"
                     onClick={() => select({ selectedRequest: read.request.request })}
                   >
@@ -103,11 +111,11 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
             key={index}
             type="button"
             title="Go to this moment"
-            style={column(i)}
+            style={columnStyle(i)}
             className="absolute inset-y-0 truncate border-l border-line-strong pl-1 text-left text-ink-2 tabular-nums hover:text-accent"
             onClick={() => goTo({ at })}
           >
-            {stepTime(at)}
+            {stepTimeText(at)}
           </button>
         ))}
       </div>
@@ -163,7 +171,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
             <p
               key={segment.from}
               data-held={isNow ? 'now' : 'before'}
-              title={`${labelsOf(model.key, segment.holds)}${segment.since === undefined ? '' : ` since ${clockText(segment.since)}`}: ${segment.note}`}
+              title={`${versionLabelsText(model.key, segment.holds)}${segment.since === undefined ? '' : ` since ${clockText(segment.since)}`}: ${segment.note}`}
               style={spanStyle(edges, segment)}
               className={`absolute inset-y-px content-center truncate rounded-md border px-1.5 ${segmentClasses(segment, (isNow && state === 'stale') || servedStaleRead(segment), model)} ${role === 'fallback' || segment.isStopped ? 'border-dashed' : ''}`}
             >
@@ -203,7 +211,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
 
 function siblingText(lacks: readonly string[], { key }: KeyModel): string {
   if (lacks.length === 0) return 'siblings';
-  const labels = labelsOf(key, lacks);
+  const labels = versionLabelsText(key, lacks);
   return `lacks ${labels.length > 3 ? lacks.length : labels}`;
 }
 

@@ -8,9 +8,9 @@ import type { ValueSummary } from '../../../trace/events/event';
 import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
-import { createModelSelector, interestingKey, type KeyModel } from './key-model';
+import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 import type { ValueText } from './value-change';
 
 const PREVIEW_CHARACTERS = 240;
@@ -38,8 +38,7 @@ export function useShownKey(): string | undefined {
     const isFixed = isBusy && view.versions.has(picked.current ?? '');
     const loaded = loads.find(({ plan }) => plan.trace !== 'all');
     if (!isFixed)
-      picked.current =
-        interestingKey(view, isLong ? picked.current : undefined) ?? (loaded && `${loaded.plan.prefix}1`);
+      picked.current = pickKeyToShow(view, isLong ? picked.current : undefined) ?? (loaded && `${loaded.plan.prefix}1`);
     return picked.current;
   });
 }
@@ -122,7 +121,7 @@ function valueTextOf(lab: ObservableLab, version: VersionNode, records: readonly
   if (value === undefined) return undefined;
   const known = knownTexts.get(value);
   if (known !== undefined) return known;
-  const preview = { text: summaryText(value), digest: value.digest, isWhole: !isPreviewTruncated(value) };
+  const preview = { text: valuePreviewText(value), digest: value.digest, isWhole: !isPreviewTruncated(value) };
   const isWanted = !preview.isWhole && value.type !== 'bytes' && value.sizeBytes <= MAX_COMPARED_BYTES;
   const whole = isWanted ? (writtenValue(lab, version) ?? storedValue(records, value.digest)) : undefined;
   if (isWanted && whole === undefined) return preview;

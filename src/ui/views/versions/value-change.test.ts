@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changesOf, type ValueText } from './value-change';
+import { describeValueChanges, type ValueText } from './value-change';
 
 const of = (value: unknown): ValueText => ({
   text: JSON.stringify(value),
@@ -7,7 +7,7 @@ const of = (value: unknown): ValueText => ({
   isWhole: true,
 });
 const changes = (value: unknown, parents: readonly unknown[], rivals: readonly unknown[] = []) =>
-  changesOf(of(value), parents.map(of), rivals.map(of), 16).map(({ text }) => text);
+  describeValueChanges(of(value), parents.map(of), rivals.map(of), 16).map(({ text }) => text);
 
 describe('the summary of what a version changed', () => {
   it.each([
@@ -38,6 +38,8 @@ describe('the summary of what a version changed', () => {
 
   it('reports when the change lies beyond the truncated preview', () => {
     const cut = (digest: string) => ({ text: '["a","b…', digest, isWhole: false });
-    expect(changesOf(cut('new'), [cut('old')], [], 16)).toEqual([{ kind: 'note', text: 'change not in preview' }]);
+    expect(describeValueChanges(cut('new'), [cut('old')], [], 16)).toEqual([
+      { kind: 'note', text: 'change not in preview' },
+    ]);
   });
 });

@@ -1,5 +1,5 @@
 // Describes what a version changed, relative to the versions that it replaced.
-import { findIdentityField, itemIdentity } from '../../../base/identity-field';
+import { findIdentityField, itemIdOf } from '../../../base/identity-field';
 
 export interface Change {
   /**
@@ -11,7 +11,7 @@ export interface Change {
   readonly part?: string;
 }
 
-/** A value on one line, as `summaryText` formats it. */
+/** A value on one line, as `valuePreviewText` formats it. */
 export interface ValueText {
   readonly text: string;
   readonly digest: string;
@@ -24,7 +24,7 @@ export interface ValueText {
  * For other values, returns an excerpt of about `characters` around the first difference from a parent or, if there is
  * no parent, from the most similar of `rivals`.
  */
-export function changesOf(
+export function describeValueChanges(
   value: ValueText,
   parents: readonly ValueText[],
   rivals: readonly ValueText[],
@@ -35,12 +35,12 @@ export function changesOf(
   const others = (parents.length === 0 ? rivals : parents).filter(({ digest }) => digest !== value.digest);
   if (parents.length > 0 && others.some(({ text }) => text === value.text))
     return [{ kind: 'note', text: 'change not in preview' }];
-  return [{ kind: 'value', text: excerpt(value.text, others, characters) }];
+  return [{ kind: 'value', text: excerptAroundDifference(value.text, others, characters) }];
 }
 
-function excerpt(text: string, others: readonly ValueText[], characters: number): string {
+function excerptAroundDifference(text: string, others: readonly ValueText[], characters: number): string {
   if (text.length <= characters) return text;
-  const shared = Math.max(0, ...others.map((other) => sharedPrefix(text, other.text)));
+  const shared = Math.max(0, ...others.map((other) => sharedPrefixLength(text, other.text)));
   if (shared < characters / 2) return text.slice(0, 2 * characters);
   // Start at the word that differs, if it begins shortly before the difference.
   const word = /"?[\p{L}\p{N}]{0,6}$/u.exec(text.slice(Math.max(0, shared - 8), shared))?.[0] ?? '';
@@ -48,7 +48,7 @@ function excerpt(text: string, others: readonly ValueText[], characters: number)
   return `…${text.slice(from, from + 2 * characters).replace(/^[\uDC00-\uDFFF]/, '')}`;
 }
 
-function sharedPrefix(a: string, b: string): number {
+function sharedPrefixLength(a: string, b: string): number {
   let length = 0;
   while (length < a.length && a[length] === b[length]) length++;
   return length;
@@ -56,7 +56,7 @@ function sharedPrefix(a: string, b: string): number {
 
 function structuralChanges(value: ValueText, parents: readonly ValueText[]): readonly Change[] | undefined {
   const [after, ...before] = [value, ...parents].map((one) =>
-    one.text[0] === value.text[0] ? partsOf(one) : undefined,
+    one.text[0] === value.text[0] ? jsonPartsOf(one) : undefined,
   );
   if (after === undefined || !before.every((parts) => parts !== undefined)) return undefined;
   const changes: Change[] = [];
@@ -77,7 +77,7 @@ const knownParts = new WeakMap<ValueText, ReadonlyMap<string, string>>();
  * Splits a JSON array or object into its items and fields. Maps a name for each, which stays the same across versions,
  * to its text.
  */
-function partsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
+function jsonPartsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
   if (!value.isWhole || !/^[[{]/.test(value.text)) return undefined;
   const known = knownParts.get(value);
   if (known !== undefined) return known;
@@ -99,7 +99,7 @@ function flatten(value: unknown, path: string, into: Map<string, string>): void 
     for (const item of value) {
       if (field !== undefined && Object.keys(item).length > 1) {
         const { [field]: _, ...rest } = item;
-        flatten(rest, childPath(itemIdentity(item, field)), into);
+        flatten(rest, childPath(itemIdOf(item, field)), into);
         continue;
       }
       const text = labelWithPath(item);

@@ -5,15 +5,15 @@ import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
-import { summaryText } from '../../format/values';
+import { valuePreviewText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
-import { changesOf } from './value-change';
+import { describeValueChanges } from './value-change';
 import { VersionBox } from './version-box';
 import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph, tileVersions } from './version-layout';
-import { breakAtCommas, looksOrdered, mergedClock, shownClock, textSizes } from './version-text';
+import { breakAtCommas, hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
   /** The available width before scaling; multiply by `unit` to get px. */
@@ -44,7 +44,7 @@ const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
-function boxOf(
+function planVersionBox(
   { model: { key, settings, summary }, textOf, width: room, fills }: VersionGraphProps,
   hidden: readonly string[],
 ) {
@@ -67,7 +67,7 @@ function boxOf(
   return { has, wraps, width, gap, height: BOX.frame + lines * BOX.line };
 }
 
-type Box = ReturnType<typeof boxOf>;
+type Box = ReturnType<typeof planVersionBox>;
 
 function chooseVersions(
   { model: { key, summary }, compared }: VersionGraphProps,
@@ -97,17 +97,17 @@ export function VersionGraph(props: VersionGraphProps) {
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
   const width = props.width - 2 * PAD;
-  const box = boxOf(props, hides);
+  const box = planVersionBox(props, hides);
   const height =
     fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
   const shown = chooseVersions(
     props,
-    isExpanded ? EVERYTHING : roomIn(box, width, height, isSideways),
+    isExpanded ? EVERYTHING : gridCapacity(box, width, height, isSideways),
     width / Math.max(1, height),
     hides,
   );
   const maxZoom = fills ? MAX_ZOOM[lessonHides === undefined ? 'lab' : 'lesson'] : 1;
-  const zoom = Math.min(maxZoom, zoomOf(shown, box, width, height, isSideways));
+  const zoom = Math.min(maxZoom, zoomToFill(shown, box, width, height, isSideways));
   const unit = props.unit * zoom;
   const grid = gridOf(shown, box, width / zoom, isSideways);
   const characters = Math.floor((grid.boxWidth - 16) / CHARACTER);
@@ -116,20 +116,20 @@ export function VersionGraph(props: VersionGraphProps) {
     const along = isSideways ? { left: grid.width * unit } : { top: grid.height * unit };
     scroller.current?.scrollTo(along);
   }, [scroller, isSideways, grid.width, grid.height, unit]);
-  const place = (id: string) => {
+  const boxStyleOf = (id: string) => {
     const { x, y } = grid.corner(shown.cells.get(id));
     return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: box.height * unit };
   };
   const versionTexts = (versions: readonly (VersionNode | undefined)[]) =>
     versions.flatMap((one) => (one && textOf(one)) ?? []);
-  const changes = (version: VersionNode) => {
+  const changesFromParents = (version: VersionNode) => {
     const value = textOf(version);
     const parents = versionTexts(version.parents.map((id) => key.versions.get(id)));
     const rivals = parents.length > 0 ? [] : versionTexts(shown.versions.filter((one) => one.parents.length === 0));
     if (value !== undefined && hides.includes('change')) return [{ kind: 'value', text: value.text } as const];
     return (
       value &&
-      changesOf(value, parents, rivals, box.wraps ? SHORT.characters : characters).filter(
+      describeValueChanges(value, parents, rivals, box.wraps ? SHORT.characters : characters).filter(
         ({ kind }) => !box.has.value || kind !== 'value',
       )
     );
@@ -139,7 +139,7 @@ export function VersionGraph(props: VersionGraphProps) {
   // Concurrent versions from one coordinator have clocks that look ordered, so show each dot apart from its context.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
   const hasDots = box.has.clock && model.settings.versioning !== 'plain';
-  const splitsDot = hasDots && looksOrdered(shown.versions);
+  const splitsDot = hasDots && hasMisleadingClockOrder(shown.versions);
   const explainsDots = hasDots && (picked.length > 1 || new Set(actors).size < actors.length);
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
   return (
@@ -152,7 +152,7 @@ export function VersionGraph(props: VersionGraphProps) {
         <fieldset
           aria-label={`History of ${name}: ${countText(shown.versions.length + hidden, 'version')}${concurrent}`}
           className="relative m-auto shrink-0"
-          style={{ ...textSizes(unit), width: grid.width * unit, height: grid.height * unit }}
+          style={{ ...scaledTextVariables(unit), width: grid.width * unit, height: grid.height * unit }}
         >
           <Edges isMerged={merge !== undefined} shown={shown} grid={grid} isSideways={isSideways} />
           {shown.versions.map((version) => (
@@ -164,11 +164,11 @@ export function VersionGraph(props: VersionGraphProps) {
               value={box.has.value ? textOf(version)?.text : undefined}
               wraps={box.wraps}
               hasTimestamp={box.has.timestamp}
-              changes={changes(version)}
+              changes={changesFromParents(version)}
               isAncestor={merge?.ancestor.includes(version.id) === true}
               isCompared={compared.includes(version)}
               isPicked={picked.includes(version)}
-              place={place(version.id)}
+              place={boxStyleOf(version.id)}
               characters={characters}
               onPick={props.onPick}
             />
@@ -176,7 +176,7 @@ export function VersionGraph(props: VersionGraphProps) {
           {shown.cells.has(MERGE) && (
             <MergeBox
               wraps={box.wraps}
-              place={place(MERGE)}
+              place={boxStyleOf(MERGE)}
               characters={characters}
               siblings={summary.siblings}
               merge={merge}
@@ -205,18 +205,22 @@ export function VersionGraph(props: VersionGraphProps) {
   );
 }
 
-function roomIn({ height: boxHeight }: Box, width: number, height: number, isSideways: boolean): Room {
-  const count = (length: number, box: number, gap: number) => Math.max(2, Math.floor((length + gap) / (box + gap)));
+function gridCapacity({ height: boxHeight }: Box, width: number, height: number, isSideways: boolean): Room {
+  const countFittingBoxes = (length: number, box: number, gap: number) =>
+    Math.max(2, Math.floor((length + gap) / (box + gap)));
   return isSideways
-    ? { ranks: count(width, BOX.sidewaysWidth, GAP.rank), tracks: count(height, boxHeight, GAP.track) }
+    ? {
+        ranks: countFittingBoxes(width, BOX.sidewaysWidth, GAP.rank),
+        tracks: countFittingBoxes(height, boxHeight, GAP.track),
+      }
     : {
-        ranks: count(height, boxHeight, GAP.rank),
-        tracks: count(width, width > 540 ? BOX.sidewaysWidth : BOX.minWidth, GAP.track),
+        ranks: countFittingBoxes(height, boxHeight, GAP.rank),
+        tracks: countFittingBoxes(width, width > 540 ? BOX.sidewaysWidth : BOX.minWidth, GAP.track),
       };
 }
 
 /** Returns the factor, at least 1, by which a small graph is enlarged to fill the available space. */
-function zoomOf(shown: ShownGraph, box: Box, width: number, height: number, isSideways: boolean): number {
+function zoomToFill(shown: ShownGraph, box: Box, width: number, height: number, isSideways: boolean): number {
   const least = gridOf(shown, box, 0, isSideways);
   const needed = (least.width * box.width) / least.boxWidth;
   return Math.max(1, Math.min(width / needed, (0.9 * height) / least.height));
@@ -269,16 +273,16 @@ function Edges({
     const curve = `C${pointText(bend, from.across)} ${pointText(bend, to.across)} ${pointText(start + GAP.rank, to.across)}`;
     return `M${pointText(start, from.across)}${curve}L${pointText(to.along, to.across)}`;
   };
-  const pathOf = (isMerge: boolean) =>
+  const joinedEdgePaths = (isMerge: boolean) =>
     shown.nodes
       .flatMap(({ id, parents }) => ((id === MERGE) === isMerge ? parents.map((parent) => edgePath(parent, id)) : []))
       .join('');
   return (
     <svg aria-hidden="true" viewBox={`0 0 ${grid.width} ${grid.height}`} className="absolute inset-0 size-full">
-      <path d={pathOf(false)} fill="none" stroke="var(--ink-2)" strokeWidth="1.5" />
+      <path d={joinedEdgePaths(false)} fill="none" stroke="var(--ink-2)" strokeWidth="1.5" />
       <path
         data-part={isMerged ? 'merge' : 'next-put'}
-        d={pathOf(true)}
+        d={joinedEdgePaths(true)}
         fill="none"
         stroke="var(--line-strong)"
         strokeWidth="1.5"
@@ -335,7 +339,7 @@ function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) 
 function mergeResultText(merge: MergeNote): string {
   switch (merge.outcome) {
     case 'merged':
-      return summaryText(merge.value);
+      return valuePreviewText(merge.value);
     case 'conflict':
       return conflictText(merge);
     case 'no-ancestor':

@@ -34,9 +34,9 @@ export function layoutGraph(nodes: readonly GraphNode[], aligned: ReadonlySet<st
     const placed = parents.flatMap((parent) => cells.get(parent) ?? []);
     const from = Math.min(rank, ...placed.map((parent) => parent.rank + 1));
     const way = Array.from({ length: rank - from + 1 }, (_, i) => from + i);
-    const isFree = (track: number) => way.every((each) => taken[each]?.has(track) !== true);
-    let track = placed.map((parent) => parent.track).find(isFree) ?? 0;
-    while (!isFree(track)) track++;
+    const isTrackFree = (track: number) => way.every((each) => taken[each]?.has(track) !== true);
+    let track = placed.map((parent) => parent.track).find(isTrackFree) ?? 0;
+    while (!isTrackFree(track)) track++;
     for (const each of way) {
       taken[each] = (taken[each] ?? new Set<number>()).add(track);
       if (way.length > 1) crossed.add(each);
@@ -53,16 +53,16 @@ function ranksOf(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): Rea
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const longestPaths = (least: (id: string) => number) => {
     const ranks = new Map<string, number>();
-    const visit = (id: string): number => {
+    const computeRank = (id: string): number => {
       const known = ranks.get(id);
       const node = byId.get(id);
       if (known !== undefined || node === undefined) return known ?? -1;
       ranks.set(id, 0); // stops the recursion if guessed ancestry has a cycle
-      const rank = node.parents.reduce((most, parent) => Math.max(most, visit(parent) + 1), least(id));
+      const rank = node.parents.reduce((most, parent) => Math.max(most, computeRank(parent) + 1), least(id));
       ranks.set(id, rank);
       return rank;
     };
-    for (const { id } of nodes) visit(id);
+    for (const { id } of nodes) computeRank(id);
     return ranks;
   };
   const natural = longestPaths(() => 0);

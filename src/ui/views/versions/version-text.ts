@@ -3,8 +3,8 @@ import { covers } from '../../../trace/events/causality';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
-import { contextText, summaryText } from '../../format/values';
-import { labelsOf } from '../../selectors/key-summary';
+import { valuePreviewText, vectorClockText } from '../../format/values';
+import { versionLabelsText } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 import type { VersionStatus } from './version-status';
 
@@ -32,7 +32,7 @@ export interface ShownClock {
  * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
  * This happens to siblings from the same coordinator.
  */
-export const looksOrdered = (versions: readonly VersionNode[]): boolean =>
+export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boolean =>
   versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 
 /**
@@ -49,15 +49,15 @@ export function shownClock(
     const holder = [...key.holders.values()].find(({ holds }) => holds.length > 1 && holds.includes(id));
     if (holder !== undefined) return { clock: holder.clock, note: 'shared' };
   }
-  const isOwn = ({ actor, counter }: Clock[number]) => actor === dot.actor && counter === dot.counter;
+  const isOwnDot = ({ actor, counter }: Clock[number]) => actor === dot.actor && counter === dot.counter;
   const truncation = key.notes.find(
-    (note) => note.kind === 'truncated' && note.at >= mintedAt && note.kept.some(isOwn),
+    (note) => note.kind === 'truncated' && note.at >= mintedAt && note.kept.some(isOwnDot),
   );
   const lost = truncation?.kind === 'truncated' ? truncation.dropped.map(({ actor }) => actor) : [];
   const dropped = lost.filter((actor) => clock.some((entry) => entry.actor === actor));
   if (dropped.length > 0) return { clock, dot, dropped, note: 'dropped' };
-  const note = `saw ${context.length === 0 ? 'nothing' : contextText(context)}`;
-  const own = clock.filter(isOwn);
+  const note = `saw ${context.length === 0 ? 'nothing' : vectorClockText(context)}`;
+  const own = clock.filter(isOwnDot);
   return splitsDot && own.length > 0 && `${id} ${note}`.length <= characters
     ? { clock: own, dot, note }
     : { clock, dot };
@@ -68,19 +68,19 @@ export const breakAtCommas = (text: string): string => text.replaceAll(',', ',\u
 
 /** Returns labels such as `D3 D4`, or a count if there are more than three. */
 export const shortLabels = (key: KeyView, ids: readonly string[]): string =>
-  ids.length > 3 ? `${ids.length} siblings` : labelsOf(key, ids);
+  ids.length > 3 ? `${ids.length} siblings` : versionLabelsText(key, ids);
 
 /** Like `shortLabels`, but adds the value of a single version if it is a very short scalar: `D2 (12)`. */
 export function labelsWithValue(key: KeyView, ids: readonly string[]): string {
   const version = ids.length === 1 ? key.versions.get(ids[0] ?? '') : undefined;
-  const text = version && summaryText(version.value);
+  const text = version && valuePreviewText(version.value);
   return text !== undefined && text.length <= 7 && !/^[[{]/.test(text)
     ? `${version?.label} (${text})`
     : shortLabels(key, ids);
 }
 
 /** Scales the spacing and text classes of a subtree, where 1 is the default size. */
-export const textSizes = (unit: number) => ({
+export const scaledTextVariables = (unit: number) => ({
   '--spacing': `${4 * unit}px`,
   '--text-xs': `${12 * unit}px`,
   '--text-sm': `${14 * unit}px`,
@@ -89,7 +89,7 @@ export const textSizes = (unit: number) => ({
 
 function valueText(version: VersionNode, characters: number): string {
   if (version.value === undefined) return '✝ deleted';
-  const text = summaryText(version.value);
+  const text = valuePreviewText(version.value);
   return truncateMiddle(text, characters);
 }
 
@@ -108,5 +108,5 @@ export function describeVersion(version: VersionNode, status: VersionStatus): st
   const by = version.request === undefined ? '' : ` for ${version.request}`;
   const of = version.client === undefined ? '' : ` from ${version.client}`;
   const { actor, counter } = version.dot;
-  return `${version.label} is write ${actor}:${counter}, clock [${contextText(version.clock)}], ${STATUS_LABELS[status]}: ${valueText(version, 80)}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
+  return `${version.label} is write ${actor}:${counter}, clock [${vectorClockText(version.clock)}], ${STATUS_LABELS[status]}: ${valueText(version, 80)}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
 }

@@ -11,7 +11,7 @@ import { CauseList, useVisitedExplanation } from './cause-list';
 import { headlineOf, KEY } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
-import { KeyPicture } from './key-picture';
+import { KeyVersionsLayout } from './key-picture';
 import { PreferenceList } from './preference-list';
 import { useKeyModel, useShownKey } from './use-key-model';
 
@@ -53,7 +53,7 @@ function KeyVersions({ name }: { readonly name: string }) {
       action={isEmpty ? action : undefined}
     >
       <WallClocks model={model} isLarge={isEmpty} />
-      {!isEmpty && <KeyPicture key={name} followed={followed} />}
+      {!isEmpty && <KeyVersionsLayout key={name} followed={followed} />}
       {isEmpty &&
         (visited ? (
           <CauseList name={name} explanation={visited} />
@@ -108,7 +108,7 @@ function WallClock({ node }: { readonly node: NodeId }) {
 function useConflictAction(key: string) {
   const { config } = useLab();
   const actions = useActions();
-  const write = async () => {
+  const writeConflictingCarts = async () => {
     const [first = 'phone', second = first === 'laptop' ? 'phone' : 'laptop'] = useUiStore.getState().clients;
     inspectKey(key);
     const base = await actions.put(first, key, ['pen'], {});
@@ -121,5 +121,8 @@ function useConflictAction(key: string) {
     ]);
   };
   const keepsSiblings = config.consistency !== 'cp' && config.conflicts !== 'last-write-wins';
-  return { label: keepsSiblings ? 'Create two siblings' : 'Make two concurrent writes', run: () => void write() };
+  return {
+    label: keepsSiblings ? 'Create two siblings' : 'Make two concurrent writes',
+    run: () => void writeConflictingCarts(),
+  };
 }

@@ -194,7 +194,7 @@ function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly fr
   const [x, end] = isColumn ? [right + 10, width] : [0, left];
   const first = isColumn ? y + 10 - 6 * lines.length : y + 15;
   return (
-    <text fontSize="10.5" fill={toneOf(row.marks)} {...HALO}>
+    <text fontSize="10.5" fill={outcomeColour(row.marks)} {...HALO}>
       <title>{texts.join(' · ')}</title>
       {lines.map((line, i) => (
         <tspan key={line} x={x} y={first + 12 * i}>
@@ -217,7 +217,7 @@ const markText = ({ what, at, text }: Mark, from: number): string => {
   return what === 'skipped' ? `skipped: ${text}` : `${sign}${durationText((at - from) / 1000)}, ${text}`;
 };
 
-function toneOf(marks: readonly Mark[]): string {
+function outcomeColour(marks: readonly Mark[]): string {
   if (marks.some(({ what }) => what === 'timed-out' || what === 'refused')) return 'var(--bad)';
   return marks.some(({ what }) => what === 'counted') ? 'var(--ink)' : 'var(--ink-2)';
 }

@@ -73,7 +73,7 @@ export function waterfallOf(
 ): Waterfall {
   const builder = new WaterfallBuilder(request, view);
   for (const event of events) builder.apply(event);
-  return builder.result(until);
+  return builder.toWaterfall(until);
 }
 
 class WaterfallBuilder {
@@ -93,12 +93,12 @@ class WaterfallBuilder {
   }
 
   apply(event: LabEvent): void {
-    if (event.kind === 'MessageSent' && event.node !== 'lab') this.send(event, event.node);
+    if (event.kind === 'MessageSent' && event.node !== 'lab') this.recordSend(event, event.node);
     else if (event.kind === 'MessageDelivered' || event.kind === 'MessageLost') this.recordArrival(event);
-    else if ('request' in event && event.request === this.request.request) this.recordDecision(event);
+    else if ('request' in event && event.request === this.request.request) this.recordCoordinationEvent(event);
   }
 
-  private send(event: Extract<LabEvent, { kind: 'MessageSent' }>, sender: NodeId): void {
+  private recordSend(event: Extract<LabEvent, { kind: 'MessageSent' }>, sender: NodeId): void {
     const { at, id, type, to, key, due } = event;
     const isRepair = type === 'RepairReplica' && key === this.request.key && this.repairs.delete(to);
     if (!isRepair && event.request !== this.request.request) return;
@@ -107,7 +107,7 @@ class WaterfallBuilder {
     const [node, peer] = outward === undefined ? [sender, to] : [to, sender];
     this.rowFor(peer);
     const row = this.rowFor(node);
-    if (outward === undefined) end(row, at);
+    if (outward === undefined) endWorkLeg(row, at);
     const leg: OpenLeg = {
       what: isRepair ? 'repaired' : (outward ?? 'answers'),
       peer,
@@ -133,15 +133,15 @@ class WaterfallBuilder {
     flight.leg.to = event.at;
     flight.leg.isLost = event.kind === 'MessageLost';
     const isRequest = flight.leg.what === 'asked' || flight.leg.what === 'forwarded';
-    if (isRequest && !flight.leg.isLost) begin(flight.row, event.at);
+    if (isRequest && !flight.leg.isLost) beginWorkLeg(flight.row, event.at);
   }
 
-  private recordDecision(event: LabEvent): void {
+  private recordCoordinationEvent(event: LabEvent): void {
     const { at } = event;
     switch (event.kind) {
       case 'CoordinationStarted':
         if (event.node !== 'lab' && event.targets.some(({ node }) => node === event.node))
-          begin(this.rowFor(event.node), at);
+          beginWorkLeg(this.rowFor(event.node), at);
         break;
       case 'StorePhaseStarted':
         this.quorumAt = undefined;
@@ -149,7 +149,7 @@ class WaterfallBuilder {
       case 'ReplicaAnswered': {
         const isLate = this.quorumAt !== undefined;
         const counted = `${this.request.op === 'get' ? 'reply' : 'ack'} ${event.answered} of ${event.needed}`;
-        this.mark(event.replica, {
+        this.recordOutcome(event.replica, {
           at,
           what: isLate ? 'late' : 'counted',
           text: isLate ? 'not waited for' : counted,
@@ -158,24 +158,32 @@ class WaterfallBuilder {
         break;
       }
       case 'ReplicaTimedOut':
-        this.mark(event.replica, { at, what: 'timed-out', text: `no response${fallbackText(event.replacement)}` });
+        this.recordOutcome(event.replica, {
+          at,
+          what: 'timed-out',
+          text: `no response${fallbackText(event.replacement)}`,
+        });
         break;
       case 'CoordinatorSilent':
-        this.mark(event.asked, { at, what: 'timed-out', text: `no response${fallbackText(event.next)}` });
+        this.recordOutcome(event.asked, { at, what: 'timed-out', text: `no response${fallbackText(event.next)}` });
         break;
       case 'ReplicaRefused':
-        this.mark(event.replica, { at, what: 'refused', text: `rejected${fallbackText(event.replacement)}` });
+        this.recordOutcome(event.replica, { at, what: 'refused', text: `rejected${fallbackText(event.replacement)}` });
         break;
       case 'ReadRefused':
       case 'RequestOutdated':
-        this.mark(event.replica, { at, what: 'refused', text: 'rejected' });
+        this.recordOutcome(event.replica, { at, what: 'refused', text: 'rejected' });
         break;
       case 'NodeSkipped':
-        this.mark(event.skipped, { at, what: 'skipped', text: `${event.because}${fallbackText(event.standIn)}` });
+        this.recordOutcome(event.skipped, {
+          at,
+          what: 'skipped',
+          text: `${event.because}${fallbackText(event.standIn)}`,
+        });
         break;
       case 'ReadRepairSent':
         this.repairs.add(event.to);
-        this.mark(event.to, {
+        this.recordOutcome(event.to, {
           at,
           what: 'repaired',
           text: `${event.had === undefined ? '' : event.had === 'nothing' ? 'missing, ' : 'stale, '}repair sent`,
@@ -186,10 +194,10 @@ class WaterfallBuilder {
     this.lastAt = at;
   }
 
-  private mark(node: NodeId, mark: Mark): void {
+  private recordOutcome(node: NodeId, mark: Mark): void {
     const row = this.rowFor(node);
     row.marks.push(mark);
-    if (mark.what !== 'timed-out') end(row, mark.at); // end processing here, as a local replica sends no message
+    if (mark.what !== 'timed-out') endWorkLeg(row, mark.at); // end processing here, as a local replica sends no message
   }
 
   private rowFor(node: NodeId): Row {
@@ -198,7 +206,7 @@ class WaterfallBuilder {
     return known;
   }
 
-  result(until: LabTime): Waterfall {
+  toWaterfall(until: LabTime): Waterfall {
     const { startedAt, answeredAt, closedAt } = this.request;
     const isOver = closedAt !== undefined && this.inFlight.size === 0;
     const rows = [...this.rows].map(([node, { legs, marks }]) => ({
@@ -237,11 +245,11 @@ class WaterfallBuilder {
 const openWorkLeg = ({ legs }: Row): OpenLeg | undefined =>
   legs.findLast(({ what, to }) => what === 'works' && to === undefined);
 
-function begin(row: Row, at: LabTime): void {
+function beginWorkLeg(row: Row, at: LabTime): void {
   if (openWorkLeg(row) === undefined) row.legs.push({ what: 'works', from: at, to: undefined, isLost: false });
 }
 
-function end(row: Row, at: LabTime): void {
+function endWorkLeg(row: Row, at: LabTime): void {
   const work = openWorkLeg(row);
   if (work !== undefined) work.to = at;
 }

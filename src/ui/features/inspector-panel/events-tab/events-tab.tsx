@@ -29,7 +29,7 @@ export function EventsTab() {
   const list = useRef<HTMLOListElement>(null);
   const isAtBottom = useRef(true);
   const end = traceIndexOf(lab, position);
-  const feed = buildFeed(lab.trace, end, new Set(hidden));
+  const feed = recentEventItems(lab.trace, end, new Set(hidden));
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -106,7 +106,11 @@ const MAX_ITEMS = 300;
 const MAX_SCANNED_EVENTS = 20_000;
 
 /** Returns at most 300 events before the index `end`, oldest first. */
-function buildFeed(trace: ObservableLab['trace'], end: number, hidden: ReadonlySet<EventClass>): readonly FeedItem[] {
+function recentEventItems(
+  trace: ObservableLab['trace'],
+  end: number,
+  hidden: ReadonlySet<EventClass>,
+): readonly FeedItem[] {
   const feed: FeedItem[] = [];
   const first = Math.max(trace.firstIndex, end - MAX_SCANNED_EVENTS);
   for (let index = end - 1; index >= first && feed.length < MAX_ITEMS; index--) {

@@ -13,7 +13,7 @@ import { useUiStore } from '../../../state/ui-store';
 import { WaterfallButton } from '../../request-details/waterfall-button';
 import { DetailCard, WrappedText } from './detail-card';
 
-const endText = (message: MessageView): string =>
+const deliveryStatusText = (message: MessageView): string =>
   message.end === undefined ? 'in flight' : `${deliveryText(message.end.how)} at ${clockText(message.end.at)}`;
 
 const deliveryText = (how: NonNullable<MessageView['end']>['how']): string =>
@@ -42,7 +42,11 @@ export function MessageCard() {
         due: (
           <span className="font-mono">{`${clockText(message.due)} (${durationText((message.due - message.sentAt) / 1000)})`}</span>
         ),
-        state: <WrappedText text={message.copy ? `${endText(message)} · a duplicate` : endText(message)} />,
+        state: (
+          <WrappedText
+            text={message.copy ? `${deliveryStatusText(message)} · a duplicate` : deliveryStatusText(message)}
+          />
+        ),
         key: key && <SelectButton text={key} onClick={() => select({ selectedKey: key })} />,
         request: request && (
           <>

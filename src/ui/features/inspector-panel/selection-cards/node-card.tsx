@@ -10,8 +10,8 @@ import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from '../../
 import {
   clockOffsetText,
   diskFullText,
-  diskText,
-  keysText,
+  diskLatencyText,
+  keyCountText,
   rebuildingText,
   ringRole,
 } from '../../../selectors/node-conditions';
@@ -44,7 +44,7 @@ export function NodeCard() {
         because: state.reason && <WrappedText text={state.reason} />,
         disk: state.full !== undefined && <WrappedText text={diskFullText(state.full)} />,
         copies: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
-        ...conditionFacts(view, node),
+        ...nonDefaultNodeFields(view, node),
         state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
         holds: storedDataText(view, node),
         links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
@@ -81,11 +81,13 @@ export function NodeCard() {
 function storedDataText({ nodes, storage }: ClusterView, node: NodeId): string {
   const state = nodes.get(node);
   if (storage.get(node)?.imported !== undefined) return 'an imported disk, loaded when the node starts';
-  return state === undefined ? 'nothing' : `${keysText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`;
+  return state === undefined
+    ? 'nothing'
+    : `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`;
 }
 
 /** Rows for non-default properties: ring role, datacenter, capacity, rack, clock skew and disk latency. */
-function conditionFacts(view: ClusterView, node: NodeId) {
+function nonDefaultNodeFields(view: ClusterView, node: NodeId) {
   const role = ringRole(view, node);
   const { capacity = 1, rack, dc, clock, disk } = view.nodes.get(node) ?? {};
   return {
@@ -94,7 +96,7 @@ function conditionFacts(view: ClusterView, node: NodeId) {
     place:
       (capacity !== 1 || rack !== undefined) && `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}`,
     clock: clock && clockOffsetText(clock),
-    'disk speed': disk && `${diskText(disk)} per access`,
+    'disk speed': disk && `${diskLatencyText(disk)} per access`,
   };
 }
 

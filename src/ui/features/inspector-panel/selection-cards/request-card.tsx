@@ -3,7 +3,7 @@ import type { RequestView } from '../../../../trace/views/views';
 import { NodeName } from '../../../components/node-name';
 import { useView } from '../../../context/lab-context';
 import { clockText, durationText } from '../../../format/numbers';
-import { type Shortfall, shortfallOf } from '../../../selectors/quorum-shortfall';
+import { diagnoseMissedQuorum, type Shortfall } from '../../../selectors/quorum-shortfall';
 import { anomalyOf } from '../../../selectors/request-anomalies';
 import { verdictOf } from '../../../selectors/request-summary';
 import { useUiStore } from '../../../state/ui-store';
@@ -18,7 +18,7 @@ export function RequestCard() {
   const request = id === undefined ? undefined : view.requests.recent.get(id);
   if (request === undefined) return null; // e.g. not yet started at the displayed time
   const onClose = () => select({ selectedRequest: undefined });
-  const shortfall = shortfallOf(request, view);
+  const shortfall = diagnoseMissedQuorum(request, view);
   const anomaly = anomalyOf(request, view);
   return (
     <DetailCard
@@ -40,7 +40,7 @@ export function RequestCard() {
         because: request.reason && <WrappedText text={request.reason} />,
       }}
     >
-      {shortfall === undefined ? <ReplicaTable request={request} /> : <ShortfallNote shortfall={shortfall} />}
+      {shortfall === undefined ? <ReplicaTable request={request} /> : <MissedQuorumNote shortfall={shortfall} />}
     </DetailCard>
   );
 }
@@ -65,7 +65,7 @@ const timeText = ({ startedAt, answeredAt }: RequestView): string =>
     : `${clockText(startedAt)}, response after ${durationText((answeredAt - startedAt) / 1000)}`;
 
 /** Explains a missed quorum: each replica's status, required and actual responses, and advice. */
-function ShortfallNote({ shortfall: { nodes, needed, reached, advice } }: { readonly shortfall: Shortfall }) {
+function MissedQuorumNote({ shortfall: { nodes, needed, reached, advice } }: { readonly shortfall: Shortfall }) {
   return (
     <div className="mt-1 space-y-0.5 text-xs">
       <table>
