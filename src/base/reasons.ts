@@ -23,6 +23,9 @@ export interface UnmetCondition {
 
 type Names = readonly string[];
 
+const fullDisksText = (nodes: Names): string =>
+  nodes.length === 1 ? `the disk of ${nodes[0]} is full` : `the disks of ${nodes.join(', ')} are full`;
+
 const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
   unmet
     .map(({ option, level, dc, isHomeOnly, count, needed }) => {
@@ -64,8 +67,7 @@ const TEXTS = {
     `${node} has lost data and is rebuilding from the other home replicas: nothing is stored; use another node, or retry later`,
   'coordinator-disk-full': (node: string) =>
     `${node}'s disk is full and rejects writes: use another node, or free some space`,
-  'coordinators-disk-full': (nodes: Names) =>
-    `the disk of ${nodes.join(', ')} is full: use another node, or free some space`,
+  'coordinators-disk-full': (nodes: Names) => `${fullDisksText(nodes)}: use another node, or free some space`,
   'coordinator-hint-limit': (node: string, owner: string) =>
     `${node} would have to keep a hint for ${owner} but has reached its hint limit; nothing is stored: use another node, or start ${owner}`,
   'coordinator-timeout': (nodes: Names) =>
@@ -78,7 +80,7 @@ const TEXTS = {
 
   // Details appended to the reason for a failed request.
   'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
-  'replicas-disk-full': (nodes: Names) => `the disk of ${nodes.join(', ')} is full`,
+  'replicas-disk-full': fullDisksText,
   'replicas-rebuilding': (nodes: Names) =>
     nodes.length === 1
       ? `${nodes[0]} has lost data and serves no reads until it is rebuilt`

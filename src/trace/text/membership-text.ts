@@ -17,7 +17,7 @@ export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent
     case 'NodeSuspected':
       return `${who} suspects ${event.of}: its heartbeat has not increased for ${timeSpanText(event.at - event.lastRoseAt)}`;
     case 'SuspicionConfirmed':
-      return `${event.by} confirmed to ${who} that ${event.of} is silent: ${event.count} of ${event.needed} confirmations`;
+      return `${event.by} confirmed to ${who} that ${event.of} is silent: confirmation ${event.count} of ${event.needed}`;
     case 'SuspicionDenied':
       return `${event.by} told ${who} that it does not suspect ${event.of}`;
     case 'NodeDeclaredDown':

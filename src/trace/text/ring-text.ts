@@ -29,9 +29,9 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       return `${who} rejected ${ringChangeText(event.change)}: ${event.reason}`;
     case 'RingChangeBegun': {
       const gains = event.gains
-        .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${ranges}`)
+        .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${countText(ranges, 'range')}`)
         .join(', ');
-      return `${who} begins ${ringChangeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : `${gains} ranges`})`;
+      return `${who} begins ${ringChangeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : gains})`;
     }
     case 'RingChangeWaits':
       return `${event.change === undefined ? 'A ring change' : ringChangeText(event.change)} is waiting at ${who}: ${event.reason}`;

@@ -17,7 +17,7 @@ export const GOSSIP_EXAMPLES: readonly Example[] = [
   [
     'n1',
     { kind: 'SuspicionConfirmed', of: node('n5'), by: node('n2'), count: 1, needed: 2 },
-    'n2 confirmed to n1 that n5 is silent: 1 of 2 confirmations',
+    'n2 confirmed to n1 that n5 is silent: confirmation 1 of 2',
   ],
   ['n1', { kind: 'SuspicionDenied', of: node('n5'), by: node('n2') }, 'n2 told n1 that it does not suspect n5'],
   [
