@@ -98,7 +98,7 @@ import { withCluster } from 'ringside-lab/testing';
 import { create, type ErrorCode, Fault, type Lab, type OperationResult } from 'ringside-lab';
 const lab: Lab = await create({ nodes: 3, consistency: 'cp' }, { seed: 7 });
 const { outcome, siblings = [] }: OperationResult = await lab.put('cart', ['pen']);
-const stored: readonly string[] = lab.events({ kind: 'PutApplied' }).map(({ kind }) => kind);
+const stored: readonly string[] = lab.events({ kind: 'VersionStored' }).map(({ kind }) => kind);
 // @ts-expect-error: there is no such consistency
 const refused: unknown = await create({ consistency: 'perhaps' }).catch((thrown: unknown) => thrown);
 // @ts-expect-error: there is no such code
@@ -109,7 +109,7 @@ if (own.code !== 'my-code') throw own;
 const store = new RingsideStore(lab);
 await store.set('tool', 'hammer');
 const failure = withCluster({ nodes: 3 }, () => Promise.reject(new Error('no')))().then(() => '', String);
-export const results = [outcome, siblings, stored.length >= 0, refused instanceof Fault && refused.code, await store.get('tool'), (await failure).includes('#run=')];
+export const results = [outcome, siblings, stored.length > 0, refused instanceof Fault && refused.code, await store.get('tool'), (await failure).includes('#run=')];
 await lab.close();
 `;
 

@@ -296,10 +296,10 @@ describe('a node that forwards a write to a node with a full disk (rules 7, 16)'
     (config) => expect(play(config, [put, refusal('n1')])).toEqual({ handedTo: ['n1'], answers: ['failed'] }),
   );
 
-  it("does not report 'failed' if a node that it tried earlier never responded", () => {
-    const config = { nodes: 4, n: 3, w: 3 };
-    const { answers } = play(config, [put, silence('n1'), refusal('n3'), refusal('n4')]);
-    expect(answers).not.toContain('failed');
+  it("reports 'unknown' if a node that it tried earlier never responded", () => {
+    // With strict quorums only the home replicas may coordinate, so no candidate is left after n4.
+    const inputs = [put, silence('n1'), refusal('n3'), refusal('n4')];
+    expect(play({ hintedHandoff: false }, inputs)).toEqual({ handedTo: ['n1', 'n3', 'n4'], answers: ['unknown'] });
   });
 
   it('ignores a duplicate rejection', () => {

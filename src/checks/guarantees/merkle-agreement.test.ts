@@ -55,4 +55,12 @@ describe('checkMerkleAgreement', () => {
     const reloaded = opened({}, 2).by('n1', began).at(6).by('n1', compared('aa', 'bb'));
     expect(violationMessages(reloaded, checkMerkleAgreement)).toEqual([]);
   });
+
+  it('ignores a run with a ring change', () => {
+    const ring = { term: 0, epoch: 1, claimant: node('n1'), changes: [], change: undefined, queue: [] };
+    const trace = round()
+      .by('n1', compared('aa', 'aa'))
+      .by('n1', { kind: 'RingAdopted', ...ring });
+    expect(violationMessages(trace, checkMerkleAgreement)).toEqual([]);
+  });
 });

@@ -1,7 +1,7 @@
 // Which versions count as resurrected under `grace-only` (rule 28).
 import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
-import { clock, dot, put, req, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
+import { clock, dot, node, put, req, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
 import { opened } from '../testing/run-check';
 import { findResurrections } from './resurrected-values';
 
@@ -34,9 +34,14 @@ function deleted(settings: object): TraceBuilder {
 const dotsBack = (trace: TraceBuilder) => findResurrections(trace.events).map(({ at, dots }) => [at, dots]);
 
 describe('findResurrections (rule 28)', () => {
-  it('reports a deleted value that returns to a node after that node purged its tombstone', () => {
+  it('reports a deleted value that returns to a node that purged its tombstone, even after a restart', () => {
     const trace = deleted(GRACE_ONLY).by('n1', reaped()).at(7).by('n1', AGAIN);
     expect(dotsBack(trace)).toEqual([[7000, [dot('n1:1')]]]);
+    const restarted = deleted(GRACE_ONLY)
+      .by('n1', reaped())
+      .by('lab', { kind: 'NodeKilled', subject: node('n1') })
+      .by('lab', { kind: 'NodeStarted', subject: node('n1'), incarnation: 2, freshDisk: false });
+    expect(dotsBack(restarted.at(7).by('n1', AGAIN))).toEqual([[7000, [dot('n1:1')]]]);
   });
 
   it('also reports an older tombstone that returns as a sibling of the deleted value (swarm seed 1475)', () => {

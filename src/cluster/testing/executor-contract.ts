@@ -123,9 +123,17 @@ export function executorContract({ name, create, hashOf, share }: ExecutorContra
     });
 
     it('ignores a kill of a node that is not running', async () => {
-      const one = await createExecutor();
-      await one.kill(nodeId('n1'));
-      await one.wipe(nodeId('n1'));
+      const run = await runOf([]);
+      await run.apply([put(1, 'cart', 'milk', 'n1')]);
+      await runTo(run, SECOND);
+      await run.apply([kill('n1')]);
+      const files = await executor?.exportDisk(nodeId('n1'));
+      await executor?.kill(nodeId('n1'));
+      await executor?.kill(nodeId('n9')); // never started
+      expect(await executor?.exportDisk(nodeId('n1'))).toEqual(files);
+      await run.apply([start('n1'), get(2, 'cart', 'n1')]);
+      await runTo(run, 2 * SECOND);
+      expect(run.takeReplies().at(-1)?.reply).toMatchObject({ request: 'r2', outcome: 'ok' });
     });
   });
 }

@@ -30,9 +30,9 @@ export const crashingBoot =
   (spec) => {
     const { node, writes, freshDisk } = prepareBoot(spec);
     let left = randomStream(spec.incarnation, `life of ${spec.self}`).integer(1, 2 * steps);
-    const step: typeof node.step = (input, now, clockUs) => {
+    const step: typeof node.step = (...args) => {
       if (left-- === 0) throw new Error('a step too many');
-      return node.step(input, now, clockUs);
+      return node.step(...args);
     };
     return { writes, freshDisk, node: { ...node, incarnation: node.incarnation, step } };
   };

@@ -48,11 +48,16 @@ describe('a wiped replica in a cp cluster (rule 18)', () => {
     await lab.close();
   });
 
-  it('still serves no reads if it restarts before it is rebuilt', async () => {
-    const { lab, second } = await lostOfTwo();
+  it('resumes rebuilding after a restart, and serves no reads until it has finished', async () => {
+    const { lab, first, second } = await lostOfTwo();
     await lab.kill(second);
     await lab.start(second);
     expect(await lab.get('k', { via: second })).toMatchObject({ outcome: 'failed' });
+    await lab.start(first);
+    await lab.runFor(20_000);
+    expect(kindsIn(lab, 'CopiesRebuilt')).toEqual([`${second} CopiesRebuilt`]);
+    await lab.kill(first);
+    expect(await lab.get('k', { via: second })).toMatchObject({ outcome: 'ok', siblings: ['kept'] });
     await lab.close();
   });
 

@@ -122,7 +122,7 @@ describe('anti-entropy (rule 30)', () => {
 });
 
 describe('to bound message size, anti-entropy (rule 30)', () => {
-  it('lists at most 256 keys per node in one exchange', async () => {
+  it('lists at most 256 keys per node and exchanges 32 at a time', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3, merkleBuckets: 4 }, { seed: 4 });
     await fill(lab, 1300, (i) => `value ${i}`);
     await lab.wipe('n1');
@@ -132,6 +132,9 @@ describe('to bound message size, anti-entropy (rule 30)', () => {
     const lists = eventsOf(lab, 'BucketsExchanged', from);
     expect(Math.max(...lists.map(({ keys }) => keys))).toBeLessThanOrEqual(2 * 256);
     expect(lists.length).toBeGreaterThan(4);
+    expect(Math.max(...lists.map(({ differing }) => differing.length))).toBe(256);
+    const batches = lists.reduce((sum, { differing }) => sum + Math.ceil(differing.length / 32), 0);
+    expect(eventsOf(lab, 'MessageSent', from).filter(({ type }) => type === 'ExchangeCopies')).toHaveLength(batches);
     expect(violationsOf(lab)).toEqual([]);
     await lab.close();
   });

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import type { SettingsInput } from '../../protocol/settings';
-import { extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
+import { eventsOf, extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
 
 const CONFIG: SettingsInput = { nodes: 3, tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000 };
 
@@ -131,7 +131,7 @@ describe('a whole cluster restored from exports (rule 31)', () => {
 });
 
 describe('a wiped node (rule 31)', () => {
-  it('restarts with a higher incarnation, and its next write becomes a sibling of its earlier one', async () => {
+  it('restarts with a higher incarnation and a new actor ID, so its next write is a sibling of its earlier one', async () => {
     const lab = await create({}, { seed: 31 });
     const [first] = extendedPreferenceList(lab, 'k');
     await lab.put('k', 'one', { via: first });
@@ -144,6 +144,7 @@ describe('a wiped node (rule 31)', () => {
     expect([...(read.siblings ?? [])].sort()).toEqual(['one', 'two']);
     const after = lab.view('nodes').get(first)?.incarnation ?? 0;
     expect(after).toBeGreaterThan(before);
+    expect(eventsOf(lab, 'VersionMinted').map(({ dot }) => dot.actor)).toEqual([first, `${first}~${after}`]);
     await lab.close();
   });
 });

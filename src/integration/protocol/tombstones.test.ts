@@ -199,7 +199,7 @@ describe('confirmed purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('sends a peer at most 32 confirmation requests per gossip interval when many tombstones are due', async () => {
+  it('sends a peer at most 16 confirmation requests per gossip interval when many tombstones are due', async () => {
     const lab = await create({ ...CONFIG, nodes: 3 }, { seed: 34 });
     await Promise.all(Array.from({ length: 100 }, (_, i) => putAndDelete(lab, `key ${i}`)));
     const from = lab.now();
@@ -211,7 +211,7 @@ describe('confirmed purging (rule 28)', () => {
       const slot = `${event.node} ${event.to} ${Math.floor((event.at - from) / 1_000_000)}`;
       perInterval.set(slot, (perInterval.get(slot) ?? 0) + 1);
     }
-    expect(Math.max(...perInterval.values())).toBeLessThanOrEqual(2 * 16);
+    expect(Math.max(...perInterval.values())).toBeLessThanOrEqual(16);
     await lab.close();
   });
 });
@@ -276,14 +276,14 @@ describe('grace-only purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('purges the tombstone from every home replica, without a resurrection, when no node was down', async () => {
+  it('purges the tombstone from every home replica, without confirmations or a resurrection, if no node was down', async () => {
     const lab = await create(GRACE_ONLY, { seed: 36 });
     await putAndDelete(lab, 'k');
     await lab.runFor(20_000);
     expect(eventsOf(lab, 'TombstoneReaped')).toHaveLength(3);
     expect(holdersOf(lab, 'k')).toEqual([]);
     expect(lab.events({ kind: 'KeyResurrected' })).toEqual([]);
-    expect(lab.events({ kind: 'ConfirmTombstone' })).toEqual([]);
+    expect(eventsOf(lab, 'MessageSent').filter(({ type }) => type === 'ConfirmTombstone')).toEqual([]);
     await lab.close();
   });
 });

@@ -12,6 +12,7 @@ describe('argument validation', () => {
     ['a nonsense context', (lab) => lab.put('k', 'v', { context: 'ctx1:zzz' }), 'Invalid context'],
     ['a link to itself', (lab) => lab.cut('n1', 'n1'), 'no link to itself'],
     ['killing nobody', (lab) => lab.kill('nobody'), 'There is no node'],
+    ['healing an unknown node', (lab) => lab.heal('nobody'), 'There is no node'],
     ['a latency of nothing', (lab) => lab.setLink('n1', 'n2', { latency: 0 }), 'above 0'],
     ['a loss of 2', (lab) => lab.setLink('n1', 'n2', { loss: 2 }), 'numbers from 0 to 1'],
     ['a node in two groups', (lab) => lab.partition([['n1'], ['n1', 'n2']]), 'twice'],
@@ -65,10 +66,13 @@ describe('argument validation', () => {
   });
 });
 
-it('heal with only a second node argument heals all of that node’s links', async () => {
+it.each([
+  ['n2', undefined],
+  [undefined, 'n2'],
+])('heal(%s, %s) heals all links of that one node', async (a, b) => {
   const lab = await create({ nodes: 3 });
   await lab.partition([['n1'], ['n2'], ['n3']]);
-  await lab.heal(undefined, 'n2');
+  await lab.heal(a, b);
   expect([...lab.view('links').cut.keys()].sort()).toEqual(['n1>n3', 'n3>n1']);
   await lab.close();
 });

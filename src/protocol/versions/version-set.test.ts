@@ -2,7 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSet, encodeSet } from '../records';
 import { valueFrom } from '../value';
-import { type Clock, clockText, compareClocks, covers, dotText, EMPTY_CLOCK, mergeClocks } from './clock';
+import {
+  type Clock,
+  clockText,
+  compareClocks,
+  counterOf,
+  covers,
+  type Dot,
+  dotText,
+  EMPTY_CLOCK,
+  mergeClocks,
+} from './clock';
 import { createPlainVersion, mergePlain } from './plain-vectors';
 import { createRegisterVersion, createVersion, EMPTY_SET, mergeSets, sameSets, type VersionSet } from './version-set';
 
@@ -80,13 +90,18 @@ describe('merging version sets (rule 11)', () => {
   const histories = fc.array(fc.record({ at: fc.nat(2), withContext: fc.boolean(), from: fc.nat(2) }), {
     maxLength: 12,
   });
-  const replicasOf = (steps: readonly { at: number; withContext: boolean; from: number }[]): VersionSet[] => {
+  const replicasOf = (
+    steps: readonly { at: number; withContext: boolean; from: number }[],
+    onPut?: (dot: Dot, context: Clock) => void,
+  ): VersionSet[] => {
     const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
     steps.forEach(({ at, withContext, from }, i) => {
       const seen = replicas[from] ?? EMPTY_SET;
       const own = replicas[at] ?? EMPTY_SET;
-      replicas[at] =
-        i % 3 === 2 ? mergeSets(own, seen) : put(own, `n${at}`, `v${i}`, withContext ? seen.clock : EMPTY_CLOCK);
+      const [actor, context] = [`n${at}`, withContext ? seen.clock : EMPTY_CLOCK];
+      const isMerge = i % 3 === 2;
+      replicas[at] = isMerge ? mergeSets(own, seen) : put(own, actor, `v${i}`, context);
+      if (!isMerge) onPut?.({ actor, counter: counterOf(own.clock, actor) + 1 }, context);
     });
     return replicas;
   };
@@ -103,10 +118,15 @@ describe('merging version sets (rule 11)', () => {
     );
   });
 
-  it('produces a clock that covers every remaining sibling', () => {
+  it('keeps exactly the versions that no write’s context covers, under a clock that covers them all', () => {
     fc.assert(
       fc.property(histories, (steps) => {
-        const merged = replicasOf(steps).reduce(mergeSets);
+        const writes: { dot: Dot; context: Clock }[] = [];
+        const merged = replicasOf(steps, (dot, context) => writes.push({ dot, context })).reduce(mergeSets);
+        const kept = writes.filter(({ dot }) => !writes.some(({ context }) => covers(context, dot)));
+        expect(merged.siblings.map(({ dot }) => dotText(dot)).sort()).toEqual(
+          kept.map(({ dot }) => dotText(dot)).sort(),
+        );
         expect(merged.siblings.every((sibling) => covers(merged.clock, sibling.dot))).toBe(true);
         expect(clockText(mergeClocks(merged.clock, merged.clock))).toBe(clockText(merged.clock));
       }),

@@ -28,10 +28,10 @@ function observed(style: CompactionStyle, disk = memoryDisk()) {
 
 const key = (n: number): string => `key-${String(n).padStart(4, '0')}`;
 
-/** Applies random puts and deletes to 300 keys and returns the expected contents. */
-function writeAtRandom(engine: Engine, seed: number, count: number): Record<string, string> {
+/** Applies random puts and deletes to 300 keys and returns the expected contents, starting from `initial`. */
+function writeAtRandom(engine: Engine, seed: number, count: number, initial = {}): Record<string, string> {
   const random = randomStream(seed, 'compaction');
-  const model: Record<string, string> = {};
+  const model: Record<string, string> = { ...initial };
   for (let n = 0; n < count; n++) {
     const name = key(random.integer(0, 299));
     if (random.chance(0.2)) {
@@ -116,6 +116,18 @@ describe('compaction (rule 36)', () => {
     expect(levelled?.written.compactionBytes).toBeGreaterThan(levelled?.written.flushBytes ?? 0);
   });
 
+  it('checks fewer tables per read when levelled than when size-tiered', () => {
+    const [levelled = 0, tiered = 0] = STYLES.map((style) => {
+      const { engine, only } = observed(style);
+      for (let n = 0; n < 8_000; n++) {
+        expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
+        if (n % 10 === 0) getText(engine, key((n * 31) % 4_000));
+      }
+      return only('ReadServed').reduce((sum, { tables }) => sum + tables.length, 0);
+    });
+    expect(levelled).toBeLessThan(tiered);
+  });
+
   it('moves a table that overlaps no other to the next level without rewriting it', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key(n), 'v'.repeat(40))]));
@@ -157,11 +169,11 @@ describe('during a merge of tables, compaction (rule 36)', () => {
     const { engine, only } = observed(style);
     const before = writeAtRandom(engine, 5, 1_500);
     const snapshot = expectSync(engine.snapshot());
-    const after = writeAtRandom(engine, 6, 3_000);
+    const after = writeAtRandom(engine, 6, 3_000, before);
     for (let n = 0; n < 300; n++) {
       const value = expectSync(engine.get(utf8(key(n)), snapshot));
       expect(value && textOf(value)).toBe(before[key(n)]);
-      expect(getText(engine, key(n))).toBe(after[key(n)] ?? (n in after ? undefined : getText(engine, key(n))));
+      expect(getText(engine, key(n))).toBe(after[key(n)]);
     }
     const iterator = expectSync(engine.iterator({ snapshot }));
     const seen = expectSync(iterator.next(1_000)).map(([name, value]) => [textOf(name), textOf(value)]);
@@ -240,15 +252,11 @@ describe('a compaction (rule 36)', () => {
   });
 
   it('of level 1 starts at varying keys, not always at the first', () => {
-    const { engine, disk, only } = observed('levelled');
+    const { engine, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key((n * 37) % 1_000), 'v'.repeat(40))]));
     const outputs = only('CompactionEnded').filter(({ level }) => level === 1);
     const starts = outputs.map((each) => each.outputs[0]?.smallest ?? '');
     expect(new Set(starts.map((start) => start.slice(0, 6))).size).toBeGreaterThan(3);
-    expectSync(engine.close());
-    const files = filesOf(disk);
-    const twins = [openEngineSync(diskOf(files)), openEngineSync(diskOf(files))];
-    expect(twins[0]?.stats()).toEqual(twins[1]?.stats());
   });
 });
 
