@@ -117,13 +117,13 @@ describe('recovery drops a torn last record (rule 37)', () => {
   });
 });
 
-describe('when the end of a log is missing or damaged, recovery (rules 15, 37)', () => {
-  const write = (disk: Disk, n: number): void => {
-    const engine = openEngineSync(disk, { memtableBytes: 100 });
-    expectSync(engine.append([put(`key-${n}`, `value-${n}`)]));
-    expectSync(engine.close());
-  };
+const write = (disk: Disk, n: number): void => {
+  const engine = openEngineSync(disk, { memtableBytes: 100 });
+  expectSync(engine.append([put(`key-${n}`, `value-${n}`)]));
+  expectSync(engine.close());
+};
 
+describe('when the end of a log is missing or damaged, recovery (rules 15, 37)', () => {
   it('reports lost bytes, whether the last chunk, the whole newest log or only its last bytes are missing', () => {
     for (const how of ['missing', 'truncated'] as const) {
       for (let writes = 1; writes <= 12; writes++) {
