@@ -74,10 +74,7 @@ const nodesSchema = z.union(
 
 export const MAX_FUNCTION_CHARACTERS = 20_000;
 
-/**
- * A merge function, stored as source text so that it can be saved with the run. A function value is converted to its
- * source.
- */
+/** A merge function. It is converted to source text, so that it can be saved with the run. */
 const mergeFunctionSchema = z.union(
   [
     z.string().max(MAX_FUNCTION_CHARACTERS, `must be at most ${MAX_FUNCTION_CHARACTERS} characters`),
@@ -161,13 +158,10 @@ export interface NodeSettings {
   readonly id: NodeId;
   readonly capacity: number;
   readonly rack: string | undefined;
-  /** The node's datacenter. Absent in a cluster without datacenters. */
   readonly dc?: string;
 }
 
-/**
- * Validated settings with defaults applied. Nodes are in the order given (`n1`, `n2`, … by default), not in ring order.
- */
+/** Validated settings with defaults applied. `nodes` is in the order given, not in ring order. */
 export type Settings = Readonly<Omit<z.output<typeof settingsSchema>, 'nodes'>> & {
   readonly nodes: readonly NodeSettings[];
 };
@@ -186,7 +180,7 @@ const totalReplicas = (replicasPerDc: Readonly<Record<string, number>>): number 
 function withDatacenterDefaults(parsed: z.output<typeof settingsSchema>, given: unknown): typeof parsed {
   if (parsed.replicasPerDc === undefined) return parsed;
   const { n = totalReplicas(parsed.replicasPerDc) } = given as SettingsInput;
-  // Put this field last: the trace hash depends on field order, which must not change when a saved run is reparsed.
+  // Keep `interDcLink` last. The trace hash depends on field order, which must survive reparsing a saved run.
   const { interDcLink = interDcLinkSchema.parse({}), ...rest } = parsed;
   return { ...rest, n, interDcLink };
 }
@@ -220,8 +214,7 @@ export function settingsFrom(
 
 type Issue = z.core.$ZodIssue;
 
-// For a union such as `nodes` (a number or a list), reports only the issues of the branch that matches the input's
-// type.
+// For a union such as `nodes` (a number or a list), keeps only the issues of the branch that has the input's type.
 function flattenUnionIssues(issue: Issue): readonly Issue[] {
   if (issue.code !== 'invalid_union') return [issue];
   const matchesType = (inner: readonly Issue[]): boolean =>
@@ -230,8 +223,7 @@ function flattenUnionIssues(issue: Issue): readonly Issue[] {
   return meant.map((inner) => (inner === issue ? issue : { ...inner, path: [...issue.path, ...inner.path] }));
 }
 
-// Keeps only the last validation issue of each setting. Earlier ones are less specific: they report the bounds of its
-// type.
+// Keeps only each setting's last issue. Earlier issues report only generic limits, such as the safe integer range.
 const lastIssuePerPath = (issues: readonly Issue[]): readonly Issue[] => [
   ...new Map(issues.map((issue) => [issue.path.join('.'), issue])).values(),
 ];

@@ -39,7 +39,7 @@ export function toTagAndPayload(value: Value): EncodedParts {
   return { tag: TYPE_TAGS[value.type], payload, payloadBytes };
 }
 
-/** Writes directly to `out`, because allocating an intermediate array over 64 bytes would dominate the cost. */
+/** Writes directly to `out`, because allocating a temporary array would cost more than the encoding. */
 export const writeTagAndPayload = (out: ByteWriter, { tag, payload }: EncodedParts): ByteWriter =>
   typeof payload === 'string' ? out.byte(tag).unprefixedText(payload) : out.byte(tag).raw(payload);
 
@@ -58,8 +58,8 @@ export function decodeValue(bytes: Uint8Array): Value {
   }
 }
 
-// Value summaries are cached, because a value appears in several events and hashing it is expensive. The WeakMap is
-// reset after this many entries, because the command log keeps every value alive for the whole run.
+// Summaries are cached, because a value appears in several events and hashing it is expensive. The cache is reset after
+// this many entries: it never shrinks by itself, because the command log keeps every value alive.
 const MAX_KNOWN_SUMMARIES = 10_000;
 let knownSummaries = new WeakMap<Value, ValueSummary>();
 let known = 0;
@@ -110,10 +110,7 @@ export function checkKey(key: unknown): asserts key is string {
   }
 }
 
-/**
- * Validates and copies a client's value. Throws LabError `bad-value` unless it is a string, JSON or bytes of at most 1
- * MiB (rule 1).
- */
+/** Validates and copies a client's value. Throws LabError `bad-value` for a bad type or over 1 MiB (rule 1). */
 export function valueFrom(given: unknown): Value {
   const value = toTypedValue(given);
   const size = toTagAndPayload(value).payloadBytes;
@@ -126,7 +123,6 @@ export function valueFrom(given: unknown): Value {
   return value;
 }
 
-/** Unwraps a value to its string, JSON value or bytes. */
 export function unwrapValue(value: Value): Json | Uint8Array {
   switch (value.type) {
     case 'string':
@@ -154,7 +150,7 @@ function toTypedValue(given: unknown): Value {
 }
 
 const MAX_JSON_DEPTH = 200;
-/** Limits the path in error messages, which would be very long for a circular value. */
+/** The most characters of a JSON path in an error message. A circular value has a very long path. */
 const MAX_PATH = 80;
 
 function checkJson(given: unknown, path: string, depth: number): void {

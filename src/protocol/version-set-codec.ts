@@ -11,8 +11,8 @@ import type { Clock, ClockPair } from './versions/clock';
 import type { Lineage, Sibling, VersionSet } from './versions/version-set';
 
 /**
- * The unit of the stored timestamps in µs, by record format: format 1 has no timestamps, format 2 uses ms and format 3
- * uses µs. All formats can be read; only the newest is written (docs/formats.md).
+ * Microseconds per stored timestamp unit, by record format. Format 1 stores no timestamps. All formats can be read;
+ * only the newest is written (docs/formats.md).
  */
 const TIME_UNIT_US: Readonly<Record<number, number | undefined>> = { 1: 0, 2: 1000, 3: 1 };
 const RECORD_FORMAT = 3;

@@ -1,14 +1,11 @@
-// Maps what user code threw, or the limit that it exceeded, to a reason and a line.
+// Converts an exception or an exceeded limit in user code to an error message and a line number.
 import { messageFields, type Reason, reasonFor } from '../base/reasons';
 import { SANDBOX_LIMITS, type SandboxError } from './sandbox';
 
 export const MAX_MESSAGE_LENGTH = 300;
 const MIB = 1024 * 1024;
 
-/**
- * Who ran the code: a merge function ('merge') or a coding exercise ('code'). They have separate reason codes, which
- * saved traces rely on.
- */
+/** The kind of user code: a merge function or a coding exercise. Saved traces rely on their separate error codes. */
 type Caller = 'merge' | 'code';
 
 function reasonOf(thrown: SandboxError, caller: Caller): Reason {

@@ -86,10 +86,7 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
   return argument.role === 'siblings' ? [inputs.local, inputs.remote] : inputs[argument.role];
 }
 
-/**
- * True if the function's return value means "no result". That is always so for undefined, and for null or false unless
- * an input is itself null or a boolean.
- */
+/** True if the return value means "no result": undefined, or null or false when no input is null or a boolean. */
 export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));

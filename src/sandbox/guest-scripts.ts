@@ -1,5 +1,4 @@
-// Helper scripts that run inside the sandbox with the user's code. They are strings because the host never executes
-// them.
+// Helper scripts that run inside the sandbox with the user's code. They are strings, because only QuickJS runs them.
 
 /**
  * Disables the current time and Math.random, so that every node computes the same merge. Dates can still be parsed and
@@ -107,10 +106,7 @@ export const GLOBALS_PRELUDE = `{
   globalThis.structuredClone = (value) => clone(value, new Map());
 }`;
 
-/**
- * Sandbox code, by function signature, that wraps a function so that it takes `(base, siblings)`. Other signatures use
- * SPREAD_ADAPTER.
- */
+/** Sandbox code that adapts each signature to `(base, siblings)`. Other signatures use SPREAD_ADAPTER. */
 export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = {
   '(base, siblings)': undefined,
   '(siblings)': '(merge) => (base, siblings) => merge(siblings)',
@@ -122,8 +118,8 @@ export const SIGNATURE_ADAPTERS: Readonly<Record<string, string | undefined>> = 
 export const UNDEFINED_MARK = '\0undefined';
 
 /**
- * Adapts a function that takes separate arguments, which are given as JSON text. Returns the full result as JSON text,
- * together with the merged value that CALL_SCRIPT checks.
+ * Adapts a function of any signature by spreading a JSON argument list. The adapter returns `json`, the whole return
+ * value as text, and `result`, the merged value that CALL_SCRIPT checks.
  */
 export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
   const revive = (part) => {
@@ -136,7 +132,7 @@ export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
   return result instanceof Promise ? result.then(box) : box(result);
 }`;
 
-/** An adapter that returns the user's function's name and source instead of calling it. */
+/** An adapter that returns the name and source of the user's function instead of calling it. */
 export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
 
 /** Wraps a script so that it accepts an RxDB conflict handler (an object with a `resolve` method) as the function. */

@@ -1,5 +1,4 @@
-// Compiles the source of a user's merge function, `(base, siblings) => value`, into a sandboxed function that nodes can
-// call.
+// Compiles a user's merge function, `(base, siblings) => value`, into a sandboxed function that nodes can call.
 
 import { isPromise, type MaybePromise } from '../base/maybe-promise';
 import { messageFields, reasonFor } from '../base/reasons';
@@ -31,8 +30,8 @@ const compiled = new Map<string, CustomMerge>();
 const MAX_CACHED_FUNCTIONS = 20;
 
 /**
- * Compiles a merge function. The result is a promise only if the sandbox or the TypeScript compiler is still needed
- * first. Invalid source yields a function that always returns an error.
+ * Compiles a merge function. Returns a promise only if the sandbox must be loaded or TypeScript types must be stripped.
+ * Invalid source yields a function that always returns an error.
  */
 export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   const run = sandbox();
@@ -50,8 +49,8 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
 }
 
 /**
- * Returns the line of the first syntax error, which may be TypeScript, or undefined for plain JavaScript. Source with
- * `new Set<string>(x)` counts as TypeScript (line 1), although it also parses as JavaScript.
+ * Detects source that may be TypeScript. Returns the line of its first JavaScript syntax error, or undefined for plain
+ * JavaScript. Returns 1 for `new Set<string>(x)`, which is TypeScript but also parses as JavaScript.
  */
 function typeSyntaxLine(run: Sandbox, text: string): number | undefined {
   const called = callInSandbox(run, text, TYPE_CHECK_SCRIPT, '');
@@ -68,8 +67,8 @@ export async function toJavaScript(text: string): Promise<string> {
   const signature = declaredSignature(text);
   if ('code' in stripped) return signature === undefined ? stripped.code : withSignature(stripped.code, signature);
   if (stripped.line <= line || stripped.line > text.trimEnd().split('\n').length) return text;
-  // Both parsers failed, but the TypeScript parser got further, so return code that throws its error at its line.
-  // QuickJS would only report the first type annotation.
+  // Both parsers failed. QuickJS stopped at the first type annotation, so the TypeScript parser's later error is the
+  // real one. Return code that throws that error on the same line.
   return `${'\n'.repeat(stripped.line - 1)}(() => { throw new SyntaxError(${JSON.stringify(stripped.message)}); })()`;
 }
 
@@ -119,7 +118,7 @@ export function callMergeFunction(
     : { ok: true, ...resolution };
 }
 
-/** Evaluates JavaScript source to a function, and returns that function's name (empty if anonymous) and source. */
+/** Returns the name (empty if anonymous) and source of the function that `text` evaluates to. */
 export function describeFunction(run: Sandbox, text: string): { readonly name: string; readonly source: string } {
   const result = callUserFunction(run, text, undefined, [], DESCRIBE_ADAPTER);
   const [name = '', source = ''] = result.ok && Array.isArray(result.value) ? result.value.map(String) : [];
@@ -209,8 +208,8 @@ function moduleAsScript(text: string): string | undefined {
   const handler = HANDLER.test(text)
     ? /^export\s+const\s+([\w$]+)\s*=\s*\{[\s\S]*\bresolve\b/m.exec(text)?.[1]
     : undefined;
-  // Ignore the only export if the fallback below selects it anyway. Selecting it here would change the sandbox's step
-  // count, and with it the line reported for an infinite loop.
+  // If the only export is also the last function, leave it to the fallback below. Selecting it here would change the
+  // sandbox's step count, and therefore the line reported for an infinite loop.
   const exported = [soleExportedFunction(text)].find((name) => name !== names.at(-1) || names.includes('merge'));
   const main = [EXPORTED, handler, exported, 'merge'].find(
     (one) => one !== undefined && (one === handler || names.includes(one) || script.includes(`const ${one} =`)),
@@ -244,10 +243,7 @@ function invalidValueError({ path, is }: InvalidValue, text: string): MergeError
   return { ...messageFields(reason), line: lineOfOnlyReturn(text) };
 }
 
-/**
- * Returns the line of the source's return statement if it has exactly one, so that an invalid result can be traced to
- * it.
- */
+/** Returns the line to blame for an invalid result: that of the `return` statement, if there is exactly one. */
 function lineOfOnlyReturn(text: string): number | undefined {
   const lines = text.split('\n').flatMap((line, i) => (/\breturn\b/.test(line) ? [i + 1] : []));
   return lines.length === 1 ? lines[0] : undefined;
@@ -263,8 +259,8 @@ async function stripTypes(source: string): Promise<Stripped> {
   try {
     return { code: transform(program, { transforms: ['typescript'], disableESTransforms: true }).code };
   } catch (thrown) {
-    // The parser reports an error in an arrow function's body at its parameters. Rewriting it as a plain function gives
-    // the real line.
+    // The parser reports an error in an arrow function's body on the line of the parameters. To find the real line,
+    // parse the code again as a plain function.
     const plain = source.replace(/(^|= *)(\(.*\)(?::.*?)?) *=> *\{/gm, '$1function$2{');
     const retried = plain === source ? undefined : await stripTypes(plain);
     if (retried !== undefined && 'line' in retried) return retried;

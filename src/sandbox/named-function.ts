@@ -13,7 +13,7 @@ export interface CallError {
   readonly reasonData?: Reason;
   /** The line in the source, counted from 1. */
   readonly line?: number | undefined;
-  /** Set if the call exhausted its steps, stack or memory, so that repeating it is expensive. */
+  /** Set if the call exceeded the step, stack or memory limit. Repeating such a call is expensive. */
   readonly isOverLimit?: true;
 }
 
@@ -46,10 +46,7 @@ const CALL_SCRIPT = `(() => {
   return (declared, given) => typeof declared !== 'function' ? 'missing' : stringify(declared(...parse(given)), onlyJson) + logs;
 })()`;
 
-/**
- * Results cached by script and arguments. Every call starts from a fresh runtime, so its result depends on nothing
- * else.
- */
+/** Results by script and arguments. Caching is safe, because every call starts from a fresh runtime. */
 const caches = new Map<string, Map<string, CallResult>>();
 
 /** Returns a function that calls `name`, as declared in `source`, in the sandbox. REQUIRES: `name` is an identifier. */

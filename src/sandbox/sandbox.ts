@@ -22,10 +22,7 @@ export const SANDBOX_LIMITS = { steps: MAX_STEPS, bytes: MAX_MEMORY_BYTES } as c
 
 /** An exception from the code, or an exceeded limit. */
 export interface SandboxError {
-  /**
-   * The error name, such as `TypeError`, or `InternalError` for an exceeded limit. Undefined if the thrown value is not
-   * an Error.
-   */
+  /** Such as `TypeError`; `InternalError` for an exceeded limit; undefined if the thrown value is not an Error. */
   readonly name: string | undefined;
   readonly message: string;
   /** The line in the user's code, counted from 1; undefined if the error occurred elsewhere. */
@@ -41,10 +38,7 @@ export interface Program {
   readonly before: string;
   /** The user's code, to which error line numbers refer. Its value is passed to `after`. */
   readonly own: string;
-  /**
-   * The source of a function that receives the value of `own` and the string `given`. It returns a non-empty string or
-   * a promise of one.
-   */
+  /** The source of a function of (value of `own`, `given`). It returns a non-empty string or a promise of one. */
   readonly after: string;
   readonly given: string;
 }
@@ -224,8 +218,7 @@ type Isolate = <T>(task: () => T) => T;
 function createIsolate(engine: QuickJSWASMModule): Isolate {
   // biome-ignore lint/complexity/useLiteralKeys: the Emscripten module is a protected field
   const emscripten = engine['module'];
-  // The heap comes last in memory and is still empty, so the snapshot can end just after the address of a first
-  // allocation.
+  // Snapshot the memory up to the start of the heap. The heap is empty, so a first allocation shows where it starts.
   const end = emscripten._malloc(1) + 1024;
   const snapshot = emscripten.HEAPU8.slice(0, end);
   return <T>(task: () => T): T => {

@@ -21,9 +21,7 @@ export const equalPartitionsPlacement = (
   placeOf: (token) => token,
 });
 
-/**
- * One unit of a node's capacity: a node with capacity 3 has three. `name` seeds the order in which it takes partitions.
- */
+/** One unit of a node's capacity. `name` seeds the order in which the unit takes partitions. */
 interface Unit {
   node: NodeId;
   readonly name: string;
@@ -35,10 +33,7 @@ interface Assignment {
   readonly units: Unit[];
   /** For each partition, the index of the unit that owns it. */
   readonly owners: number[];
-  /**
-   * The partition numbers in a fixed random order. Capacity units step through this list when taking partitions, so
-   * that their choices form no regular pattern on the ring.
-   */
+  /** The partition numbers in a fixed random order, so that the partitions of a unit form no regular pattern. */
   readonly shuffled: readonly number[];
 }
 
@@ -89,8 +84,8 @@ function replaceCapacityUnits(assignment: Assignment, old: NodeId, { id, capacit
 }
 
 /**
- * Adds one unit of capacity and gives it a fair share of partitions. They come first from units that own more than that
- * share rounded up, then from those that own more than it rounded down.
+ * Adds one unit of capacity and gives it a fair share of the partitions. It takes them first from units that own more
+ * than ceil(share), then from units that own more than floor(share).
  */
 function addCapacityUnit({ units, owners, shuffled }: Assignment, node: NodeId, name: string): void {
   const { start, stride } = partitionOrderFor(name, owners.length);

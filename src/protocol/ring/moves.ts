@@ -1,6 +1,5 @@
-// Computes the data movement of a ring change (rule 5): the share of the token space whose preference list changes, and
-// what each new owner receives from which nodes. `modulo` moves nearly everything; the other placements move about
-// 1/nodes.
+// Computes which token ranges a ring change moves, and between which nodes (rule 5). `modulo` placement moves nearly
+// every key; the other placements move about 1/nodes of the keys.
 import type { NodeId } from '../../base/ids';
 import type { Ring } from './ring';
 
@@ -20,7 +19,7 @@ export interface Moves {
   readonly share: number;
   /** The largest number of new owners that any one range gets. */
   readonly maxNewOwners: number;
-  /** What each node gains, in the order of the new ring. */
+  /** The gain of each node that receives ranges, in the order of the new ring's `nodes`. */
   readonly gains: ReadonlyMap<NodeId, Gain>;
 }
 
@@ -69,7 +68,7 @@ function computeMoves(before: Ring, after: Ring, n: number): Moves {
   };
 }
 
-// Splits the token space at the boundaries of both rings, and yields a token and the size of each segment.
+// Splits the token space at the boundaries of both rings. Yields one token from each segment, and the segment's share.
 function* segmentsOf(before: Ring, after: Ring): Iterable<{ readonly token: bigint; readonly weight: number }> {
   if (before.slotOf !== undefined) {
     const remainders = leastCommonMultiple(before.tokens.length, after.tokens.length);

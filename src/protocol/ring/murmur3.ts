@@ -20,7 +20,6 @@ const h1: Word = { high: 0, low: 0 };
 const h2: Word = { high: 0, low: 0 };
 const k: Word = { high: 0, low: 0 };
 
-/** Returns the token of the bytes, a signed 64-bit integer. */
 export function murmur3Token(bytes: Uint8Array): bigint {
   const { length } = bytes;
   const tail = length - (length % BLOCK_BYTES);
@@ -82,7 +81,7 @@ function loadTailBytes(bytes: Uint8Array, from: number, to: number): void {
   }
 }
 
-/** Mixes the block or tail `k` and XORs it into the hash. */
+/** Scrambles the current input word `k` (multiply, rotate, multiply) and XORs it into `hash`. */
 function mixInto(hash: Word, first: Word, bits: number, second: Word): void {
   multiply(k, first);
   rotateLeft(k, bits);

@@ -17,8 +17,8 @@ export interface RequestPlan {
   /** Healthy new owners in a pending ring change. They also receive every write. */
   readonly newOwners: readonly NodeId[];
   /**
-   * The replica lists that must each supply a quorum: the home replicas and, for strict quorums during a ring change,
-   * also the home replicas in the new ring.
+   * The replica lists that must each supply a quorum. Normally there is one: the home replicas. During a ring change, a
+   * strict quorum also needs the home replicas of the new ring.
    */
   readonly quorums: readonly (readonly NodeId[])[];
   /** Unhealthy home replicas, each with its fallback if one is available. */
@@ -56,10 +56,7 @@ export function planTargets(
   return { preference, targets, newOwners, quorums, skipped };
 }
 
-/**
- * Caches the plans in which all home replicas are healthy, by preference list. All keys in a range share one list
- * object.
- */
+/** Cache for `planAllHealthy`. It is keyed by object, because all keys in a range share one preference list. */
 const allHealthyPlans = new WeakMap<readonly NodeId[], RequestPlan>();
 
 /** Returns the plan for when all home replicas are healthy and no ring change is pending. */
@@ -72,10 +69,7 @@ export function planAllHealthy(preference: readonly NodeId[]): RequestPlan {
   return plan;
 }
 
-/**
- * Counts the reachable replicas in each quorum list and returns the minimum. A fallback counts as the home replica it
- * replaces.
- */
+/** Returns the smallest number of reachable replicas in any of `plan.quorums`. Fallbacks count as reachable. */
 export function countReachable(plan: RequestPlan): number {
   let fewest = Number.POSITIVE_INFINITY;
   for (const list of plan.quorums) {

@@ -2,10 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import type { NodeSettings } from '../settings';
 
-/**
- * Returns the first node of each rack, then the remaining nodes, both in ring order. A node without a rack counts as
- * its own rack.
- */
+/** Returns the first node of each rack, then the other nodes, both in ring order. Rackless nodes count as first. */
 export function distinctRacksFirst(
   ringOrder: readonly NodeId[],
   rackOf: ReadonlyMap<NodeId, string>,

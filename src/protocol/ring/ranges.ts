@@ -7,7 +7,7 @@ import type { NodeId } from '../../base/ids';
 import type { Ring } from './ring';
 
 export interface KeyRange {
-  /** The sorted home replicas: `n1,n2,n4`. */
+  /** The IDs of the home replicas, sorted and joined: `n1,n2,n4`. */
   readonly name: string;
   readonly homeReplicas: readonly NodeId[];
   /** A hash of the boundaries, which distinguishes ranges with the same name in different rings. */
@@ -27,9 +27,7 @@ export interface Ranges {
 
 const known = new WeakMap<Ring, Ranges>();
 
-/**
- * Returns the ring's key ranges, cached for all nodes in a thread. REQUIRES: a ring is always passed with the same `n`.
- */
+/** Returns the ring's key ranges, cached per ring. REQUIRES: a ring is always passed with the same `n`. */
 export function rangesOf(ring: Ring, n: number): Ranges {
   let ranges = known.get(ring);
   if (ranges === undefined) {

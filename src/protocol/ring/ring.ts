@@ -17,16 +17,15 @@ import { virtualNodesPlacement } from './virtual-nodes';
 
 export interface Ring extends Placement {
   readonly nodes: readonly NodeId[];
-  /** Each node's datacenter, including those of former members. */
+  /** The datacenter of every current or former member. */
   readonly datacenters: Datacenters;
   tokenOf(key: string): bigint;
   /** Returns the first node in the token's preference list. */
   ownerOf(token: bigint): NodeId;
-  /** Returns the token's `n` home replicas. */
+  /** Returns the token's preference list: its `n` home replicas. */
   preference(token: bigint, n: number): readonly NodeId[];
   /** Returns the arc that contains the token, as the index of the ring token that ends it. */
   arcOf(token: bigint): number;
-  /** Returns the `n` home replicas of an arc. */
   homeReplicasOf(arc: number, n: number): readonly NodeId[];
   /**
    * Returns the extended preference list: every node once, clockwise from the token, distinct racks first. The first N
@@ -39,7 +38,7 @@ type RingSettings = Pick<Settings, 'nodes' | 'placement' | 'tokensPerNode' | 'pa
 
 const HASH_LITERAL = /^0x[0-9a-fA-F]{16}$/;
 const TOKEN_CACHE_KEYS = 4096;
-/** Limits the total entries in cached extended preference lists: enough for a few hundred nodes, and at most 32 MB. */
+/** The most node IDs in all cached extended preference lists: at most 32 MB, and enough for a few hundred nodes. */
 const WALK_CACHE_NODES = 4_000_000;
 
 /** A key made of `0x` and 16 hex digits is parsed as a two's complement token (rule 2). Any other key is hashed. */

@@ -1,5 +1,4 @@
-// Caches rings, so that all nodes in a thread share them. A ring depends only on the settings and the membership
-// changes.
+// Caches rings by settings and membership changes, so that all nodes in a thread share the same ring objects.
 import type { Settings } from '../settings';
 import type { RingChange } from './configuration';
 import { createRing, type Ring } from './ring';
@@ -9,7 +8,6 @@ const MAX_CACHED_RINGS = 64;
 
 const rings = new WeakMap<Settings, Map<string, Ring>>();
 
-/** Returns the same ring object for the same settings and changes. */
 export function sharedRing(settings: Settings, changes: readonly RingChange[] = []): Ring {
   const ofCluster = rings.get(settings) ?? new Map<string, Ring>();
   rings.set(settings, ofCluster);

@@ -2,10 +2,7 @@
 // tokens, which is then binary-searched. Tokens are stored as 32-bit halves, because BigInt comparisons are slower.
 import type { RingToken } from './placement';
 
-/**
- * The maximum number of top bits used to select a segment, so that the segment table fits in the CPU cache. Smaller
- * rings get about one segment per token.
- */
+/** The most bits that select a segment. The cap keeps the segment table in the CPU cache. */
 const MAX_PREFIX_BITS = 18;
 
 export class TokenIndex {
@@ -52,8 +49,7 @@ export class TokenIndex {
     return from === this.#upper.length ? 0 : from;
   }
 
-  // Returns the upper 32 bits of the token in `#scratch`, with the sign bit flipped so that they sort as unsigned
-  // numbers.
+  // Returns the upper 32 bits of the token in `#scratch`. Flipping the sign bit makes them sort as unsigned numbers.
   #upperHalf(): number {
     return (this.#scratch.getInt32(0) ^ 0x80000000) >>> 0;
   }

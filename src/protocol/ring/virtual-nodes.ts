@@ -1,6 +1,6 @@
 // Placement `virtual-nodes`, Dynamo's strategy 1 (DeCandia et al., SOSP 2007, sections 4.2 and 6.2). Each node has
-// `tokensPerNode × capacity` tokens. They are hashed from its name, or that of the node it replaced, so every node
-// computes the same ring.
+// `tokensPerNode × capacity` tokens. The tokens are hashes of the node's name, so every node computes the same ring. A
+// replacement node uses its predecessor's name.
 import { utf8 } from '../../base/bytes';
 import type { RingMember } from './configuration';
 import { murmur3Token } from './murmur3';

@@ -1,5 +1,4 @@
-// A test harness for node n4, which has been removed from a four-node ring. The test supplies the results of its disk
-// reads.
+// A test harness for node n4, which has been removed from a four-node ring. The test answers its disk reads.
 import { labTime, type NodeId, nodeId, usFromMs } from '../../base/ids';
 import type { Input, StorageResult } from '../inputs';
 import { encodeRingState } from '../membership/ring-state';
@@ -24,10 +23,7 @@ export interface LeavingNode {
   tick(ms: number): void;
 }
 
-/**
- * Returns a leaving node whose ring all peers have acknowledged. `respond` serves reads and scans; writes succeed
- * immediately.
- */
+/** Returns n4 after all peers have acknowledged its removal. `respond` serves reads and scans; writes succeed. */
 export function createLeavingNode(
   records: readonly { readonly key: string; readonly value: Uint8Array }[],
   respond: (command: Exclude<StorageCommand, { readonly kind: 'Write' }>) => StorageResult,

@@ -42,7 +42,6 @@ export function handOffUnownedKeys(core: Core): void {
 const ownersOf = ({ ring, settings }: Core, key: string): readonly NodeId[] =>
   ring.preference(ring.tokenOf(key), settings.n);
 
-/** Stops tracking a key that now belongs here or no longer exists. */
 function stopTracking(core: Core, { key, hintFor }: UnownedKey): void {
   core.unownedKeys.table.delete(unownedKeyId(key, hintFor));
 }
@@ -77,7 +76,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
   });
 }
 
-// Handles a hint whose owner was removed, when this node now owns the key: merges the hint into the local replica.
+// Merges a hint into this node's own replica. Used when the hint's target has left and this node now owns the key.
 function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): void {
   const { configuration: ring } = core.ringState;
   const { key } = unowned;
@@ -107,7 +106,7 @@ function decodeUnowned(core: Core, { key, hintFor }: UnownedKey, result: Storage
   return hintFor === undefined ? decodeSet(bytes) : decodeHint(bytes).set;
 }
 
-/** After a timeout, the next gossip interval resends the key to the owners that have not acknowledged it. */
+/** Ends the handoff attempt. At the next gossip tick, the key is resent to owners that have not acknowledged it. */
 export function onHandOffTimeout(core: Core, name: string): void {
   const unowned = core.unownedKeys.table.get(name);
   if (unowned !== undefined) unowned.inFlight = false;
@@ -129,8 +128,8 @@ export function onAcknowledgeHandOff(core: Core, from: NodeId, message: Acknowle
   recordAcknowledgement(core, from, message);
 }
 
-// True if the owner has acknowledged these versions in its latest known incarnation. An earlier one does not count,
-// because a restarted owner may have lost its disk. A restart that gossip has not yet revealed cannot be detected.
+// True if the owner has acknowledged these versions since its last known restart. Older acknowledgements do not count,
+// because the owner may have lost its disk. A restart that gossip has not yet reported goes unnoticed.
 function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId, set: VersionSet): boolean {
   const acknowledgement = acknowledged.get(owner);
   const incarnation = core.members.get(owner)?.incarnation ?? 0;
@@ -181,8 +180,8 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
   }
 }
 
-// Takes a new actor ID before deleting a key that this node has written. The deletion loses the node's counter, which
-// it could otherwise reuse if it owns the key again (rule 15).
+// Gives this node a new vector clock actor ID before it deletes a key that it has written. The deletion erases the
+// node's counter for the key, so the old ID could reuse a counter if the key came back (rule 15).
 function renewActorId(lock: LockedKey, set: VersionSet, then: () => void): void {
   const { core } = lock;
   if (counterOf(set.clock, core.identity) === 0) {

@@ -6,7 +6,7 @@ import type { Gain } from '../ring/moves';
 
 export interface RangeStream {
   readonly source: NodeId;
-  /** The stream's cursor. All keys up to it are durable here. */
+  /** The stream's cursor: the last key that this node has stored durably. */
   after: string;
   keys: number;
   bytes: number;
@@ -21,7 +21,7 @@ export interface RangeStream {
 }
 
 export interface RangeTransfer {
-  /** Identifies the ring change by the version at which it began. */
+  /** Identifies the ring change: the ring version at which the change began. */
   readonly since: string;
   readonly gain: Gain;
   /** When the transfer began. The transfer must restart if this node has lost data since then (amnesia.ts). */

@@ -36,8 +36,8 @@ interface StoredStream extends Pick<RangeStream, 'source' | 'after' | 'keys' | '
 }
 
 /**
- * Starts or resumes the transfer for the current change, and discards any other change's transfer. Called at start-up
- * and for each new configuration.
+ * Starts or resumes this node's transfer for the pending ring change, and discards any earlier transfer. Called at
+ * start-up and for each new ring configuration.
  */
 export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
   const { ring, nextRing, settings, self } = core;
@@ -62,8 +62,8 @@ export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
   core.rangeTransfer = { since, gain, begunAt: core.now, streams: new Map(streams), received: false };
 }
 
-// False if this `cp` node has lost data since the transfer began, so that data it has received may be gone. The
-// transfer then restarts, after the same delay as the rebuild.
+// False if this `cp` node has lost data since the transfer began, because the received batches may be gone. The
+// transfer then restarts at `rebuilding.startsAt`.
 const isTransferStillValid = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
   rebuilding === undefined || begunAt >= rebuilding.startsAt;
 
@@ -82,8 +82,8 @@ function restartAfterDataLoss(core: Core): void {
 }
 
 /**
- * True if the node has received all its new ranges and lost no data since. False for a node that is outside the ring
- * and receives nothing.
+ * True if the node has received all its new ranges and lost no data since. A node with nothing to receive counts only
+ * if it is in the ring.
  */
 export function hasReceivedRanges(core: Core): boolean {
   const { rangeTransfer, ring, self } = core;
@@ -115,7 +115,7 @@ function requestBatch(core: Core, { since, gain }: RangeTransfer, stream: RangeS
   setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'StreamTimeout', source, since, after });
 }
 
-/** Retries a timed-out batch, immediately if the source is healthy. */
+/** Marks a batch request as timed out. Retries at once if the source is healthy, otherwise at the next tick. */
 export function onStreamTimeout(core: Core, source: NodeId, since: string, after: string): void {
   const { rangeTransfer } = core;
   const stream = rangeTransfer?.since === since ? rangeTransfer.streams.get(source) : undefined;
@@ -224,9 +224,7 @@ const overlapsEveryQuorum = ({ n, r, w }: Settings, sources: number): boolean =>
 const isDeadAndLeaving = (core: Core, node: NodeId): boolean =>
   isDown(core, node) && knownChanges(core.ringState.configuration).some((change) => leavingNodeOf(change) === node);
 
-/**
- * In `cp` mode, returns the dead, leaving nodes that block the transfer because some range has too few other sources.
- */
+/** In `cp` mode, returns the dead nodes that are being removed but whose data the transfer still needs. */
 function blockingDeadSources(core: Core, { gain, streams }: RangeTransfer): NodeId[] {
   const { settings, ringState } = core;
   if (settings.consistency !== 'cp') return [];

@@ -1,5 +1,5 @@
-// The sender side of a range transfer, which keeps no state. It sends a batch only while it has adopted the same ring
-// change as the receiver. From then on it rejects writes from coordinators that use the previous ring (rule 18), so no
+// The sender side of a range transfer, which keeps no state. The sender sends batches only after it has adopted the
+// receiver's ring change. From then on it rejects writes from coordinators that use the previous ring (rule 18), so no
 // write can arrive after the scan and miss the new owner.
 
 import type { NodeId } from '../../base/ids';
@@ -45,7 +45,7 @@ interface ReplicaBatch {
   readonly bytes: number;
   /** The cursor for the next batch; undefined at the end. */
   readonly next: string | undefined;
-  /** The error if part of the scanned interval was unreadable. */
+  /** The disk error, if some of the scanned keys were unreadable. */
   readonly damage: Reason | undefined;
 }
 
@@ -71,7 +71,6 @@ export function scanReplicas(
   });
 }
 
-/** True if the node is new in the key's preference list. */
 function isNewOwnerOf({ ring, nextRing, settings }: Core, node: NodeId, key: string): boolean {
   const token = ring.tokenOf(key);
   return (

@@ -11,7 +11,7 @@ export type TransferMessage = StreamRange | SendRange | ReportRangesReceived | H
 /** A new owner requests the next batch of its ranges, starting after `after`. */
 export interface StreamRange {
   readonly kind: 'StreamRange';
-  /** Identifies the ring change by the version at which it began. */
+  /** Identifies the ring change: the ring version at which the change began. */
   readonly since: string;
   readonly after: string;
 }
@@ -25,17 +25,17 @@ export interface SendRange {
   readonly bytes: number;
   /** The cursor for the next batch; undefined at the end. */
   readonly next: string | undefined;
-  /** `cp`: the sender has lost data and sends nothing until it has rebuilt. */
+  /** `cp` mode: true if the sender has lost data. It sends no records until it has rebuilt its replicas. */
   readonly unreadable: boolean;
-  /** The error message if part of the scanned interval was unreadable. */
+  /** The disk error, if some of the scanned keys were unreadable. */
   readonly damage: Reason | undefined;
-  /** In the last batch: the records of purged tombstones that none of the new ring's owners would otherwise have. */
+  /** Last batch only: records of tombstone purges that no owner in the new ring would otherwise know about. */
   readonly purges?: readonly (readonly [key: string, purge: PurgedKey])[];
   /** The highest counter that the sender has dropped from a clock. New writes must exceed it (counter-floor.ts). */
   readonly counterFloor: number;
 }
 
-/** Notifies the claimant that the sender has received its ranges from enough previous owners. */
+/** Tells the claimant (the node that coordinates ring changes) that the sender has received its new ranges. */
 export interface ReportRangesReceived {
   readonly kind: 'ReportRangesReceived';
   /** The sender's incarnation. If the sender restarts, it may have lost its disk and must report again. */
@@ -43,7 +43,7 @@ export interface ReportRangesReceived {
   readonly since: string;
 }
 
-/** Sends a key that the sender does not own to an owner. The receiver accepts it only if their rings match. */
+/** Hands a key that the sender does not own to one of its owners. Accepted only if both have the same ring. */
 export interface HandOffKey {
   readonly kind: 'HandOffKey';
   readonly ring: RingVersion;

@@ -6,7 +6,7 @@ import type { Clock } from '../versions/clock';
 
 export interface UnownedKey {
   readonly key: string;
-  /** The hint's owner, if the record is a hint. */
+  /** If the record is a hint: the node that the hint is meant for. */
   readonly hintFor: NodeId | undefined;
   /** The clock that each owner has acknowledged under the current ring, with the owner's incarnation. */
   readonly acknowledged: Map<NodeId, { readonly clock: Clock; readonly incarnation: number }>;

@@ -39,7 +39,7 @@ function trackUnowned({ unownedKeys, limits }: Core, key: string, hintFor: NodeI
   else unownedKeys.table.set(name, { key, hintFor, acknowledged: new Map(), inFlight: false });
 }
 
-/** Restarts the scan. Called at start-up and for each new configuration. */
+/** Restarts the disk scan for keys that this node does not own. Called at start-up and for each new ring. */
 export function beginUnownedScan(core: Core): void {
   const { unownedKeys } = core;
   for (const unowned of unownedKeys.table.values()) unowned.acknowledged.clear();
@@ -47,7 +47,7 @@ export function beginUnownedScan(core: Core): void {
   if (core.ringState.configuration.changes.length > 0) unownedKeys.sweepFrom = '';
 }
 
-/** Continues the scan and collects hints that need a handoff. Called every gossip interval. */
+/** Continues the disk scan for unowned keys, and queues undeliverable hints. Called every gossip interval. */
 export function scanForUnowned(core: Core): void {
   const { unownedKeys } = core;
   trackOrphanedHints(core);

@@ -1,10 +1,6 @@
-// Version vectors record which writes a version has seen (Dynamo §4.4). Each entry also has a time, for truncation
-// (rule 14).
+// Vector clocks record which writes a version has seen (Dynamo §4.4). Entry times serve truncation (rule 14).
 
-/**
- * One clock entry: an actor (a node's ID for the lifetime of one disk), its counter, and the lab time in ms of its last
- * increment.
- */
+/** A clock entry. `actor` is a node's ID for the life of one disk; `timeMs` is the lab time of its last write. */
 export interface ClockPair {
   readonly actor: string;
   readonly counter: number;
@@ -29,7 +25,7 @@ export function counterOf(clock: Clock, actor: string): number {
 
 export const covers = (clock: Clock, dot: Dot): boolean => counterOf(clock, dot.actor) >= dot.counter;
 
-/** True if every counter of `b` is at most its counter in `a`. Every clock descends from itself. */
+/** True if `a` has seen every write that `b` has seen. Every clock descends from itself. */
 export function descends(a: Clock, b: Clock): boolean {
   let i = 0;
   for (const { actor, counter } of b) {

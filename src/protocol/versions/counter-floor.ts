@@ -7,8 +7,8 @@ import { encodeNumber, FLOOR_KEY } from '../records';
 import { type Clock, counterOf } from './clock';
 
 /**
- * Raises the floor if changing a replica's clock from `before` to `after` drops this node's counter. Returns the
- * record, if any, to write in the same batch.
+ * Raises the counter floor if this node's counter is in clock `before` but not in `after`. Returns the floor's updated
+ * record, if any, which the caller must write in the same batch.
  */
 export function raiseCounterFloor(core: Core, before: Clock, after: Clock): readonly WriteEntry[] {
   const known = counterToExceed(core, before);
@@ -18,8 +18,8 @@ export function raiseCounterFloor(core: Core, before: Clock, after: Clock): read
 }
 
 /**
- * In `cp` mode, raises this node's counter floor to that of a node that sends it keys, so that new writes are newer
- * than any purged tombstone that reappears (rule 28). Returns the record to write.
+ * In `cp` mode, raises this node's counter floor to the floor of a node that sends it keys. New writes then win over
+ * any purged tombstone that reappears (rule 28). Returns the record to write.
  */
 export function adoptCounterFloor(core: Core, theirs: number): readonly WriteEntry[] {
   if (core.settings.consistency !== 'cp' || theirs <= core.counterFloor) return [];
@@ -27,10 +27,7 @@ export function adoptCounterFloor(core: Core, theirs: number): readonly WriteEnt
   return [{ key: FLOOR_KEY, value: encodeNumber(theirs) }];
 }
 
-/**
- * Returns the counter that a new write must exceed: this node's own or, in `cp` mode, the highest of any actor (rule
- * 18).
- */
+/** Returns this node's counter in `clock`. In `cp` mode, returns the highest counter of any actor (rule 18). */
 function counterToExceed(core: Core, clock: Clock): number {
   if (core.settings.consistency !== 'cp') return counterOf(clock, core.identity);
   return clock.reduce((highest, { counter }) => Math.max(highest, counter), 0);

@@ -1,9 +1,7 @@
-// The interface of a user-defined merge function, which replaces the built-in three-way merge. The node's host supplies
-// the implementation.
+// The interface of a user-defined merge function, which replaces the built-in three-way merge.
 import type { Reason } from '../../base/reasons';
 import type { OptionalJson } from './three-way';
 
-/** Why a merge function failed. */
 export interface MergeError {
   /** The error message, without a final full stop. */
   readonly message: string;
@@ -17,10 +15,7 @@ export type CustomMergeResult =
   | { readonly ok: true; readonly value: OptionalJson }
   | { readonly ok: false; readonly error: MergeError };
 
-/**
- * Merges siblings that descend from `base`. Undefined represents a deleted value or a missing common ancestor. Must be
- * deterministic.
- */
+/** Merges siblings that descend from `base`; undefined means deleted or absent. Must be deterministic. */
 export type CustomMerge = (base: OptionalJson, siblings: readonly OptionalJson[]) => CustomMergeResult;
 
 export const formatMergeError = ({ message, line }: MergeError): string =>

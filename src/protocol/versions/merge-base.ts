@@ -13,14 +13,13 @@ export interface Ancestry {
   readonly dots: readonly Dot[];
 }
 
-/** A version whose lineage is known. */
 export interface VersionWithLineage extends Sibling {
   readonly lineage: Lineage;
 }
 
 /**
- * Returns a version's causal history. A re-forwarded write can exist as two versions; if the history has one of them,
- * the other is added.
+ * Returns a version's causal history. A write that was forwarded to two coordinators can create two versions. If the
+ * history contains one of the two, the other is added.
  */
 export function ancestryOf({ dot, lineage }: VersionWithLineage, kept: readonly VersionWithLineage[]): Ancestry {
   const seen: Ancestry = { clock: lineage.past, dots: [dot] };
@@ -38,10 +37,7 @@ export const joinAncestries = (a: Ancestry, b: Ancestry): Ancestry => ({
   dots: [...a.dots, ...b.dots],
 });
 
-/**
- * Returns the merge bases in sibling order: empty if there is no common ancestor, undefined if one may be missing from
- * `kept`.
- */
+/** Returns the best common ancestors, sorted: empty if there are none, undefined if `kept` may lack one. */
 export function mergeBases(
   a: Ancestry,
   b: Ancestry,

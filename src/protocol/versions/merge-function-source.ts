@@ -4,7 +4,7 @@
 // biome-ignore lint/suspicious/noExplicitAny: the values have the user's types
 export type MergeFunction = (base: any, siblings: readonly any[]) => unknown;
 
-/** The helper that tsx and esbuild wrap around nested functions to preserve their names. */
+/** Matches calls of `__name`, a helper that tsx and esbuild insert to preserve the names of nested functions. */
 const KEEPS_NAMES = /\b__name\(/;
 
 /** Matches method shorthand: `merge(base, siblings) { … }`. */

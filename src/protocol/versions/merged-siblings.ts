@@ -29,14 +29,9 @@ export type SiblingMerge = {
   | { readonly outcome: 'failed'; readonly error: MergeError }
 );
 
-/**
- * The maximum number of siblings to merge. Every response compares each sibling with each retained ancestor, so the
- * cost must be bounded.
- */
+/** Limits the cost of a merge, which compares each sibling with each retained ancestor for every response. */
 const MAX_MERGED_SIBLINGS = 32;
-/**
- * A safety limit on the recursion of `virtualBase`. Real merges stay far below it, because few ancestors are retained.
- */
+/** Limits the recursion of `virtualBase`. Real merges stay far below it, because few ancestors are retained. */
 const MAX_DEPTH = 64;
 
 /** A stored version or an intermediate merge result. */
@@ -45,16 +40,12 @@ interface Merge {
   readonly ancestry: Ancestry;
 }
 
-/**
- * A value as the merge sees it. Strings and absent values are merged as JSON, bytes are opaque, and 'undecided' marks a
- * conflict.
- */
+/** A merge input or result. 'json' includes strings and absent values; 'undecided' marks a conflict. */
 type Content =
   | { readonly kind: 'json'; readonly part: OptionalJson }
   | { readonly kind: 'bytes'; readonly value: Value }
   | { readonly kind: 'undecided' };
 
-/** The result of one three-way merge, with any conflicts or error. */
 interface CombineResult {
   readonly content: Content;
   readonly disagreements: readonly PathConflict[];
@@ -68,8 +59,8 @@ const ABSENT: Content = { kind: 'json', part: undefined };
 /**
  * Merges the siblings into one value; returns undefined if there are fewer than two. A context with `clockLimit`
  * entries may have been truncated (rule 14), so its ancestry counts as unknown. `customMerge` replaces the built-in
- * merge. It gets two siblings at a time, because each pair has its own common ancestor, and using an older one would
- * count increments twice.
+ * merge. Siblings are merged two at a time, because each pair has its own common ancestor. Merging against an older
+ * ancestor would count increments twice.
  */
 export function mergeSiblings(
   { siblings, superseded = [] }: VersionSet,
@@ -103,7 +94,7 @@ const dotsOf = (versions: Iterable<VersionWithLineage>): readonly Dot[] => [...v
 
 const hasLineage = (one: Sibling): one is VersionWithLineage => one.lineage !== undefined;
 
-// Drops the duplicate versions that a re-forwarded write can create, so that its change is merged only once.
+// A write that was forwarded to two coordinators can create two versions. Keeps one, so that it is merged only once.
 const withoutDuplicateWrites = (versions: readonly VersionWithLineage[]): readonly VersionWithLineage[] =>
   versions.filter((one, i) => !versions.slice(0, i).some((earlier) => isDuplicateWrite(earlier, one)));
 
@@ -180,7 +171,7 @@ function contentOf(value: Value | undefined): Content {
   }
 }
 
-// Returns a string that is equal for equal contents, or undefined for content with a conflict, which equals nothing.
+// Returns a string by which contents are compared. Returns undefined for a conflict, which equals nothing.
 function comparisonKey(content: Content): string | undefined {
   if (content.kind === 'undecided') return undefined;
   if (content.kind === 'bytes') return `bytes ${digestOf(content.value)}`;

@@ -20,10 +20,7 @@ export interface ThreeWayResult {
   readonly disagreements: readonly PathConflict[];
 }
 
-/**
- * The placeholder for a conflicting part, in a merge result or a merged ancestor. It is compared by reference, so it
- * equals no real value.
- */
+/** Marks a conflicting part of a merged value. It is compared by reference, so it equals no real value. */
 const UNDECIDED: Json = Object.freeze({ undecided: true });
 
 export function mergeThreeWay(base: OptionalJson, ours: OptionalJson, theirs: OptionalJson): ThreeWayResult {
@@ -41,11 +38,10 @@ function mergePart(
   if (areEqualValues(base, ours)) return theirs;
   if (areEqualValues(base, theirs)) return ours;
   if (typeof base === 'number' && typeof ours === 'number' && typeof theirs === 'number') {
-    const sum = ours + theirs - base; // adds both sides' increments; rounds the same in either order
+    const sum = ours + theirs - base; // applies both increments; the result is symmetric
     if (Number.isFinite(sum)) return sum;
   }
-  // Recurse even if both sides are equal: each may have incremented a number by the same amount, and both increments
-  // count.
+  // Recurse even if both sides are equal: both may have added the same amount to a number, and each addition counts.
   if (isObject(ours) && isObject(theirs) && (base === undefined || isObject(base))) {
     return mergeObjects(base ?? {}, ours, theirs, path, disagreements);
   }
@@ -94,10 +90,7 @@ function mergeArrays(base: Items, ours: Items, theirs: Items, path: string, disa
   return UNDECIDED;
 }
 
-/**
- * Merges items by ID. Keeps the order if both sides agree on it; otherwise uses the base order, then additions sorted
- * by ID.
- */
+/** Merges items by ID. If the two sides differ in order, uses the base order, then additions sorted by ID. */
 function mergeById(
   field: string,
   base: Items,
@@ -119,8 +112,8 @@ function mergeById(
 }
 
 /**
- * True if an object without an ID is missing from both sides, and one side has a new object. Both sides may then have
- * edited that object, and merging the arrays as sets would keep the two edits as separate objects.
+ * True if both sides may have edited the same array item, which has no ID: the item is gone from both sides, and one
+ * side has a new item. Merging the arrays as sets would then keep both edits as separate items.
  */
 function mayDuplicateEditedItem(base: Items, ours: Items, theirs: Items): boolean {
   const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));

@@ -7,7 +7,7 @@ import type { ValueSummary } from '../value';
 import type { Clock, Dot } from './clock';
 import type { SiblingSummary } from './version-set';
 
-/** Where a version came from. */
+/** Why a replica stored a version. */
 export type StoreCause =
   | 'coordinated'
   | 'replicated'
@@ -24,7 +24,7 @@ export type StoreCause =
 
 export type UnreadableRecord = 'copy' | 'hint' | 'copy-behind';
 
-/** A version with its coordinator's timestamp, in ms with three decimals. */
+/** A version's dot and its coordinator's timestamp, in ms with three decimals. */
 export interface TimedDot {
   readonly dot: Dot;
   readonly writtenMs: number;
@@ -50,10 +50,7 @@ export type VersionEvent =
       readonly request: RequestId;
       readonly key: string;
       readonly dot: Dot;
-      /**
-       * Covers exactly the version's ancestors: the client's context or, in `cp` mode, all versions the coordinator
-       * knew.
-       */
+      /** The version's ancestors: the client's context or, in `cp` mode, every version the coordinator knew. */
       readonly context: Clock;
       /** The context plus the version's own dot, for display. */
       readonly clock: Clock;
@@ -77,10 +74,7 @@ export type VersionEvent =
       readonly winner: TimedDot;
       readonly losers: readonly TimedDot[];
     }
-  /**
-   * The oldest entries of a clock were dropped (rule 14). A version that only they covered can return as a false
-   * sibling.
-   */
+  /** A clock's oldest entries were dropped (rule 14), so an overwritten version can return as a false sibling. */
   | {
       readonly kind: 'ClockTruncated';
       readonly key: string;
@@ -110,10 +104,7 @@ export type VersionEvent =
       readonly request: RequestId;
       readonly key: string;
       readonly to: NodeId;
-      /**
-       * What the replica held before the repair. Undefined if a custom function sent the repair to a node that did not
-       * need it.
-       */
+      /** The replica's state before the repair; undefined if a custom function chose an up-to-date replica. */
       readonly had: 'nothing' | 'older' | undefined;
     }
   | {
@@ -127,10 +118,7 @@ export type VersionEvent =
       readonly reason: string;
       readonly reasonData?: Reason | undefined;
     }
-  /**
-   * `cp`: the node may have lost acknowledged writes. It serves no reads and coordinates no writes until it has
-   * rebuilt.
-   */
+  /** `cp`: the node may have lost acknowledged writes. Until rebuilt, it serves no reads and coordinates no writes. */
   | { readonly kind: 'CopiesForgotten'; readonly because: DataLossCause }
   /** The rebuild is complete. `keys` is the number of records received. */
   | { readonly kind: 'CopiesRebuilt'; readonly sources: readonly NodeId[]; readonly keys: number }
@@ -138,10 +126,7 @@ export type VersionEvent =
   | { readonly kind: 'DiskFull'; readonly reason: string; readonly reasonData?: Reason | undefined }
   /** The deferred writes succeeded after `attempts` failures. The node accepts writes again. */
   | { readonly kind: 'DiskHasRoom'; readonly attempts: number }
-  /**
-   * The key's lock queue is full. Further client writes are rejected and replica writes are dropped. Emitted for the
-   * first of them.
-   */
+  /** The key's lock queue has filled up. Until it drains, client writes are rejected and replica writes dropped. */
   | { readonly kind: 'KeyOverloaded'; readonly key: string; readonly limit: number }
   /** The key's lock queue has drained. `refused` counts the rejected operations. */
   | { readonly kind: 'KeyOverloadEnded'; readonly key: string; readonly refused: number };

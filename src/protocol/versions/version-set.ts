@@ -34,7 +34,7 @@ export interface Lineage {
   readonly timeMs: number;
   /** The actor's previous counter for this key. Any counters between it and the dot were skipped (rule 15). */
   readonly previous: number;
-  /** The request that created the version. Duplicates from a re-forwarded write share it. */
+  /** The request that created the version. If two coordinators handled the write, both versions have this ID. */
   readonly request: RequestId | undefined;
 }
 
@@ -76,10 +76,7 @@ export interface Write {
   readonly context: Clock;
   /** The value to write; undefined for a delete. */
   readonly value: Value | undefined;
-  /**
-   * The actor that makes the write. REQUIRES: the stored clock or the context covers all of its earlier writes of the
-   * key.
-   */
+  /** The writer. REQUIRES: the stored clock or the context covers all of this actor's earlier writes of the key. */
   readonly actor: string;
   /** The new counter must exceed this value, so that a forgotten counter is not reused (counter-floor.ts). */
   readonly above?: number;
@@ -90,10 +87,7 @@ export interface Write {
   readonly writtenUs: number;
 }
 
-/**
- * Creates a version: merges the clocks, increments the actor's counter and drops exactly the siblings that the context
- * covers (rule 10).
- */
+/** Creates a version with the actor's next counter, and drops exactly the siblings its context covers (rule 10). */
 export function createVersion(stored: VersionSet, write: Write): VersionCreation {
   const { context, actor, above = 0, timeMs } = write;
   const seen = mergeClocks(stored.clock, context);
@@ -111,10 +105,7 @@ const newSibling = ({ value, writtenUs }: Write, dot: Dot): Sibling => ({
   writtenUs,
 });
 
-/**
- * Syntactic merge: commutative, associative and idempotent (rule 11). A sibling is dropped only if the other side has
- * superseded it.
- */
+/** Merges two replicas' sets, dropping superseded siblings. Commutative, associative and idempotent (rule 11). */
 export function mergeSets(a: VersionSet, b: VersionSet): VersionSet {
   if (a === b || isEmptySet(b)) return a;
   if (isEmptySet(a)) return b;
@@ -127,7 +118,7 @@ export function mergeSets(a: VersionSet, b: VersionSet): VersionSet {
   return { clock: mergeClocks(a.clock, b.clock), siblings: sortVersions(siblings) };
 }
 
-// True if merging `b` would not change `a`. This is the fast path: most merges are between equal or successive sets.
+// True if merging `b` would not change `a`. This is the fast path: usually one set equals or supersedes the other.
 function subsumesSet(a: VersionSet, b: VersionSet): boolean {
   if (!subsumesClock(a.clock, b.clock)) return false;
   for (const sibling of a.siblings) if (!survivesMergeWith(sibling, b)) return false;

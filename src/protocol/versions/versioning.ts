@@ -30,7 +30,7 @@ export interface Versioning {
 
 type VersioningSettings = Pick<Settings, 'consistency' | 'versioning' | 'conflicts' | 'clockLimit'>;
 
-/** Returns the versioning strategy for the settings. `customMerge` replaces the built-in three-way merge. */
+/** `customMerge` replaces the built-in three-way merge. */
 export function versioningOf(settings: VersioningSettings, customMerge?: CustomMerge): Versioning {
   const truncate = (set: VersionSet): TruncationResult => truncateClock(set, settings.clockLimit);
   const overruled = settings.conflicts === 'last-write-wins' ? findLwwDiscards : () => undefined;

@@ -26,13 +26,12 @@ interface JobContext {
   compression: Compression;
   /** The size at which an output table is closed. */
   tableBytes: number;
-  /** The oldest snapshot's sequence number. A version already overwritten by then is invisible to every reader. */
+  /** The oldest snapshot's sequence number. No reader can see a version that was overwritten at or before it. */
   oldestSnapshot: number;
 }
 
 export class CompactionJob {
   readonly outputs: MergedTable[] = [];
-  /** Counts of dropped versions, and of the tombstones among them. */
   readonly dropped = { versions: 0, tombstones: 0 };
   private merge: MergingIterator | undefined;
   private builder: TableBuilder | undefined;
@@ -63,10 +62,7 @@ export class CompactionJob {
     this.level0Number = manifest.newFileNumber();
   }
 
-  /**
-   * Compacts at least `bytes` of input and returns the number of bytes processed. A result below `bytes` means that the
-   * compaction has finished.
-   */
+  /** Compacts at least `bytes` of input. Returns the bytes processed, which are fewer only if the job has finished. */
   *advance(bytes: number): Steps<number> {
     const { tables } = this.context;
     this.merge ??= yield* MergingIterator.create(sourcesOf(this.plan.inputs, tables), 'up');
@@ -92,8 +88,7 @@ export class CompactionJob {
     this.last = { key, sequence };
     const isTombstone = typeOf(key) === TYPE_DELETION;
     const isHidden = newer !== undefined && newer <= oldestSnapshot;
-    // The tombstone can be dropped if no deeper table can hold its key. Older versions among the inputs are dropped
-    // with it.
+    // Drop a tombstone if no deeper table can hold its key. The older versions among the inputs are dropped too.
     const isObsoleteTombstone =
       isTombstone && sequence <= oldestSnapshot && tablesCoveringKey(this.deeper, userKeyOf(key)).length === 0;
     if (!isHidden && !isObsoleteTombstone) return true;

@@ -15,14 +15,13 @@ const LEVEL_0_TRIGGER = 4;
 const LEVEL_FACTOR = 10;
 /** Approximate size limit for tables merged within level 0, because tables are built in memory. */
 const LEVEL_0_TABLE_BYTES = 16 * 1024 * 1024;
-/** A table may overlap at most this multiple of its size in the next level, which keeps later compactions small. */
+/** An output table may overlap at most this many tables' worth of the level below. This bounds later compactions. */
 export const GRANDPARENT_TABLES = 10;
 
 type CompactionReason = 'level-0-full' | 'level-too-large';
 
 export interface CompactionPlan {
   because: CompactionReason;
-  /** The level that triggered the compaction. */
   level: number;
   outputLevel: number;
   /**

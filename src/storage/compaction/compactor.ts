@@ -17,10 +17,7 @@ import { type CompactionPlan, type CompactionStyle, planCompaction } from './com
 /** Each append compacts STEP_BYTES plus STEP_FACTOR times its own size. */
 const STEP_BYTES = 16 * 1024;
 const STEP_FACTOR = 16;
-/**
- * At this many level-0 tables, each append does SLOW_FACTOR times as much work (LevelDB's slowdown trigger sleeps
- * instead).
- */
+/** At this many level-0 tables, each append does SLOW_FACTOR times the compaction work (LevelDB sleeps instead). */
 const LEVEL_0_SLOW = 8;
 const SLOW_FACTOR = 4;
 /** At this many level-0 tables, an append compacts until there are fewer (LevelDB's stop trigger). */
@@ -33,7 +30,6 @@ export interface CompactorOptions {
   tableBytes: number;
 }
 
-/** Compaction totals since the engine was opened. */
 export interface CompactionTotals {
   compactions: number;
   moves: number;
@@ -58,7 +54,6 @@ export class Compactor {
     private readonly onEvent: (event: StorageEvent) => void,
   ) {}
 
-  /** Does the compaction work for an append of `bytes`. */
   afterAppend(bytes: number): MaybePromise<void> {
     this.updateLevel0Count();
     // Fast path: most appends find nothing to compact.

@@ -20,7 +20,7 @@ const meta = (name: string, text: string): DiskWrite => ({ kind: 'PutMeta', name
 const texts = (chunks: readonly Uint8Array[]): string[] =>
   chunks.map((bytes) => new TextDecoder('utf-8').decode(bytes));
 
-/** Registers the suite. `freshDisk` creates an unused disk for each test. */
+/** Registers the contract tests. `freshDisk` creates an unused disk for each test. */
 export function describeDisk(name: string, freshDisk: () => Disk): void {
   describe(`disk contract: ${name}`, () => {
     let disk: Disk;

@@ -5,7 +5,7 @@ import { assert } from '../../base/assert';
 import { LabError } from '../../base/lab-error';
 import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 
-/** Chromium stores IndexedDB values above 64 KiB in separate files, which relaxed durability does not sync. */
+/** Stays below 64 KiB: Chromium stores larger IndexedDB values in separate files that relaxed commits don't sync. */
 export const MAX_CHUNK_BYTES = 60 * 1024;
 
 /**
@@ -21,7 +21,6 @@ export type DiskWrite =
   /** Removes all chunks of a file that were there before this transaction or come earlier in it. */
   | { kind: 'DeleteFile'; store: FileStore; file: number };
 
-/** Returns the number of bytes that the writes store. */
 export const totalWriteBytes = (writes: readonly DiskWrite[]): number =>
   writes.reduce((sum, write) => sum + (write.kind === 'DeleteFile' ? 0 : write.value.length), 0);
 
@@ -33,7 +32,6 @@ export function assertChunkSizes(writes: readonly DiskWrite[]): void {
 /** A stored file's chunk counts. `chunks < nextChunk` means that a chunk is missing. */
 export interface StoredFile {
   file: number;
-  /** How many chunks are stored. */
   chunks: number;
   /** One above the highest stored chunk number. */
   nextChunk: number;
@@ -67,7 +65,6 @@ export interface DiskSession {
   close(): MaybePromise<void>;
 }
 
-/** Returns the writes that delete every file in the given stores. */
 export function* deleteAllFilesWrites(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
   const writes: DiskWrite[] = [];
   for (const store of stores)
@@ -85,16 +82,10 @@ export const DISK_FULL = 'disk-quota';
 export const isDiskFull = (thrown: unknown): thrown is LabError =>
   thrown instanceof LabError && thrown.code === DISK_FULL;
 
-/**
- * Arrays up to this size are always copied. Checking `.buffer` would be slower, because the JavaScript engine allocates
- * it on first access.
- */
+/** Arrays up to this size are always copied, because their first `.buffer` access allocates and is slower. */
 const SMALL_BYTES = 64;
 
-/**
- * Returns bytes that are safe to store. A view into a larger buffer is copied, because it would retain the whole
- * buffer.
- */
+/** Copies `value` if it is a view into a larger buffer, because storing the view would retain the whole buffer. */
 export const standaloneBytes = (value: Uint8Array): Uint8Array =>
   value.length > SMALL_BYTES && value.length === value.buffer.byteLength ? value : value.slice();
 

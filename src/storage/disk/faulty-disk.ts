@@ -95,7 +95,7 @@ class FaultState {
   refuseOpen = false;
   full = false;
   maxCommitBytes = Number.POSITIVE_INFINITY;
-  /** `sessions` counts the sessions opened so far. Those numbered up to `disconnected` have lost their connection. */
+  /** Sessions are numbered from 1. Those numbered up to `disconnected` have lost their connection. */
   sessions = 0;
   disconnected = 0;
   /** The stored chunks, in the order first committed. A `Damage` fault picks its chunk by position in this order. */

@@ -1,5 +1,4 @@
-// A synchronous in-memory disk. It outlives the engines that use it, so a killed node can restart from its committed
-// data.
+// A synchronous in-memory disk. It outlives its engine, so a killed node can restart from its committed data.
 
 import { assertUnreachable } from '../../base/assert';
 import { getOrInsert } from '../../base/collections';

@@ -31,19 +31,13 @@ import type { WritePath } from './write-path';
 
 /** Entries listed for each log, memtable and table. */
 export const MAX_LISTED_ENTRIES = 16;
-/**
- * At most this many tables have their entries listed; the rest are only summarised. Tables whose range covers the
- * queried key have priority.
- */
+/** The most tables whose entries are listed. Tables whose range covers the queried key come first. */
 export const MAX_LISTED_TABLES = 32;
 /** An inspection stops reading once it has read this many bytes. */
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 
 export interface ContentsQuery<Value> {
-  /**
-   * The key to inspect. Each memtable and table lists the entries nearest to it, and each table reports the result of
-   * looking it up.
-   */
+  /** The key to look up in each table. Each memtable and table also lists the entries nearest to it. */
   readonly key: Uint8Array;
   /** Summarises a stored value, so that large values need not leave the node. */
   describe(key: Uint8Array, value: Uint8Array): Value;
@@ -131,8 +125,8 @@ class Inspection<Value> {
     return logs;
   }
 
-  // Lists a log's last entries. `newest` holds each key's highest sequence number in the logs listed so far, to detect
-  // shadowed entries; this call updates it.
+  // Lists a log's last entries. `newest` maps each key to its highest sequence number in the logs listed so far. This
+  // call updates the map, and uses it to mark overwritten entries.
   private listLog(file: number, bytes: Uint8Array, newest: Map<string, number>): Listing<Value> {
     const { records, damage } = readLog(bytes);
     if (damage !== undefined) throw corruptionError(`log ${file}`, 'log-record', damage.fault, damage.offset);
@@ -240,7 +234,7 @@ function* catchInspectionError<T>(steps: Steps<T>): Steps<T | Unlisted> {
   }
 }
 
-// Reads one entry beyond the listing limit, to find out whether more entries follow.
+// Takes up to MAX_LISTED_ENTRIES + 1 entries. The extra one shows the caller that more follow.
 function* takeEntries(batches: Iterable<Steps<readonly BlockEntry[]>>): Steps<RawEntry[]> {
   const taken: RawEntry[] = [];
   for (const batch of batches) {

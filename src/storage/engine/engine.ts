@@ -25,8 +25,8 @@ import { SerialQueue } from './serial-queue';
 import { WritePath } from './write-path';
 
 /**
- * With LevelDB's default of 4 MiB, a lab with small values would never show a flush, and 10,000 nodes would need 40 GB.
- * A 256 KiB log replays in milliseconds.
+ * Smaller than LevelDB's 4 MiB, with which a lab of small values would never flush and 10,000 nodes would need 40 GB. A
+ * 256 KiB log also replays in milliseconds.
  */
 const DEFAULT_MEMTABLE_BYTES = 256 * 1024;
 
@@ -38,7 +38,7 @@ const DEFAULT_CACHE_BYTES = 1024 * 1024;
 export interface EngineOptions {
   /** Bytes of keys and values at which the memtable rotates. The default is 256 KiB. */
   memtableBytes?: number;
-  /** The compaction strategy. The default is levelled. */
+  /** The default is levelled. */
   compaction?: CompactionStyle;
   /** Size of the block cache used by gets. The default is 1 MiB. */
   cacheBytes?: number;
@@ -84,9 +84,7 @@ export interface Engine {
   readonly refusedBytes: number;
   /** Fails with LabError 'disk-quota' unless a commit of this size would fit. Stores nothing. */
   checkSpace(bytes: number): MaybePromise<void>;
-  /**
-   * Returns the newest value of every live key that starts with `prefix`, in byte order, as of the time of the call.
-   */
+  /** Returns the current value of every key that starts with `prefix`, in key order. */
   scan(prefix: Uint8Array): MaybePromise<KeyValue[]>;
   /** Returns a range's first `count` entries without using the block cache or emitting an event. */
   peek(bounds: RangeBounds, count: number): MaybePromise<KeyValue[]>;
@@ -311,13 +309,10 @@ interface EngineStats {
   cache: { bytes: number; limitBytes: number; hits: number; misses: number };
   /** Write amplification: bytes written to the log and tables per byte appended. */
   writeAmplification: number;
-  /**
-   * An upper bound on space amplification from overwritten versions, assuming that a key's versions are equal in size.
-   */
+  /** An upper bound on space amplification, assuming that all versions of a key have the same size. */
   spaceAmplification: number;
 }
 
-/** Statistics of an open engine: sizes, write volume and amplification. */
 function statsOf({ parts, immutable, memtableLimitBytes, compactor, totals }: WritePath): EngineStats {
   const { memtable, log, manifest, staging } = parts;
   const frozen = immutable?.memtable;

@@ -35,10 +35,7 @@ export class ReadResult {
 
 const NO_TABLES: TableProbe[] = [];
 
-/**
- * Looks the key up in the memtables; undefined means that the tables must be searched. Most reads end here,
- * synchronously.
- */
+/** Looks the key up in the memtables, synchronously. Returns undefined if the tables must be searched. */
 export function readFromMemtables(
   { parts, immutable }: WritePath,
   key: Uint8Array,

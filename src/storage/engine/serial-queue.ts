@@ -6,7 +6,7 @@ export class SerialQueue {
   /** A promise that resolves when the last queued call has finished; undefined when the queue is idle. */
   private last: PromiseLike<void> | undefined;
 
-  /** Queues a call and makes later calls wait for it. If the queue is idle, it runs (and throws) synchronously. */
+  /** Queues a call and makes later calls wait for it. If the queue is idle, the call runs synchronously. */
   run<T>(call: () => MaybePromise<T>): MaybePromise<T> {
     return this.blockQueueUntil(this.runWithoutBlocking(call));
   }

@@ -18,10 +18,7 @@ const PROMPT_FLUSH_BYTES = 256 * 1024;
  * total this fraction of (memtable limit − PROMPT_FLUSH_BYTES).
  */
 const FLUSH_DELAY_FRACTION = 0.75;
-/**
- * For each byte being committed, this many bytes of the next SSTable are built. That is enough to finish it before the
- * flush.
- */
+/** Bytes of the next SSTable to build per byte committed. This rate finishes the table before its flush. */
 const DRAFT_FACTOR = 2;
 
 /** A full memtable, its log and its partly built table. */
@@ -69,10 +66,7 @@ export class WritePath {
     return this.compactor.afterAppend(bytes);
   }
 
-  /**
-   * Builds part of the immutable memtable's SSTable while a commit of `bytes` bytes is in flight. This only spreads out
-   * the work of the flush.
-   */
+  /** Builds part of the immutable memtable's SSTable during a commit of `bytes`, to spread out the flush's work. */
   buildPendingTable(bytes: number): void {
     this.immutable?.draft.buildBytes(DRAFT_FACTOR * bytes);
   }

@@ -10,10 +10,7 @@ export const RECORD_FIRST = 2;
 export const RECORD_MIDDLE = 3;
 export const RECORD_LAST = 4;
 
-/**
- * LevelDB's mask, added to the rotated CRC before it is stored. An unmasked CRC is weak for data that itself contains
- * CRCs.
- */
+/** LevelDB adds this to each rotated CRC before storing it, because a plain CRC is weak for data containing CRCs. */
 export const CRC_MASK_DELTA = 0xa282ead8;
 
 // Entry types in write batches and internal keys.
@@ -22,8 +19,7 @@ export const TYPE_VALUE = 1;
 /** Size of the sequence number (7 bytes) and type (1 byte) appended to each user key. */
 export const KEY_TRAILER_BYTES = 8;
 
-// The SSTable format.
-/** A data block is finished as soon as it reaches this size. */
+/** An SSTable's data block is finished as soon as it reaches this size. */
 export const BLOCK_BYTES = 4096;
 export const DATA_RESTART_INTERVAL = 16;
 export const INDEX_RESTART_INTERVAL = 1;

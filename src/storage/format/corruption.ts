@@ -10,7 +10,7 @@ export class CorruptionError extends LabError {
   /** The table in which a range read found the corruption. */
   table: number | undefined;
 
-  /** Describes the corruption, as a clause that follows the location. */
+  /** What is wrong, worded to follow `where` in a sentence. */
   readonly detail: string;
 
   constructor(
@@ -22,7 +22,6 @@ export class CorruptionError extends LabError {
     this.detail = describeReason(fault);
   }
 
-  /** Returns the event that reports this error. */
   toEvent() {
     return { kind: 'CorruptionFound', where: this.where, detail: this.detail, reasonData: this.fault } as const;
   }

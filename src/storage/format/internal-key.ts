@@ -1,4 +1,4 @@
-// Keys as tables store them: user key, then sequence number and type. Newer versions of a user key sort first (leveldb db/dbformat.h).
+// Internal keys: user key, then sequence number and type. Newer versions of a key sort first (leveldb db/dbformat.h).
 
 import { KEY_TRAILER_BYTES, TYPE_DELETION, TYPE_VALUE } from './constants';
 import { corruptionError } from './corruption';
@@ -20,10 +20,7 @@ export function internalKey(userKey: Uint8Array, sequence: number, type: ValueTy
 export const typeOfValue = (value: Uint8Array | undefined): ValueType =>
   value === undefined ? TYPE_DELETION : TYPE_VALUE;
 
-/**
- * Returns the internal key to seek to for the newest version of `userKey` at or before `sequence`. Without `sequence`,
- * it sorts before every version of that key.
- */
+/** Returns the seek target for the newest version of `userKey` at or before `sequence` (default: the latest). */
 export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
   if (sequence !== undefined) return internalKey(userKey, sequence, TYPE_VALUE);
   const key = new Uint8Array(userKey.length + KEY_TRAILER_BYTES).fill(0xff);
@@ -35,9 +32,7 @@ export function seekKey(userKey: Uint8Array, sequence?: number): Uint8Array {
 /** Returns the user key as a view, without copying. REQUIRES: an internal key. */
 export const userKeyOf = (key: Uint8Array): Uint8Array => key.subarray(0, key.length - KEY_TRAILER_BYTES);
 
-/**
- * Returns an internal key's type: value or deletion. Throws a LabError if the key is too short or the type is unknown.
- */
+/** Returns an internal key's type: value or deletion. Throws a LabError if the key is malformed. */
 export const typeOf = (key: Uint8Array): ValueType => typeAt(key, key.length);
 
 /** Like `typeOf`, for the key in the first `length` bytes. */
@@ -47,7 +42,7 @@ export function typeAt(bytes: Uint8Array, length: number): ValueType {
   throw corruptionError('a stored key', 'key-type', type);
 }
 
-/** Returns the key's sequence number. REQUIRES: an internal key. */
+/** REQUIRES: an internal key. */
 export function sequenceOf(key: Uint8Array): number {
   let sequence = 0;
   for (let i = key.length - 1; i > key.length - KEY_TRAILER_BYTES; i--) sequence = sequence * 256 + (key[i] ?? 0);
@@ -78,10 +73,7 @@ export function sameUserKeyAt(bytes: Uint8Array, length: number, key: Uint8Array
 /** Orders by user key ascending, then sequence number descending. */
 export const compareInternalKeys = (a: Uint8Array, b: Uint8Array): number => compareInternalKeyAt(a, 0, a.length, b);
 
-/**
- * Compares the internal key of `length` bytes at `start` with `key`. Allocates no views, because this is the hot path
- * of reads.
- */
+/** Compares the internal key of `length` bytes at `start` with `key`. Does not allocate: this is a hot path. */
 export function compareInternalKeyAt(bytes: Uint8Array, start: number, length: number, key: Uint8Array): number {
   const [end, keyEnd] = [length - KEY_TRAILER_BYTES, key.length - KEY_TRAILER_BYTES];
   const shared = Math.min(end, keyEnd);

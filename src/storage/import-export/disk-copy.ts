@@ -11,7 +11,7 @@ import {
 } from '../disk/disk';
 import { META_KEYS } from './import-files';
 
-/** The writes that recreate the disk on an empty one in a single commit. */
+/** The writes that recreate the disk when they are committed to an empty disk. */
 export type DiskCopy = readonly Exclude<DiskWrite, { kind: 'DeleteFile' }>[];
 
 /**

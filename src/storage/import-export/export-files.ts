@@ -4,13 +4,11 @@ import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-
 import { type Disk, type DiskSession, FILE_STORES, type FileStore, withSession } from '../disk/disk';
 import { CURRENT, manifestName } from '../persistence/manifest';
 
-/** A file name of a LevelDB directory, and the file's bytes. */
 export type ExportedFile = [name: string, bytes: Uint8Array];
 
 /** Reads a disk's files. REQUIRES: no engine has it open, because this opens its own session. */
 export const exportFiles = (disk: Disk): MaybePromise<ExportedFile[]> => runSteps(withSession(disk, readFiles));
 
-/** Reads all files through an open session. */
 export function* readFiles(session: DiskSession): Steps<ExportedFile[]> {
   const exported: ExportedFile[] = [];
   const current = yield* wait(session.readMeta(CURRENT));

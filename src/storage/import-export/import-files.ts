@@ -16,9 +16,7 @@ import type { ExportedFile } from './export-files';
 /** All `meta` keys that an engine writes. */
 export const META_KEYS = [CURRENT, LOG_END, MANIFEST_SUM, MARK] as const;
 
-/**
- * Replaces the disk's contents with `files`, which may be incomplete or corrupt. REQUIRES: no engine has the disk open.
- */
+/** Replaces the disk's contents with `files`, which may be corrupt. REQUIRES: no engine has the disk open. */
 export function replaceFiles(disk: Disk, files: readonly ExportedFile[]): Steps<void> {
   return withSession(disk, function* (session) {
     const writes: DiskWrite[] = META_KEYS.map((name) => ({ kind: 'PutMeta', name, value: UNKNOWN_END }));

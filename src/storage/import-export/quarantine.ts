@@ -7,7 +7,7 @@ import { replaceFiles } from './import-files';
 /** The folder for quarantined files in an export. */
 export const QUARANTINE_FOLDER = 'damaged/';
 
-/** Moves the disk's files to `quarantine`, leaving it empty. If there is no space for them, the disk is unchanged. */
+/** Moves all files from `disk` to `quarantine`. If `quarantine` has no space for them, `disk` is unchanged. */
 export function* quarantineDisk(disk: Disk, quarantine: Disk): Steps<readonly ExportedFile[]> {
   const files = yield* wait(exportFiles(disk));
   yield* replaceFiles(quarantine, files);
@@ -15,7 +15,6 @@ export function* quarantineDisk(disk: Disk, quarantine: Disk): Steps<readonly Ex
   return files;
 }
 
-/** Adds any quarantined files to a disk export. */
 export function* withQuarantinedFiles(
   files: readonly ExportedFile[],
   quarantine: Disk | undefined,

@@ -24,7 +24,6 @@ interface NodeSchema extends DBSchema {
 }
 
 export type NodeDatabase = IDBPDatabase<NodeSchema>;
-/** A read-only transaction over all stores. */
 export type ReadTransaction = IDBPTransaction<NodeSchema, StoreNames<NodeSchema>[], 'readonly'>;
 
 export interface ConnectionWatcher {

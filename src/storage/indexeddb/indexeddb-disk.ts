@@ -11,26 +11,17 @@ import { IndexedDbSession } from './indexeddb-session';
 export interface IndexedDbOptions {
   /** Names the database and its lock. */
   name: string;
-  /**
-   * `strict` (the default) waits until a commit is on the physical disk; `relaxed` waits only until the operating
-   * system has it.
-   */
+  /** `strict` (the default) waits for each commit to reach the physical disk; `relaxed` only for the OS cache. */
   durability?: 'strict' | 'relaxed';
   /** Runs `onDue` once after the delay. Returns a function that cancels the timer. */
   startTimer(delayMs: number, onDue: () => void): () => void;
-  /**
-   * Reports errors that no call returns: the open is blocked by an older connection, another session has taken over, or
-   * the connection was lost.
-   */
+  /** Reports errors that occur outside a call: a blocked open, a takeover by another session or a lost connection. */
   onError(error: LabError): void;
 }
 
 /** How long open and destroy wait for another holder to release the disk. */
 const LOCK_TIMEOUT_MS = 10_000;
-/**
- * How long to wait for the browser to open or delete a database. Generous, because a busy machine can be ten times
- * slower.
- */
+/** How long the browser may take to open or delete a database. Generous: a busy machine can be ten times slower. */
 const BROWSER_TIMEOUT_MS = 60_000;
 
 /** Creates a disk. Its database is not touched until `open` is called. */

@@ -17,9 +17,9 @@ import { diskError, isQuotaError, toDiskError } from './disk-errors';
 const STORES = ['meta', ...FILE_STORES] as const;
 
 export class IndexedDbSession implements DiskSession {
-  /** Why the session ended. Once set, it never changes. */
+  /** Why the session ended; undefined while it is open. */
   private ended: LabError | undefined;
-  /** The latest read transaction, kept for reuse. A commit clears it, because it would not see the new data. */
+  /** The latest read transaction, kept for reuse. A commit discards it, so that later reads see the new data. */
   private readTransaction: ReadTransaction | undefined;
 
   constructor(
@@ -73,8 +73,7 @@ export class IndexedDbSession implements DiskSession {
     this.onEnd();
   }
 
-  // After a quota error, Firefox allows only deletes in the next transaction. An empty transaction clears that
-  // restriction.
+  // After a quota error, Firefox allows only deletes in the next transaction. An empty transaction lifts that limit.
   private runEmptyTransaction(): void {
     if (!this.ended) this.database.transaction(STORES, 'readwrite').done.catch(() => undefined);
   }

@@ -1,4 +1,4 @@
-// Wraps a read so that a corruption error emits CorruptionFound before it reaches the caller.
+// Wraps a read so that it emits a CorruptionFound event before it throws a CorruptionError.
 import { isPromise, type MaybePromise, type Steps } from '../../base/maybe-promise';
 import { CorruptionError } from '../format/corruption';
 import type { StorageEvent } from '../storage-event';

@@ -12,7 +12,7 @@ import type { BlockEntry } from '../sstable/block-reader';
 import type { Direction, SourceOptions } from '../sstable/table-reader';
 
 /**
- * A lazy sequence of entry batches. Running each element loads the next batch, which may be empty. Callers may keep
+ * A lazy sequence of entry batches. Each element is the steps that load one batch, which may be empty. Callers may keep
  * entries but must not modify them.
  */
 export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;
@@ -20,12 +20,11 @@ export type EntrySource = Iterator<Steps<readonly BlockEntry[]>>;
 /** Entries per memtable batch: enough to amortise the cost per batch, and few enough to keep short reads cheap. */
 const BATCH_ENTRIES = 64;
 
-/** Yields every version of the memtable's keys in a range, in batches. */
 export function* memtableSource(view: MemtableView, range: KeyRange, direction: Direction): EntrySource {
   let batch: BlockEntry[] = [];
   const keys = direction === 'up' ? view.forward(range.start) : view.backward(range.end);
   for (const { key, newest } of keys) {
-    // Only the far bound needs checking, because the iteration starts at the near one.
+    // The iteration starts at one bound of the range, so only the other bound needs checking.
     if (direction === 'up' && range.end && compareBytes(key, range.end) >= 0) break;
     if (direction === 'down' && range.start && compareBytes(key, range.start) < 0) break;
     const versions = versionsOf(key, newest);
@@ -37,10 +36,7 @@ export function* memtableSource(view: MemtableView, range: KeyRange, direction: 
   yield loadedBatch(batch);
 }
 
-/**
- * Yields every version of the keys in a range from a sorted run of tables. REQUIRES: the tables are in key order and do
- * not overlap.
- */
+/** Yields every version of the keys in a range. REQUIRES: the tables are in key order and do not overlap. */
 export function* tablesSource(
   metas: readonly TableMeta[],
   tables: TableStore,

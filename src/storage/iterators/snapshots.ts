@@ -1,5 +1,4 @@
-// Tracks open snapshots by sequence number. Overwritten versions are kept while a snapshot can see them (leveldb
-// db/snapshot.h).
+// Tracks open snapshots. Overwritten versions are kept while a snapshot can see them (leveldb db/snapshot.h).
 import { LabError } from '../../base/lab-error';
 
 /** More open snapshots than this indicates a leak. */
@@ -9,7 +8,7 @@ const MAX_SNAPSHOTS = 10_000;
 export interface Snapshot {
   /** Sequence number of the last visible write. */
   readonly sequence: number;
-  /** Releases the snapshot. Idempotent. */
+  /** Idempotent. */
   release(): void;
 }
 

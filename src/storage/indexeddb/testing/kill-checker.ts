@@ -5,10 +5,7 @@ import { type Contents, LAST, type Target, transactionOf, withWrites } from './k
 export class KillChecker {
   /** Totals of acknowledged transactions and of transactions found on disk. */
   readonly tally = { acknowledged: 0, landed: 0 };
-  /**
-   * The current writer's number (its generation), the contents it recovered at start, and its highest acknowledged
-   * transaction.
-   */
+  /** The current writer's number, the contents that it recovered, and its highest acknowledged transaction. */
   #generation = 0;
   #found: Contents = {};
   #acknowledged = 0;
@@ -23,10 +20,7 @@ export class KillChecker {
     if (generation === this.#generation) this.#acknowledged = Math.max(this.#acknowledged, number);
   }
 
-  /**
-   * Checks the contents that a new writer recovered against what the previous writer committed. Returns a description
-   * of the violation, if any.
-   */
+  /** Checks a new writer's recovered contents against the previous writer's commits. Returns any violation. */
   opened(generation: number, found: Contents): string | undefined {
     const landed = this.#landed(found[LAST]);
     if (landed === undefined) {

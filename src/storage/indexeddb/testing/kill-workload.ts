@@ -6,7 +6,7 @@ import { randomStream } from '../../../base/random';
 export const TARGETS = ['disk', 'engine'] as const;
 export type Target = (typeof TARGETS)[number];
 
-/** A database's contents: each entry's label by name. Stored values are padded labels; intact padding is stripped. */
+/** A database's contents, by entry name. Each value is the label of the write that stored it, without padding. */
 export type Contents = Readonly<Record<string, string>>;
 
 /** One write in a transaction. An undefined `text` deletes the entry. */

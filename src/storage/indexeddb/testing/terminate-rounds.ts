@@ -25,8 +25,8 @@ export interface TerminateResult {
 const WORKER_TIMEOUT_MS = 300_000;
 
 /**
- * When to kill a writer: `share` of the rounds kill it while it opens, and the rest after a random number of commits.
- * Both wait up to `maxMs` more.
+ * When to kill a writer: while it opens (in `share` of the rounds), or else after a random number of commits. The kill
+ * is delayed by up to `maxMs` more.
  */
 const OPENING = { share: 0.15, maxMs: 60 };
 const WRITING = { maxAcknowledged: 120, maxMs: 12 };
@@ -93,7 +93,6 @@ class Writer {
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WriterMessage>) => this.#take(data));
   }
 
-  /** Makes the worker open the databases. */
   open(): void {
     this.#worker.postMessage('open');
   }
