@@ -1,5 +1,4 @@
-// A growable byte buffer that writes LevelDB's number formats: little-endian fixed widths and varints (leveldb
-// util/coding.h).
+// A growable buffer that writes LevelDB's number formats (util/coding.h): little-endian integers and varints.
 import { encodeUint8Array, encodingLength } from 'uint8-varint';
 import { isAscii, utf8, utf8Into, utf8Length } from './bytes';
 
@@ -86,7 +85,6 @@ export class ByteWriter {
     return this.varint(utf8Length(text)).unprefixedText(text);
   }
 
-  /** Writes UTF-8 text without a length prefix. */
   unprefixedText(text: string): this {
     if (!isAscii(text)) return this.raw(utf8(text));
     this.reserve(text.length);
@@ -103,10 +101,7 @@ export class ByteWriter {
     return this;
   }
 
-  /**
-   * Returns the bytes written so far without copying. Later writes leave them unchanged; the caller must not modify
-   * them.
-   */
+  /** Returns the written bytes without copying. Later writes leave them unchanged. The caller must not modify them. */
   view(): Uint8Array {
     return this.bytes.subarray(0, this.used);
   }
@@ -124,8 +119,7 @@ export class ByteWriter {
   }
 }
 
-// Returns the value of one hex digit. The low four bits of a character code give 0–9 for the digits, and 1–6 for a–f
-// and A–F, so letters need 9 added.
+// The low four bits of a character code are 0–9 for the digits and 1–6 for a–f and A–F, so letters need 9 added.
 const hexDigitAt = (hex: string, index: number): number => {
   const code = hex.charCodeAt(index);
   return (code & 0xf) + (code > 0x39 ? 9 : 0);

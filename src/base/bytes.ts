@@ -18,7 +18,6 @@ export function utf8(text: string): Uint8Array {
   return bytes;
 }
 
-/** Returns the UTF-8 length of a string in bytes. */
 export function utf8Length(text: string): number {
   return isAscii(text) ? text.length : encoder.encode(text).length;
 }

@@ -1,4 +1,3 @@
-// Returns `{ dc }` for spreading into an object, or `{}` for a node without a datacenter. Settings, events and views of
-// such a node then have no `dc` field at all.
+// Returns `{ dc }` or `{}` for spreading, so that a node without a datacenter has no `dc` field at all.
 
 export const dcField = (dc: string | undefined): { readonly dc?: string } => (dc === undefined ? {} : { dc });

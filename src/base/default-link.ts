@@ -1,5 +1,4 @@
-// Returns the default settings of the link between two nodes: `link` within a datacenter, `interDcLink` between
-// datacenters (rule 43).
+// Returns the default link settings: `link` within a datacenter, `interDcLink` between datacenters (rule 43).
 
 export const defaultLink = <Link>(
   { link, interDcLink = link }: { readonly link: Link; readonly interDcLink?: Link | undefined },

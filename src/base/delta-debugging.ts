@@ -1,8 +1,7 @@
-// Shrinks a failing list by delta debugging (ddmin, Zeller and Hildebrandt 2002): removes ever smaller chunks as long
-// as the rest still fails.
+// Delta debugging (ddmin, Zeller and Hildebrandt 2002).
 
 /**
- * Returns a failing sublist after trying to remove every chunk, down to single items. `fails` may have side effects.
+ * Removes ever smaller chunks, down to single items, as long as the rest still fails. `fails` may have side effects.
  * REQUIRES: `whole` fails.
  */
 export function shrinkFailingList<T>(whole: readonly T[], fails: (part: readonly T[]) => boolean): readonly T[] {

@@ -1,5 +1,4 @@
-// Declares the few web-standard globals that code compiled without DOM types needs. All exist in Node, browsers and
-// workers.
+// Web-standard globals for code that is compiled without DOM types. All exist in Node, browsers and workers.
 declare class TextEncoder {
   encode(text: string): Uint8Array;
   encodeInto(text: string, bytes: Uint8Array): { written: number };

@@ -19,8 +19,6 @@ export const requestId = (text: string): RequestId => text as RequestId;
 export const messageId = (text: string): MessageId => text as MessageId;
 export const labTime = (us: number): LabTime => us as LabTime;
 
-/** Milliseconds to whole microseconds. */
 export const usFromMs = (ms: number): number => Math.round(ms * 1000);
 
-/** Adds a whole number of microseconds to a lab time. */
 export const addTime = (time: LabTime, us: number): LabTime => (time + us) as LabTime;

@@ -1,11 +1,11 @@
-// The error class for expected failures (bad input, a peer, a disk): a stable code and a message that says what to do.
+// The error class for expected failures, such as bad input or a failed disk. Each has a stable code and a message.
 
 import type { ErrorCode } from './error-code';
 import { describeReason, type Reason, reasonFor } from './reasons';
 
 export class LabError extends Error {
   readonly code: ErrorCode;
-  /** The reason in structured form, for the trace. Set on errors that can become part of a run's trace. */
+  /** Set on errors that can appear in a run's trace. */
   declare readonly reasonData?: Reason;
 
   constructor(code: ErrorCode, message: string | Reason, options?: { cause?: unknown }) {
@@ -16,7 +16,6 @@ export class LabError extends Error {
   }
 }
 
-/** Returns the message of any thrown value. */
 export const thrownMessage = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
 
 /** Converts any thrown value to a failure reason for the trace. */

@@ -13,7 +13,6 @@ export function bucketOf(us: number): number {
   return 32 * doublings + (capped >>> doublings);
 }
 
-/** Returns the midpoint of a bucket in µs. */
 function bucketMidpointUs(bucket: number): number {
   if (bucket < 64) return bucket;
   const doublings = (bucket >>> 5) - 1;
@@ -24,10 +23,7 @@ export const histogramOf = (counts: ReadonlyMap<number, number>): Histogram => [
 
 export const addHistograms = (histograms: readonly Histogram[]): Histogram => histograms.reduce(addTwoHistograms, []);
 
-/**
- * Adds two histograms. Unchanged buckets are shared with the inputs to save memory, because many snapshots each keep a
- * running total.
- */
+/** Shares unchanged buckets with the inputs to save memory, because many snapshots each keep a running total. */
 function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   const pairs = new Map(one.map((pair) => [pair[0], pair]));
   for (const pair of other) {

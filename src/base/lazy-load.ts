@@ -1,10 +1,7 @@
-// Lazy loading of modules that few runs need.
+// Lazy loading of modules that most runs do not need.
 import type { MaybePromise } from './maybe-promise';
 
-/**
- * Returns a getter that loads on first use and is synchronous once loading has finished. The next call retries a failed
- * load.
- */
+/** Returns a getter that loads on first use and is synchronous afterwards. If loading fails, the next call retries. */
 export function lazyLoad<T>(load: () => Promise<T>): () => MaybePromise<T> {
   let loaded: MaybePromise<T> | undefined;
   return () => {

@@ -20,9 +20,7 @@ export function* wait<T>(value: MaybePromise<T>): Steps<T> {
   return isPromise(value) ? ((yield value) as T) : (value as T);
 }
 
-/**
- * Runs the generator to completion. Returns or throws synchronously if it never yields; otherwise returns a promise.
- */
+/** Runs the generator to completion. Returns a promise only if the generator yields. */
 export function runSteps<T>(steps: Steps<T>): MaybePromise<T> {
   const first = steps.next();
   return first.done ? first.value : finishAsync(steps, first.value);

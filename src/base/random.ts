@@ -25,9 +25,7 @@ export function pick<const T>(random: RandomStream, items: readonly T[]): T {
 export const logUniform = (random: RandomStream, low: number, high: number): number =>
   Math.round(low * (high / low) ** (random.integer(0, 1_000_000) / 1_000_000));
 
-/**
- * A class instead of closures: every network link has a stream, and per-instance functions would dominate memory use.
- */
+/** A class uses less memory than closures, which matters because every network link has its own stream. */
 class SeededStream implements RandomStream {
   readonly #generator: ReturnType<typeof xoroshiro128plus>;
 

@@ -1,5 +1,5 @@
-// The failure reasons that appear in results and trace events. A reason is a stable code with arguments, which must
-// never change. The texts here can be reworded freely, because the trace hash uses those in frozen-reasons.ts instead.
+// The failure reasons that appear in results and trace events. Never change a reason's code or arguments. The texts
+// here can be reworded freely, because the trace hash uses those in frozen-reasons.ts.
 
 /** Plain data, so that it can be sent in messages and events. */
 export interface Reason {
@@ -9,9 +9,7 @@ export interface Reason {
   readonly notes?: readonly Reason[];
 }
 
-/**
- * A per-request quorum condition that was not met, such as PW=quorum: only `count` of the `needed` replicas qualified.
- */
+/** An unmet per-request quorum option, such as PW=quorum: only `count` of the `needed` replicas qualified. */
 export interface UnmetCondition {
   readonly option: string;
   readonly level: string | number;
@@ -38,8 +36,7 @@ const WITHOUT_MAJORITY =
   '; if too many nodes have failed permanently, remove or replace each of them, then remove it again to stop waiting for it';
 
 const TEXTS = {
-  // Why a request failed. If a code starts with `unavailable` or `conflict`, its text must start with the same word,
-  // and vice versa.
+  // Why a request failed. A text starts with "unavailable" or "conflict" exactly when its code does.
   unavailable: (needed: number, among: Names | null, reached: Names) =>
     `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-majority': (needed: number, among: Names, reached: Names) =>

@@ -12,7 +12,7 @@ interface TableRange {
  * of a key have the same size.
  */
 export function spaceAmplification(tables: readonly TableRange[]): number {
-  const weights = new Map<TableRange, number>(); // per table: most bytes in a non-overlapping set ending with it
+  const weights = new Map<TableRange, number>(); // for each table: the largest disjoint set (in bytes) that ends with it
   const ending = tables.toSorted((a, b) => (a.largest < b.largest ? -1 : 1));
   let ended = 0;
   let heaviest = 0;

@@ -1,4 +1,4 @@
-// The registry of guarantee checks, used by the swarm, the CLI and the UI. To add a check, write it in guarantees/ and
+// The guarantee checks used by the randomised fault tests, the CLI and the UI. To add one, write it in guarantees/ and
 // list it in CHECKS. A check that the settings do not guarantee still runs, but its result is informational.
 import { assert } from '../base/assert';
 import { labTime } from '../base/ids';
@@ -31,13 +31,12 @@ interface CheckDefinition {
   readonly check: Check;
   /** Set if the check only has to pass once the cluster is healed and idle. */
   readonly onceHealed?: true;
-  /** Set if the check ignores request events, and so also works with metrics-only load. */
+  /** Set if the check ignores request events, and so also works when generated load is left out of the trace. */
   readonly withoutRequests?: true;
   /** Set if the check judges each write by its own W: a write must survive only if fewer than W disks were lost. */
   readonly perWrite?: true;
   /** Set if the check runs only in clusters with datacenters. */
   readonly needsDatacenters?: true;
-  /** Returns why the run is exempt from the check, or undefined if it must pass. */
   readonly unless?: Exemption;
 }
 
@@ -71,7 +70,7 @@ const exemptAfterDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses 
 
 /**
  * Linearizability survives fewer than min(R, W) disk losses, because a node rebuilds before serving reads. A lost disk
- * also loses the ring state, so during a ring change fewer than half of N disks may be lost.
+ * also loses the ring state, so a run with ring changes tolerates only fewer than N/2 losses.
  */
 const exemptIfNotLinearizable: Exemption = ({
   settings: { consistency, n, r, w },
@@ -101,8 +100,8 @@ const exemptIfClocksTruncated: Exemption = ({ clockCuts: cuts }) =>
     : `vector clocks were truncated to clockLimit ${cuts} times, so superseded versions can return as false siblings`;
 
 /**
- * Exempts runs whose vector clocks were truncated, because such a clock no longer shows which versions a replica has
- * seen. `cp` and last-write-wins order versions without the clock, so they are not exempt.
+ * A truncated vector clock no longer shows which versions a replica has seen. `cp` and last-write-wins order versions
+ * without the clock, so they are not exempt.
  */
 const exemptIfSiblingClocksTruncated: Exemption = (run) =>
   run.settings.consistency === 'cp' || run.settings.conflicts === 'last-write-wins'

@@ -1,5 +1,5 @@
-// Groups checks into the guarantees shown in the UI and computes their status at the end of any trace prefix. A
-// difference that repair can still fix is not a violation.
+// Groups checks into the guarantees shown in the UI and computes their status at any point in a trace. A difference
+// between replicas is not a violation while repair can still fix it.
 
 import type { LabEvent, Settings } from '../trace/events/event';
 import { describeEvent } from '../trace/text/describe-event';
@@ -84,7 +84,7 @@ function evaluateGuarantee(
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
   const wrong = [
     ...now.flatMap(({ violations }) => violations),
-    // Defer a violation that repair may still fix, unless the check was inconclusive: waiting will not change that.
+    // Ignore a violation that repair may still fix. Keep an undecided one, because waiting will not decide it.
     ...due.flatMap(({ violation, because }) => (because === undefined || violation.undecided ? [violation] : [])),
   ];
   const state = { name, meaning };
@@ -107,7 +107,7 @@ function evaluateGuarantee(
 const guaranteedChecks = (checks: readonly string[], settings: Settings): readonly string[] =>
   checks.filter((check) => isGuaranteed(check, settings));
 
-/** Returns why replicas that differ may still converge. Even in a healthy cluster, the key may have just changed. */
+/** Returns why a violation may be temporary, such as a write in progress, or undefined if it is final. */
 const pendingReason = (
   { key = '', at }: Violation,
   { events, settings, unsettled: because }: Run,

@@ -21,8 +21,7 @@ export interface SiblingAncestry {
 }
 
 /**
- * Finds the common ancestor and the merges of a read's siblings. Returns undefined if their values are unavailable
- * (after a reload, or binary) or there are several lowest common ancestors.
+ * Returns undefined if a sibling's value is binary or was lost in a reload, or if the common ancestor is not unique.
  */
 export function findSiblingAncestry(lab: ObservableLab, request: RequestId): SiblingAncestry | undefined {
   const { requests, versions } = lab.trace.latest();
@@ -63,10 +62,7 @@ function findMergeOrder(lab: ObservableLab, key: KeyView, ids: readonly string[]
   return first === undefined || rest.length < others.length ? undefined : { first: first.part, rest };
 }
 
-/**
- * Returns the common ancestor of the versions `ids`. With `next`, returns the common ancestor of their merge and
- * `next`.
- */
+/** Returns the common ancestor of the versions `ids`, or, if `next` is given, of their merge and `next`. */
 function findCommonAncestor(
   lab: ObservableLab,
   key: KeyView,

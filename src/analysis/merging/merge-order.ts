@@ -8,7 +8,7 @@ export interface MergeOrder {
   readonly rest: readonly { readonly base: OptionalJson; readonly sibling: OptionalJson }[];
 }
 
-/** Every rotation and its reverse, which for up to three siblings is every permutation. */
+/** Returns every rotation of the indexes and its reverse. For up to three siblings, that is every permutation. */
 export function mergeOrders(count: number): readonly (readonly number[])[] {
   const rotations = Array.from({ length: count }, (_, by) =>
     Array.from({ length: count }, (_unused, i) => (i + by) % count),

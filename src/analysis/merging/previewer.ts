@@ -7,10 +7,7 @@ import { startMergeWorker } from './checker-client';
 import type { MergeWorker } from './merge.worker';
 import type { Preview, PreviewRequest } from './preview';
 
-/**
- * The time limit for a preview. The sandbox limits only the number of steps, and one step, such as searching a very
- * long string, can be slow.
- */
+/** The sandbox limits only the number of steps. One step, such as a string search, can still be slow. */
 const LIMIT_SECONDS = 10;
 
 export class Previewer {

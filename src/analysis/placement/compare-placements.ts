@@ -1,5 +1,4 @@
-// Places the same keys under every placement strategy, before and after the last step, using the protocol's ring
-// implementation.
+// Compares placement strategies: assigns the same keys to nodes before and after the latest cluster change.
 import type { NodeId } from '../../base/ids';
 import { createRing, type Ring, tokenOf } from '../../protocol/ring/ring';
 import type { Settings } from '../../protocol/settings';
@@ -16,7 +15,7 @@ type PlacementName = Settings['placement'];
 export interface PlacedKey {
   readonly token: bigint;
   readonly owner: NodeId;
-  /** True if the last step changed the key's owner. */
+  /** True if the latest cluster change gave the key a new owner. */
   readonly moved: boolean;
 }
 

@@ -1,5 +1,4 @@
-// A hypothetical cluster for comparing placement strategies. It is derived from an initial state and a list of steps,
-// so undoing a step means dropping it from the list.
+// A hypothetical cluster for comparing placement strategies, built from an initial state and a list of changes.
 import { type NodeId, nodeId } from '../../base/ids';
 import type { RingChange } from '../../protocol/ring/configuration';
 import type { NodeSettings } from '../../protocol/settings';

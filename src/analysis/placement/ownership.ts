@@ -10,7 +10,7 @@ import type { Settings } from '../../protocol/settings';
 /** A node whose token is skipped when the preference list is built. */
 export interface SkippedNode {
   readonly node: NodeId;
-  /** The replica that caused the skip: the skipped node itself, or another node in its rack. */
+  /** The node that is already a replica: the skipped node itself, or another node in its rack. */
   readonly hasCopy: NodeId;
   readonly rack: string | undefined;
 }
@@ -23,10 +23,7 @@ export interface Ownership {
   readonly ranges: number;
   /** The preference list; the first is the owner. */
   readonly owners: readonly NodeId[];
-  /**
-   * Distinct nodes skipped between the first and last replica. With fewer racks than replicas, some of them still
-   * become replicas.
-   */
+  /** The nodes skipped before the last replica. With fewer racks than replicas, some of them still become replicas. */
   readonly passedOver: readonly SkippedNode[];
   /** Owners that are down, each with its fallback. */
   readonly absent: readonly { readonly node: NodeId; readonly fallback: NodeId | undefined }[];

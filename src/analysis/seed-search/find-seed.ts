@@ -1,4 +1,4 @@
-// Searches seeds in parallel workers. It returns the lowest matching seed, so the result is the same on every machine.
+// Searches seeds in parallel workers. The lowest matching seed wins, so every machine finds the same one.
 
 import type { Run } from '../../lab/runs/run-file';
 import { connectWorker } from '../../lab/workers/worker-rpc';
@@ -35,7 +35,7 @@ export async function findSeed({ anomaly, config, seeds, signal, onProgress }: F
     for (let seed = 1, next = 1; seed <= seeds; seed++) {
       for (; next <= seeds && queue.length < workers.length * CALLS_PER_WORKER; next++) {
         const result = workers[next % workers.length]?.call('search', anomaly, settings, next);
-        result?.catch(() => undefined); // calls still queued when the search ends are never awaited
+        result?.catch(() => undefined); // queued calls are never awaited once the search ends
         queue.push(result);
       }
       const found = await queue.shift();

@@ -1,5 +1,4 @@
-// Runs a seed's random scenario in process and, if it shows the requested anomaly, shrinks it to the necessary
-// commands.
+// Runs a seed's random scenario. If it shows the requested anomaly, shrinks it to the commands that cause it.
 
 import { shrinkFailingList } from '../../base/delta-debugging';
 import { addTime, type LabTime, labTime, type NodeId, requestId, usFromMs } from '../../base/ids';
@@ -19,7 +18,7 @@ const MAX_COMMANDS = 24;
 /** Most gaps between commands are short; occasional long ones let the cluster settle. */
 const SHORT_MS = 12;
 const LONG_MS = 1500;
-/** Time kept after the anomaly, to show late responses and repairs. */
+/** How long the run continues after the anomaly, to show late responses and repairs. */
 const AFTERMATH_US = 20_000;
 
 /** Returns a minimised run that ends soon after the anomaly, or undefined if this seed does not produce it. */

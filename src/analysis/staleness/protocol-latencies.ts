@@ -27,8 +27,7 @@ function trialSampler({ n, replication, disk, link }: Latencies, nodes: number, 
     const storedAt = readAt + sampleDiskLatency();
     const reader = random.integer(0, nodes - 1); // indexes below n are replicas
     for (let replica = 0; replica < n; replica++) {
-      // Replica 0 is the coordinator. A read that arrives during its disk write queues behind that write, and so sees
-      // it.
+      // Replica 0 is the coordinator. A read that arrives during its disk write waits for that write and sees it.
       shown[replica] = replica === 0 ? readAt : storedAt + sampleLinkLatency() + sampleDiskLatency();
       acknowledged[replica] =
         replica === 0 ? storedAt : (shown[replica] ?? 0) + sampleDiskLatency() + sampleLinkLatency();

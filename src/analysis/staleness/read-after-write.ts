@@ -20,7 +20,7 @@ export interface Trial {
 export interface QuorumDistributions {
   readonly writeMs: Float64Array;
   readonly readMs: Float64Array;
-  /** How long after the acknowledgement a read has to begin to see the write. */
+  /** The shortest delay after the acknowledgement at which a new read sees the write. */
   readonly freshAfterMs: Float64Array;
 }
 
@@ -28,10 +28,7 @@ export class ReadsAfterWrites {
   /** Indexed by quorum size minus one, then by trial. */
   readonly #writeMs: readonly Float64Array[];
   readonly #readMs: readonly Float64Array[];
-  /**
-   * The earliest a read can start, relative to the start of the write, for one of its first R responses to include the
-   * write.
-   */
+  /** The earliest time after the write starts at which a new read sees it in one of its first R responses. */
   readonly #freshFromMs: readonly Float64Array[];
 
   /** `draw` fills the trial with sampled latencies. */

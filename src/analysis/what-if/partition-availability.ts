@@ -1,4 +1,4 @@
-// Predicts the sides of a partition under given faults, and which keys each side can read and write.
+// Predicts which groups of nodes (sides) a partition creates, and which keys each side can read and write.
 
 import { connectedGroups, groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
@@ -34,7 +34,7 @@ export interface Side {
 export interface AvailabilityPrediction {
   /** Largest first, excluding nodes that are down. */
   readonly sides: readonly Side[];
-  /** Share of the keys that can be written on more than one side: these may have siblings afterwards. */
+  /** The fraction of keys that more than one side can write. These keys may have siblings afterwards. */
   readonly writtenApart: number;
 }
 
@@ -57,7 +57,7 @@ export function predictAvailability(
     const walk = ring.homeReplicasOf(range, ring.nodes.length);
     let writers = 0;
     for (const { nodes, groups } of results) {
-      const through = isClean ? nodes.slice(0, 1) : nodes; // in a clean partition, all nodes of a side give the same result
+      const through = isClean ? nodes.slice(0, 1) : nodes; // in a clean partition, one node represents its side
       const put = availabilityOf(through.map((via) => model.put(via, walk)));
       const get = availabilityOf(through.map((via) => model.get(via, walk)));
       const replicasHere = walk.slice(0, settings.n).filter((node) => nodes.includes(node)).length;

@@ -1,5 +1,4 @@
-// Predicts a request's outcome under faults that gossip has already detected, by applying the coordinator's rules (7,
-// 16 to 20) without running a cluster.
+// Predicts a request's outcome under known faults by applying rules 7 and 16 to 20, without running a cluster.
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
@@ -28,7 +27,7 @@ export class RequestModel {
   private readonly n: number;
   private readonly sloppy: boolean;
 
-  /** `nodes`: the ring's members. `believesUp` supplies failure-detector state; by default it has converged. */
+  /** `believesUp` says which peers a node considers up. By default, gossip is assumed to have detected all faults. */
   constructor(
     private readonly settings: Settings,
     private readonly nodes: readonly NodeId[],
@@ -51,7 +50,7 @@ export class RequestModel {
     return !down.has(sender) && !down.has(receiver) && !cut.has(`${sender}>${receiver}`);
   }
 
-  /** Models a get through `via`. `walk` is the key's extended preference list. */
+  /** Models a get sent to node `via`. `walk` is the key's preference list, followed by all its fallbacks. */
   get(via: NodeId, walk: readonly NodeId[]): PredictedOutcome {
     const plan = this.planTargetsAt(via, walk);
     return this.contactReplicas(via, walk, plan.targets, countReachable(plan), this.settings.r);
@@ -157,7 +156,7 @@ export class RequestModel {
   }
 }
 
-/** Keeps one target per home replica, because copies destined for the same disk count once. */
+/** Keeps one target per home replica, because a replica and its fallback count as one towards the quorum. */
 function onePerHomeReplica(targets: readonly Target[], preference: readonly NodeId[]): readonly Target[] {
   return preference.flatMap((owner) => targets.find(({ node, standsInFor = node }) => standsInFor === owner) ?? []);
 }

@@ -8,7 +8,9 @@ const ROOT = dirname(createRequire(import.meta.url).resolve('ringside-lab/packag
 /** The absolute path of a committed fixture, such as `released/b12e556/lesson.json`. */
 export const fixturePath = (...path: readonly string[]): string => join(ROOT, 'src/integration/fixtures', ...path);
 
-/** The absolute path of a third-party corpus or vector. If it is missing, this prints a notice and the caller must skip. */
+/**
+ * The absolute path of third-party test data. If it is missing, this prints a notice; the caller must skip its test.
+ */
 export function thirdPartyPath(name: string): string {
   const path = join(ROOT, '../shared', name);
   if (!existsSync(path))

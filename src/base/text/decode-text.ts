@@ -7,7 +7,7 @@ import { locateInvalidUtf8 } from './invalid-utf8';
 export interface DecodeOptions {
   /** An Encoding Standard label, used if the file has no byte-order mark. Default: detect UTF-8 or UTF-16. */
   readonly encoding?: string | undefined;
-  /** The name of the user's option for choosing an encoding. Error messages suggest using it. */
+  /** The name of the encoding option that error messages tell the user to set. */
   readonly option?: string;
 }
 

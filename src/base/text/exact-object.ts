@@ -1,5 +1,4 @@
-// Schema helpers for readable validation errors. They suggest the right name for a misspelt field, and state the
-// constraint that an invalid value breaks.
+// Schema helpers that suggest the right name for a misspelt field and describe violated constraints.
 import { z } from 'zod';
 import { didYouMean } from './did-you-mean';
 

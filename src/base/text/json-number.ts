@@ -12,8 +12,7 @@ export function parsesLosslessly(written: string): boolean {
     const other = parseDecimal(text);
     return other.digits === digits && (digits === '' || other.exponent === exponent);
   };
-  // Accept both the shortest form of a double (0.1) and the longer forms that other programs print
-  // (0.10000000000000001).
+  // Accept both the shortest form of a double (0.1) and longer printed forms (0.10000000000000001).
   return (
     isSameNumber(String(value)) || isSameNumber(value.toPrecision(Math.min(MAX_PRECISION, Math.max(1, precision))))
   );

@@ -1,5 +1,4 @@
-// Parses user-written JSON. Errors include the line and column, and data that JSON.parse would silently round or drop
-// is reported.
+// Parses user-written JSON. Reports errors by line and column, and detects data that JSON.parse would round or drop.
 import { type JSONPath, type JSONVisitor, type ParseErrorCode, printParseErrorCode, visit } from 'jsonc-parser';
 import type { ErrorCode } from '../error-code';
 import { LabError, thrownMessage } from '../lab-error';
@@ -18,7 +17,6 @@ interface DataLoss {
   readonly at: string;
   /** Describes the loss, as a clause for an error message. */
   readonly what: string;
-  /** The suggested correction. */
   readonly advice: string;
 }
 
@@ -121,10 +119,7 @@ const roundingLoss = ({ written, becomes, at }: ChangedNumber): DataLoss => ({
   advice: `write it as text, "${written}"`,
 });
 
-/**
- * Returns the position of a field name or array item. For a missing path, returns that of its deepest existing
- * ancestor.
- */
+/** Returns the line and column of `path`, or of its deepest existing ancestor if the path is missing. */
 function positionOf(text: string, path: readonly PropertyKey[]): string {
   let deepest = -1;
   let place = positionText(0, 0);
@@ -225,7 +220,7 @@ function describeInvalidSymbol(text: string, offset: number): string {
   const rest = /^[^\s,:{}[\]"]+/.exec(text.slice(offset, offset + CONTEXT_CHARACTERS))?.[0] ?? text.charAt(offset);
   if (before.endsWith('"') && /^[\p{L}\p{N}]/u.test(rest))
     return String.raw`unexpected text after a string: write \" for a quote inside it`;
-  const digits = /^\w/.test(rest) ? /[-\d.]*$/.exec(before)?.[0] : ''; // in 0x10 the parser stops at x: get the 0
+  const digits = /^\w/.test(rest) ? /[-\d.]*$/.exec(before)?.[0] : ''; // for 0x10 the error is at "x"; add the "0"
   const symbol = `${digits}${rest}`;
   const instead = JSON_EQUIVALENTS[symbol];
   if (instead !== undefined) return `JSON has no ${symbol}: write ${instead}`;

@@ -23,8 +23,8 @@ export function parseParameters(text: string): readonly string[] {
 }
 
 /**
- * Returns the name of the file's only exported function. Returns undefined if that export is just a helper of the
- * function chosen by default (`merge`, or else the last function).
+ * Returns the name of the file's only exported function. Returns undefined if another function (`merge`, or else the
+ * last one) is more likely to be the merge function.
  */
 export function soleExportedFunction(source: string): string | undefined {
   const code = withoutComments(source);

@@ -2,7 +2,7 @@
 // function's source, so saved runs and shared links include it.
 import { mergeFunctionParameters } from './main-function';
 
-/** The signatures that the page offers. `parseSignature` accepts more. */
+/** The signatures listed in the UI. `parseSignature` accepts more. */
 export const SIGNATURES = [
   '(base, siblings)',
   '(siblings)',

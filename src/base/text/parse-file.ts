@@ -9,10 +9,7 @@ import type { PathLocator } from './locator';
 /** Throws a validation error for the value at `path`. */
 export type RejectAt = (path: readonly PropertyKey[], message: string) => never;
 
-/**
- * Creates a function that throws validation errors. Each message starts with the prefix `invalid`, such as "Invalid
- * script", followed by the location.
- */
+/** Creates a function that throws validation errors. `invalid` is the message prefix, such as "Invalid script". */
 export const createErrorThrower =
   (code: ErrorCode, invalid: string, where: PathLocator): RejectAt =>
   (path, message) => {

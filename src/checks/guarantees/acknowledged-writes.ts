@@ -54,8 +54,7 @@ export function checkAcknowledgedWritesPresent(run: Run): readonly Violation[] {
   });
 }
 
-// Returns the first `ok` response to each write. It counts even if it never reached the client, because the replicas
-// were written.
+// Returns the first `ok` response to each write, even one that never reached the client.
 function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
   const responses = new Map<RequestId, ResponseEvent>();
   for (const event of events) {

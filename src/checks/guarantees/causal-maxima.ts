@@ -72,8 +72,8 @@ function checkSiblings(
 ): readonly SiblingError[] {
   const seen = ancestry.ancestorsOfCovered(clock);
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
-  // True if only versions that were since deleted and purged supersede `seenDot`. With `grace-only`, replicas keep no
-  // record of those versions, so `seenDot` may legitimately reappear.
+  // True if every version that supersedes `seenDot` has been deleted and purged. In `grace-only` mode replicas forget
+  // purged versions, so `seenDot` may legitimately reappear.
   const isSupersededOnlyByPurged = (seenDot: Dot): boolean => {
     const isForgotten = forgottenByNow();
     return clock.every(({ actor, counter }) =>
@@ -120,7 +120,7 @@ function checkRegister({ ancestry }: KeyHistory, { clock, siblings }: ObservedSi
       { dot: observed.dot, what: `is a register and shows ${siblings.map(({ dot }) => versionId(dot)).join(', ')}` },
     ];
   }
-  // Find the newest version that the clock covers. Only each actor's last version is a candidate.
+  // Find the newest version that the clock covers. Only each actor's last version can be the newest.
   const newest = clock
     .flatMap(({ actor, counter }) => ancestry.versionsBetween(actor, 0, counter).slice(-1))
     .reduce((best, { dot }) => (isLater(dot, best) ? dot : best), observed.dot);

@@ -24,8 +24,8 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
   return violations;
 }
 
-// Returns versions that the context covers although the client never saw them. Versions that were returned, written by
-// this request, already known to the client or superseded by a covered version count as seen.
+// Returns the versions that the context covers but the client never saw. A version counts as seen if this request
+// returned or wrote it, the client already knew it, or a covered version supersedes it.
 function coveredButUnseenVersions(
   { request, context, siblings }: ResponseEvent,
   ancestry: Ancestry,
@@ -43,8 +43,7 @@ function coveredButUnseenVersions(
   });
 }
 
-// True if the trace shows the version's creation. A write that survived a crash in mid-commit has no such event, so its
-// ancestors are unknown.
+// A write that survived a crash in mid-commit has no creation event in the trace, so its ancestors are unknown.
 const hasCreationEvent = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
   ancestry.versionsBetween(actor, counter - 1, counter).length > 0;
 

@@ -19,9 +19,7 @@ export function checkConvergence(run: Run): readonly Violation[] {
   );
 }
 
-/**
- * Returns the nodes that recovered more keys at start-up than the trace lists. They may hold keys that it never shows.
- */
+/** Returns the nodes that hit the limit on keys traced at start-up. They may hold keys that the trace never shows. */
 function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<string> {
   const tracedKeys = new Map<string, number>();
   for (const event of olderThanTrace ? events : []) {
@@ -56,7 +54,7 @@ const liveValuesFingerprint = (held: TrackedReplica | undefined): string =>
 const withoutTombstones = (held: TrackedReplica | undefined): TrackedReplica | undefined =>
   held === undefined ? undefined : { ...held, siblings: held.siblings.filter(({ value }) => value !== undefined) };
 
-// Fingerprints a `cp` register by its versions alone. Its clock may differ in overwritten writes, which do not matter.
+// Ignores the clock: replicas of a `cp` register may disagree about overwritten writes, which is harmless.
 const versionsFingerprint = (held: TrackedReplica | undefined): string => JSON.stringify(sortedVersionLabels(held));
 
 // Clock timestamps are ignored: they are used only for truncation.

@@ -37,8 +37,7 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
   });
 }
 
-// True if the trace shows the datacenter of all these nodes. It does not for a node that joined and left before a page
-// reload.
+// The trace lacks the datacenter of a node that joined and left before a page reload.
 const haveKnownDatacenters = ({ datacenters }: Run, nodes: readonly string[]): boolean =>
   nodes.every((node) => datacenters.has(node));
 

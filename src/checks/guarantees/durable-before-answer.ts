@@ -19,10 +19,7 @@ interface EverHeld {
 interface CheckState {
   readonly run: Run;
   readonly copies: ReplicaTracker;
-  /**
-   * Everything that each node has ever stored, by node and key. Kept after a disk wipe, which does not invalidate an
-   * earlier acknowledgement.
-   */
+  /** By node and key. Entries survive a disk wipe, because a wipe does not invalidate an earlier acknowledgement. */
   readonly everHeld: Map<string, EverHeld>;
   readonly accounted: VersionCoverage;
   /** The versions created for each request. A re-forwarded write may have two. */

@@ -1,7 +1,6 @@
 // Checks that a node deletes a handed-off key only when every owner has its versions (rule 32). An owner does not need
-// a version if it holds a newer register value (rule 18) or has purged the tombstone that deleted it (rule 28). The
-// sender cannot detect a disk lost while the acknowledgement is in flight, so such an owner counts as holding what it
-// acknowledged.
+// a version if it holds a newer register value (rule 18) or has purged the tombstone that deleted it (rule 28). An
+// owner that loses its disk after acknowledging still counts, because the sender cannot detect the loss.
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
@@ -50,10 +49,7 @@ class Owners {
   readonly #coverage: VersionCoverage;
   /** The most recently purged tombstone, by owner and key. */
   readonly #purged = new Map<string, TrackedReplica>();
-  /**
-   * The last tombstone of each key that was purged after all replicas confirmed it. New owners inherit the record of
-   * such a purge.
-   */
+  /** By key: the last tombstone purged with every replica's confirmation. New owners inherit these purge records. */
   readonly #confirmed = new Map<string, TrackedReplica>();
   /** The latest acknowledgement, by owner, sender and key. */
   readonly #acknowledged = new Map<string, Acknowledgement>();

@@ -23,10 +23,7 @@ interface Ledger {
   readonly maxAgeMs: number;
 }
 
-/**
- * Reports life-cycle violations at any time. Also reports hints left on a running node, if the run ends healed and
- * idle.
- */
+/** Hints left on a running node are violations only if the run ends healed and idle. */
 export function checkHintAccounting({ events, settings, unsettled }: Run): readonly Violation[] {
   const maxAgeMs = Math.min(settings.hintWindowMs, settings.tombstoneGraceMs);
   const ledger: Ledger = { kept: new Map(), maxAgeMs };

@@ -9,7 +9,7 @@ import { CLIENTS, editValue } from './edits';
 import { checkConflict, isUsableResult, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
-/** Once per this many histories, collections grow to dozens of items. */
+/** Every 50th history grows its collections to dozens of items. */
 const GROWTH_INTERVAL = 50;
 
 /** An edit, stored as random seeds so that it stays valid when minimisation removes earlier edits. */
@@ -29,7 +29,7 @@ interface Round {
 
 const favoursGrowth = (seed: number): boolean => seed % GROWTH_INTERVAL === 0;
 
-/** Returns the first violation, with as few edits as possible. */
+/** Plays one history. Returns its first violation, shrunk to as few edits as possible. */
 export function* playHistory(
   subject: Subject,
   start: OptionalJson,
@@ -72,7 +72,7 @@ function drawSteps(random: RandomStream, editsPerClient: number): readonly Step[
   }).flat();
 }
 
-/** Returns undefined if the steps do not produce a conflict. */
+/** Applies each client's edits to the base. Returns undefined if they do not produce a conflict. */
 function applySteps(
   { root, code, deletes }: Subject,
   { seed, index, base, steps }: Round,

@@ -7,16 +7,16 @@ import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
 import { checkField, fallsBelowMinimum } from './field-rules';
 import type { UserCode } from './user-code';
 
-/** In the order in which violations are reported: data loss comes first. */
+/** The kinds of violation, most serious first. Reports list violations in this order. */
 export const LAWS = ['model', 'invariant', 'error', ...ALGEBRAIC_LAWS] as const;
 export type Law = (typeof LAWS)[number];
 
 export interface Violation extends Conflict {
   readonly law: Law;
   readonly message: string;
-  /** The model path of the field concerned, if there is one. */
+  /** The path of the field that violates the law, if there is one. */
   readonly path: string | undefined;
-  /** The model property that would allow this result. */
+  /** The model option that the user could set to allow this result. */
   readonly allowedBy?: 'declines' | 'extraFields' | undefined;
 }
 
@@ -47,9 +47,7 @@ export type Outcome = Violation | Merged;
 export const isUsableResult = ({ underflowed, declined, isInvalid }: Merged): boolean =>
   !(underflowed || declined || isInvalid);
 
-/**
- * Checks the field rules and all laws on one conflict, merging its siblings in order. REQUIRES: at least two siblings.
- */
+/** Merges the siblings in order and checks every field rule and law. REQUIRES: at least two siblings. */
 export function* checkConflict(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
   const [a, b, ...rest] = siblings;
   const ab = yield* checkPair(subject, base, a, b);
@@ -108,8 +106,7 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
   if (ab.underflowed || skipped.has('idempotence')) return ab;
   for (const included of [a, ab.merged]) {
     if (included === undefined) continue;
-    // If the function treats its sides differently, `a` must keep its argument position. In the other position, `a`
-    // could win a tie that it lost in the first merge.
+    // If the function favours one side, pass `a` first again. Passed second, `a` could win a tie that it lost before.
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));
     if ('error' in again) {
@@ -145,8 +142,8 @@ function* checkAssociativity(
     ({ isReorder, field }) => !isReorder && field.spec.type !== 'text',
   );
   if (change === undefined || !isUsableResult(left) || !isUsableResult(right)) return undefined;
-  // Two updates can cancel out (+1 and -1) in an intermediate merge. No function can then see that they conflict with a
-  // removal, so this is not a violation.
+  // Two updates (+1 and -1) can cancel out in an intermediate merge. The function then cannot see that they conflict
+  // with a removal, so this is not a violation.
   const changesSamePath = (value: OptionalJson) =>
     diff(root, base, value).some(({ at }) => isPathWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);

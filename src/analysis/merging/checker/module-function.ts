@@ -16,7 +16,7 @@ export interface ModuleFunction {
   readonly source: string;
   /** True for the `resolve` method of an object that also has `isEqual`, as an RxDB conflict handler does. */
   readonly isHandler: boolean;
-  /** The result is converted to JSON, as it would be when stored. `withDates` passes times as Date objects. */
+  /** Returns the result as JSON, as a node would store it. `withDates` passes times as Date objects. */
   call(
     args: readonly unknown[],
     withDates: boolean,
@@ -63,7 +63,7 @@ function chooseFunction(paths: readonly string[]): string {
   );
 }
 
-/** `module` is a module's exports, any object or a function. Throws LabError `bad-arguments`. */
+/** Finds the merge function in a module's exports, an object or a function. Throws LabError `bad-arguments`. */
 export function findModuleFunction(
   module: object,
   exportName: string | undefined,

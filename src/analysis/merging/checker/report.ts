@@ -6,10 +6,9 @@ import { type Conflict, type Field, textOf } from '../model/field';
 import { type ModelSpec, specText } from '../model/model-spec';
 import type { Law } from './laws';
 
-/** A conflict and the result of merging it. */
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
-  /** The reason that the merge produced no result, if it failed. */
+  /** Why the merge failed, if it did. */
   readonly error: string | undefined;
   /** Each sibling's edits, and whether the result kept, combined or dropped them. */
   readonly places: readonly EditedPlace[];
@@ -23,13 +22,15 @@ export interface Finding extends MergedConflict {
 export interface Counterexample extends Finding {
   /** What the function logged in the sandbox while merging the first two siblings. */
   readonly logs: readonly string[];
-  /** The content of a run file that reproduces the conflict on a cluster. Empty for a module, which nodes cannot load. */
+  /**
+   * A run file that reproduces the conflict on a cluster. Empty if the function is in a module: nodes cannot load one.
+   */
   readonly runFile: string;
   /** A link that opens `runFile`. Undefined if there is no run or the run is too long for a link. */
   readonly link: string | undefined;
 }
 
-/** Suggested replacements for properties of the checker's input. */
+/** A model and signature that the checker suggests in place of the user's. */
 export interface Suggestion {
   readonly model: ModelSpec;
   readonly signature?: string;
@@ -37,7 +38,6 @@ export interface Suggestion {
 
 export interface MergeReport {
   readonly verdict: 'passed' | 'counterexample' | 'inconclusive';
-  /** Which function was called, and how. */
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
   /** The user's own conflict, as given in the input. */
   readonly conflict: MergedConflict;
@@ -47,13 +47,15 @@ export interface MergeReport {
   readonly suggestion: Suggestion | undefined;
   /** One finding for each violated law, data loss first. */
   readonly violations: readonly Finding[];
-  /** The first violation. With an inconclusive verdict, it applies only if the inferred model and the signature are right. */
+  /**
+   * The first violation. If the verdict is inconclusive, it depends on the inferred model and signature being right.
+   */
   readonly counterexample: Counterexample | undefined;
   readonly model: readonly Pick<Field, 'path' | 'spec' | 'source'>[];
   readonly laws: readonly string[];
   /** The number of generated conflicts that passed. */
   readonly conflicts: number;
-  /** How many of those conflicts included each situation, such as `decrement`. */
+  /** How many of the passing conflicts included each situation, such as `decrement`. */
   readonly situations: Readonly<Record<string, number>>;
   readonly notChecked: readonly string[];
   /** The verdict and its details. The command line prints this after the edits of the user's conflict. */
@@ -71,11 +73,10 @@ export function verdictHeadline({ verdict, conflicts, counterexample }: Findings
 export const callLine = ({ call: { name, signature, isDirect } }: Findings): string =>
   `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}.`;
 
-/** The messages of all violations after the first. */
 export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
 
-/** The first sibling is passed as the local side, and the second as the remote one. */
+/** Labels a sibling. If the signature has sides, the first sibling is local and the second is remote. */
 export function siblingName(index: number, signature = ''): string {
   const side = /local|remote|ours|rxdb|watermelondb/.test(signature) ? [' (local)', ' (remote)'][index] : '';
   return `sibling ${index + 1}${side ?? ''}`;
@@ -83,7 +84,7 @@ export function siblingName(index: number, signature = ''): string {
 
 const MAX_PRINTED_PLACES = 40;
 
-/** A three-way diff: for each place, the base, each sibling's edit with its outcome, and the result. */
+/** Formats a three-way diff. Each edited location shows its base value, the siblings' edits and the merged value. */
 function editLines({ base, places, error }: MergedConflict, signature: string): readonly string[] {
   const lines = limitPreferringDropped(places, MAX_PRINTED_PLACES).flatMap(({ at, base: before, edits, merged }) => {
     const other = textOf(before) === textOf(merged) || before === undefined ? edits[0]?.value : before;
@@ -111,7 +112,7 @@ function editLines({ base, places, error }: MergedConflict, signature: string): 
   ];
 }
 
-/** Describes what happened to each edit of the user's own conflict, which needs no data model. */
+/** Describes what the merge did with each edit in the user's own conflict. */
 export const conflictText = ({ conflict, call }: Findings): string =>
   ['Edits in your conflict:', ...editLines(conflict, call.signature)].join('\n');
 

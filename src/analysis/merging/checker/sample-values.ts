@@ -13,7 +13,7 @@ export const decimalsOf = (samples: readonly Json[]): number =>
 
 export const roundTo = (value: number, decimals: number): number => Number(value.toFixed(decimals)) + 0;
 
-/** Moves a date by days, minutes or seconds, whichever is its smallest unit. Keeps its format and zone. */
+/** Shifts a date by `steps` times its smallest unit (day, minute or second). Keeps its format and time zone. */
 export function shiftDate(date: string, steps: number): string {
   const [local = ''] = /^.{10}(.\d\d:\d\d(:\d\d)?)?/.exec(date) ?? [];
   const unitMs = local.length === 10 ? 86_400_000 : local.length === 16 ? 60_000 : 1000;
@@ -34,7 +34,7 @@ function varyValue(value: Json, n: number): Json {
   if (typeof value === 'string') return varyText(value, n);
   if (isArray(value)) return value.map((item, i) => (i === n % value.length ? varyValue(item, n) : item));
   if (!isObject(value)) return value;
-  // Vary one property, and always change the id, so that two different objects never share one.
+  // Vary one property. Always change the id too, so that two different objects never share an id.
   return Object.fromEntries(
     Object.entries(value).map(([name, part], i, all) => {
       if (/^(_?id|uuid|tag)$/.test(name)) return [name, typeof part === 'number' ? 1_000_000 + n : `${part}-${n}`];
@@ -43,7 +43,7 @@ function varyValue(value: Json, n: number): Json {
   );
 }
 
-/** Variations sort before and after the original, contain it, or differ from it only in case. */
+/** Returns the nth variation of a string. Variations sort before or after it, contain it, or differ only in case. */
 function varyText(text: string, n: number): string {
   if (isDate(text) as boolean) return shiftDate(text, n % 2 === 0 ? n + 1 : -n);
   if (/\d$/.test(text))

@@ -1,4 +1,4 @@
-// Searches for a violation under one model.
+// Searches generated conflicts for a violation of the merge laws under one data model.
 import type { Steps } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Sandbox } from '../../../sandbox/sandbox';
@@ -33,7 +33,7 @@ export interface Search {
   readonly signature: string;
   /** Laws to leave out, besides those that the model waives. */
   readonly skipped: readonly Law[];
-  /** Receives the completed fraction of the current model's conflicts. */
+  /** Receives the fraction of conflicts checked so far under the current model. */
   readonly onProgress: ((fraction: number) => void) | undefined;
 }
 
@@ -45,7 +45,7 @@ export interface Trial {
   readonly root: Field;
   readonly coverage: Coverage;
   readonly violation: Violation | undefined;
-  /** The fields whose type was only inferred, and for which another candidate type might avoid the violation. */
+  /** The fields with an inferred type for which another candidate type might avoid the violation. */
   readonly guesses: readonly Field[];
 }
 
@@ -84,8 +84,7 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
     .map((value) => emptyValueOf(root, value))
     .filter((value) => !fallsBelowMinimum(root, { base: value, ours: value, theirs: value, merged: value }))
     .filter((value) => code.checkInvariant(value, { base: value, siblings: [value, value] }) === undefined);
-  // List the base twice so that more histories start from it: some edits (null to a value, false to true) are possible
-  // only there.
+  // List the base twice so that more histories start from it. Only the base allows some edits, such as false to true.
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
 }
 
@@ -111,8 +110,7 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
   const playSeed = (run: Sandbox, seed: number) =>
     playHistory(buildSubject(search, root, run), starts[seed % starts.length], seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
-    // An idempotence violation shows only when the repeated merge is compared with the first merge, so replay the whole
-    // history instead of the one conflict.
+    // Detecting an idempotence violation takes two merges, so replay the whole history instead of the one conflict.
     const outcome =
       found.law === 'idempotence'
         ? yield* playSeed(code.sandbox, seed - 1)
@@ -135,7 +133,7 @@ function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> 
     // remaining calls then run unbatched.
     const step = code.canBatch() ? code.sandbox.batch((run) => playBatch(run).next()) : undefined;
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
-    // Batched calls share globals, so a failure counts only if it recurs with isolated calls, as on a node.
+    // Batched calls share global variables, unlike calls on a node. So repeat a batch's failure with isolated calls.
     const confirmed = found === 'clean' || !step?.done || code.isDirect ? found : yield* confirmViolation(found);
     if (confirmed !== 'clean') return toTrial(confirmed, true);
     onProgress?.(coverage.conflicts / check.conflicts);
@@ -172,10 +170,9 @@ export function* findLostEdit(search: Search, root: Field): Steps<Violation | un
 function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): readonly Field[] {
   const changes = isGenerated || path === undefined ? siblings.flatMap((sibling) => diff(root, base, sibling)) : [];
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
-  // Generated edits may have produced a value, such as a negative count, that never occurs in real data.
+  // A generated edit may produce a value that real data never has, such as a negative count.
   const generated = fieldsWithNewValues(root, isGenerated ? [base, ...siblings] : []);
-  // Also consider metadata fields, because an updated timestamp changes an enclosing object that is compared as a
-  // whole.
+  // Include metadata fields too: a new timestamp makes its enclosing object differ when that object is compared whole.
   const isMetadata = ({ spec, candidates }: Field) =>
     isTimeType(spec) || candidates.some(({ type }) => type === 'ignore');
   return allFields(root).filter(
@@ -186,7 +183,7 @@ function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isG
   );
 }
 
-/** Returns the fields that have a value which does not occur in the user's data. */
+/** Returns the fields that hold a value not found in the user's data. */
 function fieldsWithNewValues(
   field: Field,
   values: readonly OptionalJson[],

@@ -10,8 +10,7 @@ const MINUTE_MS = 60_000;
 const isoText = (ms: number): string => new Date(ms).toISOString();
 
 /**
- * The time zones that generated edits use for this field. Empty if all times are UTC, because a function may then
- * compare them as text.
+ * Returns the time zones for generated edits. Empty if all times are UTC: the function may then compare them as text.
  */
 export function timeZonesForEdits({ spec, samples }: Field): readonly string[] {
   const seen = distinct(samples.filter(isDate).map(zoneOf)).filter(Boolean);
@@ -20,7 +19,6 @@ export function timeZonesForEdits({ spec, samples }: Field): readonly string[] {
   return distinct([...seen, ...['+02', '-05'].map((hours) => hours + (first === 'Z' ? ':00' : first.slice(3)))]);
 }
 
-/** The same instant in another zone. */
 function convertToZone(date: string, zone: string): string {
   const [local = ''] = /^.{11}\d\d:\d\d/.exec(date) ?? [];
   const own = zoneOf(date);
@@ -37,7 +35,7 @@ export function advanceDate(field: Field, date: string, step: number, random: Ra
   return zones.length === 0 ? shifted : convertToZone(shifted, pick(random, zones));
 }
 
-/** Advances an HLC's wall time and resets its counter, or advances only the counter. Sets its node to the client. */
+/** Advances a hybrid logical clock by wall time (resetting the counter) or by counter. The client becomes its node. */
 export function advanceHlc({ samples }: Field, value: Json, step: number, client: number, random: RandomStream): Json {
   const nodes = distinct(samples.map((one) => String(clockParts(one)?.[2] ?? '')));
   const node = nodes[client] ?? `${nodes[0]?.slice(0, -1)}${client}`;

@@ -1,4 +1,4 @@
-// Runs the user's merge function, in the sandbox or directly, and their edit operations and invariant in the sandbox.
+// Runs the user's code. Edit operations and the invariant run in the sandbox; the merge function may also run directly.
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
 import { parseParameters } from '../../../base/text/main-function';
@@ -39,7 +39,7 @@ export interface LoadedCode {
   readonly isDirect: boolean;
   readonly isHandler: boolean;
   readonly sandbox: BatchingSandbox;
-  /** False if nothing runs in the sandbox, or once a direct call has returned a promise. */
+  /** True if calls can be batched: some code runs in the sandbox, and no direct call has returned a promise. */
   canBatch(): boolean;
   /** Returns a message if a call needed a feature that the sandbox lacks. */
   missingFeature(): string | undefined;
@@ -51,7 +51,7 @@ export interface UserCode {
   merge(conflict: Conflict): MaybePromise<MergeResult>;
   /** Throws LabError `bad-config` if the operation fails. */
   edit(name: string, value: OptionalJson, args: EditArguments): OptionalJson;
-  /** Returns a message if the invariant rejects the result. It is not called for a deletion. */
+  /** Returns a message if the invariant rejects the result. Deletions are never rejected. */
   checkInvariant(merged: OptionalJson, conflict: Conflict): string | undefined;
 }
 

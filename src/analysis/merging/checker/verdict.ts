@@ -1,4 +1,4 @@
-// Decides what the trials show: a violation under every plausible model, a pass, or a question for the user.
+// Decides the verdict: a violation under every plausible data model, a pass, or a question for the user.
 
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
@@ -9,11 +9,11 @@ import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
 import { findLostEdit, ORDER_LAWS, runTrial, type Search, scoreModelFit, type Trial, withModel } from './search';
 
-/** The maximum number of models that each of the two search passes tries. */
+/** The most data models that one search tries. */
 const MAX_MODELS = 300;
-/** The margin by which another model must fit the function better for its counterexample to be shown instead. */
+/** Another model's counterexample is shown only if that model's fit score is higher by this margin. */
 const FIT_MARGIN = 0.1;
-/** After data loss has been found, the other laws are checked on this many conflicts. */
+/** After the first violation, the remaining laws are checked on at most this many conflicts. */
 const FURTHER_CONFLICTS = 300;
 
 export interface Decision {
@@ -21,7 +21,7 @@ export interface Decision {
   readonly trial: Trial;
   /** One entry for each violated law, data loss first. */
   readonly violations: readonly Violation[];
-  /** Empty if the verdict is definite. */
+  /** Questions for the user. Empty if the verdict is definite. */
   readonly questions: readonly string[];
   /** A model that fits the function's behaviour. */
   readonly model?: ModelSpec | undefined;
@@ -40,7 +40,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   const first = yield* runTrial(main);
   let best = first.violation === undefined ? first : yield* tryOtherModels(main, first);
   if (best !== undefined && isAlgebraic(best.violation?.law)) {
-    // Search again for data loss only, because a violated algebraic law must not hide it.
+    // Search again with the algebraic laws off, so that their violation cannot hide data loss.
     const lossOnly = { ...search, skipped: ALGEBRAIC_LAWS };
     const trial = yield* runTrial(lossOnly);
     const loss = trial.violation === undefined ? trial : yield* tryOtherModels(lossOnly, trial);
@@ -85,8 +85,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
   }
   const violations = [violation];
   const check = { ...base.check, conflicts: Math.min(base.check.conflicts, FURTHER_CONFLICTS) };
-  // If the finding is an algebraic law, the search has already ruled out data loss under some plausible model, so skip
-  // those checks.
+  // An algebraic violation is reported only after data loss has been ruled out, so skip the data-loss checks.
   const cleared: readonly Law[] = isAlgebraic(violation.law) ? ['model', 'invariant', 'error'] : [];
   for (;;) {
     const skipped = [...cleared, ...violations.map(({ law }) => law)];
@@ -134,7 +133,7 @@ function* suggestOrderSetting(
 
 const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
 
-/** Describes what accepting a type assumes about the user's data. */
+/** Returns a sentence that tells the user what choosing this type assumes about their data. */
 function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
   if (type === 'lww' || (type === 'record' && by?.includes('*') === false))
     return ' Last write wins: the earlier of two concurrent edits is lost, even in another field.';
@@ -146,7 +145,7 @@ function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, i
   return values === undefined ? '' : ' This assumes that the field has only the listed values.';
 }
 
-/** Returns a question for each inferred field type that the pass depends on, asking the user to specify the type. */
+/** Returns a question to the user for each assumption (field type or model option) that the passing trial needed. */
 function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonly string[] {
   const fields = allFields(root).flatMap((field) => {
     const {
@@ -181,7 +180,7 @@ function explicitModel({ root, model }: Trial): ModelSpec {
   return types.length === 0 ? model : { ...model, fields: { ...model.fields, ...Object.fromEntries(types) } };
 }
 
-/** Returns the coverage gaps that make the verdict inconclusive although no violation was found. */
+/** Returns a message for each gap in test coverage. A gap makes a pass inconclusive. */
 function coverageGaps({ model, root, coverage }: Trial): readonly string[] {
   const lacksRule = model.invariant === undefined && allFields(root).some(({ spec }) => spec.type === 'custom');
   return [
@@ -202,17 +201,16 @@ interface Explored {
 const isRestrictiveType = ({ type, values, growOnly }: FieldSpec): boolean =>
   type === 'constant' || values !== undefined || growOnly === true;
 
-/** Returns undefined if an assumed type contradicts a type that the user gave for a nested field. */
+/** Returns a cache key for the resolved model, or undefined if an assumed type contradicts the user's model. */
 function modelKey({ check }: Search, assumptions: Assumptions): string | undefined {
   const model = tryIgnoringLabError(() => resolveModel(check, check.model, assumptions));
   return model && JSON.stringify(allFields(model).map(({ spec }) => spec));
 }
 
 /**
- * Looks for another model that explains a function's behaviour, by conflict-directed backjumping (Prosser 1993) over
- * the candidate types of the inferred fields. Retries a failed trial with the other candidates of the fields involved.
- * Returns a passing trial if there is one, otherwise the failure under the model that fits best, or undefined if there
- * are too many models to try.
+ * Retries a failed trial with other candidate types for the inferred fields, using conflict-directed backjumping
+ * (Prosser 1993). Returns a passing trial, or else the best-fitting failure. Returns undefined if there are too many
+ * models to try.
  */
 function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined> {
   const trials = new Map([[modelKey(search, failed.assumptions), failed]]);
@@ -227,7 +225,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
   function* isBetterModel(field: Field, other: Trial, best: Trial): Steps<boolean> {
     if (isRecord(field.spec) || other.assumptions.get(field.path)?.type === 'text')
       return (yield* cachedFitScore(other)) > (yield* cachedFitScore(best)) + FIT_MARGIN;
-    // Prefer `other` if it no longer depends on a guess about `field`. A collection is excluded, because changing its
+    // Prefer `other` if it no longer depends on the guessed type of `field`. Never do so for a collection: changing its
     // type only hides the guesses about its items.
     return field.item === undefined && !other.guesses.some(({ path }) => path === field.path);
   }

@@ -2,13 +2,13 @@
 import type { Json } from '../../../protocol/value';
 
 const DATE = /^\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d(\.\d+)?)? ?(Z|[+-]\d\d(:?\d\d)?)?)?$/;
-/** Wall time, separator, counter and optionally a separator and node: `2026-04-02T06:00:00.000Z-0001-phone`. */
+/** A hybrid logical clock as text (wall time, counter, optional node): `2026-04-02T06:00:00.000Z-0001-phone`. */
 export const HLC_TEXT = /^(\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f]{11,16})([-:_.|])([\da-z]{1,10})(?:([-:_.|@])(.+))?$/i;
 const HLC_COUNTER = /^(c|ctr|counter|logical|seq)$/;
-/** September 2001 in Unix seconds. Larger numbers look like times in seconds, milliseconds or microseconds. */
+/** September 2001 in Unix seconds. Any larger number is treated as a possible Unix time, in any unit. */
 const MIN_EPOCH = 1e9;
 
-/** The zone of a date and time as written, such as `Z`, `+02` or `-05:00`. Empty if it has none. */
+/** Returns the time zone suffix of a date, such as `Z`, `+02` or `-05:00`. Empty if it has none. */
 export const zoneOf = (date: string): string => /(?<=:\d\d(\.\d+)? ?)(Z|[+-]\d\d(:?\d\d)?)$/.exec(date)?.[0] ?? '';
 
 export function offsetMinutes(zone: string): number {
@@ -16,7 +16,7 @@ export function offsetMinutes(zone: string): number {
   return (sign === '-' ? -1 : 1) * (60 * Number(hours) + Number(minutes));
 }
 
-/** A time without a zone is UTC, as in the sandbox. */
+/** Parses a date to epoch milliseconds. A time without a zone is UTC, as in the sandbox. */
 export function dateMs(text: string): number {
   const zone = zoneOf(text);
   const local = text.slice(0, text.length - zone.length).trimEnd();
@@ -42,10 +42,7 @@ export function hlcFields(value: unknown): readonly string[] | undefined {
     : undefined;
 }
 
-/**
- * Guesses whether an HLC's wall time is decimal or hexadecimal. In hexadecimal, epoch milliseconds have only 11
- * significant digits.
- */
+/** Guesses the radix of an HLC's wall time. Epoch milliseconds have 13 decimal digits, but only 11 hexadecimal ones. */
 export const radixOf = (wall: string): number => (/^0*[1-9]\d{11,}$/.test(wall) ? 10 : 16);
 
 /** The parts of a timestamp in order of significance. Undefined for any other value. */

@@ -1,4 +1,4 @@
-// Recognises designs that span several fields of a record: clocks, tombstone lists and soft deletion.
+// Recognises conventions that span several fields of a record: timestamps, tombstone lists and soft deletion.
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isHlc, isTimestampValue, isWallTime } from './clock';
@@ -42,7 +42,7 @@ export interface Clock {
 
 /** The fields of a record that could be the time of its last edit, most likely first. */
 export function findClocks(seen: Occurrences): readonly Clock[] {
-  // If there is no base, use the first sibling as one, to see which fields change together.
+  // If there is no base, treat the first sibling as the base, to see which fields change together.
   const pairs = seen.flatMap((one) =>
     baseSiblingPairs([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
   );
@@ -68,7 +68,7 @@ export function findClocks(seen: Occurrences): readonly Clock[] {
   return clocks.sort((a, b) => b.rank - a.rank).map(({ path, isLikely }) => ({ path, isLikely }));
 }
 
-/** Patterns for a clock per field, in which `*` is the field's name: `*UpdatedAt` or `clocks.*`. */
+/** Finds naming patterns for per-field timestamps, such as `*UpdatedAt` or `clocks.*` (`*` is the field's name). */
 export function findFieldClocks(seen: Occurrences): readonly string[] {
   const names = fieldNames(seen);
   const patterns = fieldPaths(seen).flatMap((path) => {

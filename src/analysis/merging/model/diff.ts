@@ -88,7 +88,7 @@ function sortArrays(value: Json): Json {
 const MAX_SHOWN_LENGTH = 120;
 const CONTEXT_LENGTH = 20;
 
-/** A value's JSON, split around the part that differs from another value's. Long parts are cut. */
+/** A value's JSON text, split around the part that differs from another value. Long parts are truncated. */
 export type Excerpt = readonly [before: string, changed: string, after: string];
 
 export function excerptAroundDifference(value: OptionalJson, other: OptionalJson): Excerpt {

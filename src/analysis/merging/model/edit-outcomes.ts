@@ -31,20 +31,17 @@ export interface SiblingEdit {
   readonly outcome: EditOutcome | undefined;
 }
 
-/** A place that a sibling or the merge changed. */
+/** A location in the value that a sibling or the merge changed. */
 export interface EditedPlace {
   /** The location, such as `items["tea"].qty`. */
   readonly at: string;
   readonly base: OptionalJson;
-  /** Empty if only the merge changed this place. */
+  /** Empty if the merge changed this location but no sibling did. */
   readonly edits: readonly SiblingEdit[];
   readonly merged: OptionalJson;
 }
 
-/**
- * Lists the places that the siblings edited. Without a base, every value on which they differ counts as an edit. Omit
- * `result` if the merge failed.
- */
+/** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
 export function editedPlaces(conflict: Conflict, result?: { readonly value: OptionalJson }): readonly EditedPlace[] {
   const walk = (
     at: string,
@@ -58,7 +55,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
     const present = [base, ...siblings, merged].filter((value) => value !== undefined);
     const holders = siblings.filter((value) => value !== undefined).length;
-    // An item that one sibling added, or that was removed, counts as a single edit, whatever it contains.
+    // Treat an item as a single edit if only one sibling added it, or if it was removed.
     const isWhole = (base === undefined ? holders < 2 : holders < siblings.length) || (result && merged === undefined);
     const spec = isWhole ? undefined : inferContainerSpec(present);
     if (spec === undefined) {
@@ -109,7 +106,6 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
   return walk(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 
-/** Returns at most `limit` places, preferring those with a dropped edit. */
 export function limitPreferringDropped(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
   const droppedRank = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
   return places.length > limit ? places.toSorted((a, b) => droppedRank(b) - droppedRank(a)).slice(0, limit) : places;
@@ -124,10 +120,7 @@ function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
   return values.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
 }
 
-/**
- * Classifies one sibling's edit as kept, combined or dropped. `edits` has the values of all siblings that changed this
- * place, including `value`.
- */
+/** `edits` holds the values of all siblings that changed this location, including `value`. */
 function editOutcomeOf(
   base: OptionalJson,
   value: OptionalJson,

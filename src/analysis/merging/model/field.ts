@@ -1,4 +1,4 @@
-// A resolved data model is a tree of fields. These helpers give records, maps, sets and lists one interface.
+// A resolved data model is a tree of fields. These helpers access records, maps, sets and lists in the same way.
 import type { Json } from '../../../protocol/value';
 import { canonicalText, type OptionalJson } from '../../../protocol/versions/three-way';
 import { clockParts } from './clock';
@@ -24,7 +24,7 @@ export interface Field {
   /** The model of every entry of a map or of a list with a key. */
   readonly item: Field | undefined;
   readonly tolerance: number;
-  /** The model's properties that apply to every field. */
+  /** The model options that apply to every field. */
   readonly rules: Pick<ModelSpec, 'winner' | 'waive' | 'extraFields'>;
 }
 
@@ -47,7 +47,7 @@ export const distinct = <T extends OptionalJson>(values: readonly T[]): T[] => [
 export const propertyOf = (value: OptionalJson, name: string): OptionalJson =>
   isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
 
-/** Follows a path such as `product._id`, unless the object has a property of exactly that name. */
+/** Reads a dotted path such as `product._id`. A property with exactly that name takes precedence. */
 export const propertyAt = (value: OptionalJson, path: string): OptionalJson =>
   propertyOf(value, path) ?? path.split('.').reduce(propertyOf, value);
 
@@ -58,7 +58,7 @@ export function withProperty(value: OptionalJson, path: string, part: Json): Jso
   return { ...(isObject(value) && value), [name]: replaced };
 }
 
-/** The descendant of a record's model at a path. */
+/** Returns the nested field at a dotted path. */
 export const fieldAt = (field: Field, path: string): Field | undefined =>
   field.children.get(path) ?? path.split('.').reduce<Field | undefined>((one, name) => one?.children.get(name), field);
 
@@ -103,7 +103,7 @@ export const allFields = (field: Field): readonly Field[] => [
   ...(field.item === undefined ? [...field.children.values()] : [field.item]).flatMap(allFields),
 ];
 
-/** Orders numbers, timestamps, strings and booleans, or the `values` of a maximum or minimum. */
+/** Compares numbers, timestamps, strings or booleans. If the spec lists `values`, their position sets the order. */
 export function compareFieldValues({ type, values }: FieldSpec, a: OptionalJson, b: OptionalJson): number {
   const sortKey = (value: OptionalJson): readonly (number | string)[] => {
     if (values !== undefined && type !== 'set') return [values.map(textOf).indexOf(textOf(value))];

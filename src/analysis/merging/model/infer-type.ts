@@ -18,14 +18,9 @@ import {
 } from './occurrences';
 
 export interface Inference {
-  /**
-   * The candidate types, strictest first. The checker reports a counterexample only if a function fails under all of
-   * them.
-   */
+  /** Strictest first. The checker reports a counterexample only if the function fails under every candidate. */
   readonly candidates: readonly FieldSpec[];
-  /**
-   * True if a second candidate is equally likely but requires different merge results, so that a pass is inconclusive.
-   */
+  /** True if two equally likely candidates require different merge results. A pass is then inconclusive. */
   readonly isAmbiguous?: boolean;
 }
 
@@ -36,7 +31,7 @@ const SET: FieldSpec = { type: 'set' };
 const specsIf = (condition: boolean, ...specs: FieldSpec[]): FieldSpec[] => (condition ? specs : []);
 const isNumber = (value: unknown): value is number => typeof value === 'number';
 
-/** The properties of the enclosing record that help to infer a field's type. */
+/** The context of a field that helps to infer its type. */
 export interface Surroundings {
   readonly name: string;
   readonly isRoot: boolean;
@@ -50,7 +45,7 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   const samples = samplesOf(seen);
   if (['_rev', '_revisions', '_conflicts'].includes(name)) return { candidates: [{ type: 'ignore' }] };
   if (samples.length === 0) return { candidates: [REGISTER, CONSTANT] };
-  // If the data has no example of an item, the checker cannot generate realistic ones.
+  // This collection is always empty, so there is no example item to generate edits from. Treat it as constant.
   if (!isRoot && !isChanged(seen) && samples.every((one) => ['[]', '{}'].includes(textOf(one))))
     return { candidates: [CONSTANT] };
   const bookkeeping = specsIf(NAMES.bookkeeping(name), { type: 'ignore' });
@@ -114,7 +109,7 @@ const withGrowOnlyVariant = (spec: FieldSpec, seen: Occurrences): FieldSpec[] =>
   ...specsIf(!hasRemoval(spec, seen), { ...spec, growOnly: true }),
 ];
 
-/** The candidate types for an object with fixed fields, starting with the one whose merge loses no edit. */
+/** Returns the candidate types for an object with fixed fields, most likely first. */
 export function recordTypeCandidates(seen: Occurrences, isRoot: boolean): FieldSpec[] {
   const samples = samplesOf(seen).filter(isObject);
   const clocks = findClocks(seen);
@@ -170,7 +165,7 @@ function inferObject(
   };
 }
 
-/** Returns the fields that could identify these lists' items. A conventional id name rules out other fields. */
+/** Returns the fields that could identify these lists' items. Fields named like an id exclude all others. */
 export function findItemKeyFields(lists: readonly (readonly Json[])[]): readonly string[] {
   const [first] = lists.flat();
   const fields = Object.entries(isObject(first) ? first : {});

@@ -62,7 +62,7 @@ export interface FieldSpec {
   readonly moves?: boolean | undefined;
   readonly sorted?: boolean | undefined;
   readonly unordered?: boolean | undefined;
-  /** Default: either outcome is accepted. */
+  /** The outcome when a removal conflicts with an update. Default: either outcome is accepted. */
   readonly conflict?: RemovalPolicy | undefined;
   /** Clients may remove this field from its record. */
   readonly optional?: boolean | undefined;

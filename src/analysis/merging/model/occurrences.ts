@@ -3,7 +3,7 @@ import type { Json } from '../../../protocol/value';
 import { type Conflict, compareFieldValues, distinct, entriesOf, isPresent, propertyAt } from './field';
 import type { FieldSpec } from './model-spec';
 
-/** One conflict per occurrence of the field: a field of a list item has one for each item. */
+/** The base and sibling values of one field, wherever it occurs. A field of a list item occurs once per item. */
 export type Occurrences = readonly Conflict[];
 
 export const samplesOf = (seen: Occurrences): readonly Json[] =>
@@ -12,7 +12,7 @@ export const samplesOf = (seen: Occurrences): readonly Json[] =>
 export const isChanged = (seen: Occurrences): boolean =>
   seen.some(({ base, siblings }) => distinct(base === undefined ? siblings : [base, ...siblings]).length > 1);
 
-/** The pairs of base and sibling in which both have a value. */
+/** Pairs the base with each sibling, skipping missing and null values. */
 export const baseSiblingPairs = (seen: Occurrences): readonly (readonly [Json, Json])[] =>
   seen.flatMap(({ base, siblings }) =>
     isPresent(base) ? siblings.filter(isPresent).map((one) => [base, one] as const) : [],
@@ -31,7 +31,7 @@ export const hasMovedInDirection = (
   spec: FieldSpec = { type: 'register' },
 ): boolean => baseSiblingPairs(seen).some(([before, after]) => compareFieldValues(spec, after, before) === direction);
 
-/** Splits the occurrences of a container into those of each entry. */
+/** Groups the base and sibling values of a container by entry. */
 export function entryOccurrences(spec: FieldSpec, seen: Occurrences): ReadonlyMap<string, Occurrences> {
   const byId = new Map<string, Conflict[]>();
   for (const { base, siblings } of seen) {
@@ -50,7 +50,7 @@ export const occurrencesAt = (seen: Occurrences, path: string): Occurrences =>
     siblings: siblings.filter(isPresent).map((one) => propertyAt(one, path)),
   }));
 
-/** Matches names whose last word, in camelCase or snake_case, is one of `words`. */
+/** Returns a test for names whose last word, in camelCase or snake_case, is one of `words`. */
 function endsWithWord(words: string): (name: string) => boolean {
   const pattern = new RegExp(`(^| )(${words})$`, 'i');
   return (name) => pattern.test(name.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_.-]/g, ' '));

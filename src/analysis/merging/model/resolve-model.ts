@@ -82,8 +82,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     for (const rule of exact) unused.delete(rule);
     const implied = position.implied.get(path);
     const stated = exact[0]?.spec;
-    // The enclosing record may fix this field's type, as for a key or a clock. The user may then add options, but not
-    // change the type.
+    // The enclosing record may dictate this field's type (a key or a timestamp). The user can then only add options.
     const given = implied === undefined || implied.some(({ type }) => type === stated?.type) ? stated : undefined;
     const below = matching.flatMap((rule) => rule.segments[segments.length] ?? []);
     const inferred: Inference = given
@@ -124,10 +123,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
   );
 }
 
-/**
- * Infers a field's candidate types. `below` names the children that the user's model specifies, directly or through a
- * deeper path.
- */
+/** `below` lists the children of this field that the user's model mentions, directly or in a deeper path. */
 function inferCandidateTypes(
   { path, name, seen, keys = [], clocks = [], inLww }: Position,
   below: readonly string[],
@@ -158,7 +154,7 @@ function inferCandidateTypes(
   return containers.length > 0 ? { candidates: containers } : inferred;
 }
 
-/** Makes a collection's removals write tombstones, if its record has a field for them. */
+/** Adds the `tombstones` option to collection types if the enclosing record has a field that lists removals. */
 function withTombstones(inferred: Inference, { name, record }: Position): Inference {
   if (record === undefined) return inferred;
   const candidates = inferred.candidates.flatMap((spec) => {
@@ -184,7 +180,7 @@ const containsTime = (value: unknown): boolean =>
 
 const TIME: readonly FieldSpec[] = [{ type: 'timestamp' }, { type: 'version' }];
 
-/** Describes each child of a record for type inference. `lists` are the record's collections that have tombstones. */
+/** Describes each field of a record for type inference. `lists` are the record's collections that have tombstones. */
 function childPositions(spec: FieldSpec, position: Position, lists: readonly Field[]): readonly Position[] {
   if (!isRecord(spec)) return [];
   const { path, seen, keys = [], inLww } = position;

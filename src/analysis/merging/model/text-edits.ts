@@ -24,7 +24,7 @@ function diffText(base: string, edited: string, separator: string): TextEdit {
   };
 }
 
-/** Compares words, so that a merge may also combine two edits of one line. */
+/** True if `merged` includes the edit. Compares by word, because a merge may combine two edits of one line. */
 export function containsEdit(base: string, edited: string, merged: string): boolean {
   const normaliseSpaces = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
   const { added, removed } = diffText(normaliseSpaces(base), normaliseSpaces(edited), ' ');
@@ -33,7 +33,7 @@ export function containsEdit(base: string, edited: string, merged: string): bool
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
-/** Returns a line or word that the merge of two edited texts got wrong, with the reason. */
+/** Describes what is wrong with the merge of two edited texts. Returns undefined if the merge is acceptable. */
 export function findTextMergeProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
   if (ours === theirs) return merged === ours ? undefined : 'differs from the text that both siblings wrote';
   // Accept a result that contains both versions, as with conflict markers or concatenation.
