@@ -21,10 +21,9 @@ export const equalPartitionsPlacement = (
   placeOf: (token) => token,
 });
 
-/** One unit of a node's capacity. `name` seeds the order in which the unit takes partitions. */
+/** One unit of a node's capacity. */
 interface Unit {
   node: NodeId;
-  readonly name: string;
   /** The number of partitions that this unit owns; undefined once it has left. */
   load: number | undefined;
 }
@@ -37,11 +36,6 @@ interface Assignment {
   readonly shuffled: readonly number[];
 }
 
-interface Order {
-  readonly start: number;
-  readonly stride: number;
-}
-
 /** Returns the owner of each partition. Every unit of capacity gets an equal share, rounded up or down. */
 function assignPartitions(
   nodes: readonly NodeSettings[],
@@ -51,21 +45,19 @@ function assignPartitions(
   const owners = new Array<number>(partitions).fill(0);
   const shuffled = randomStream(0, `${partitions} partitions`).sample([...owners.keys()], partitions);
   const assignment: Assignment = { units: [], owners, shuffled };
-  for (const { id, capacity } of nodes) addCapacityUnits(assignment, id, id, 0, capacity);
+  for (const { id, capacity } of nodes) addCapacityUnits(assignment, id, 0, capacity);
   for (const change of changes) {
-    if (change.kind === 'add')
-      addCapacityUnits(assignment, change.member.id, change.member.id, 0, change.member.capacity);
+    if (change.kind === 'add') addCapacityUnits(assignment, change.member.id, 0, change.member.capacity);
     else if (change.kind === 'remove') removeCapacityUnits(assignment, change.node, 0);
     else replaceCapacityUnits(assignment, change.node, change.member);
   }
   return owners.map((unit) => assignment.units[unit]?.node as NodeId);
 }
 
-function addCapacityUnits(assignment: Assignment, node: NodeId, tokenSeed: string, from: number, to: number): void {
+function addCapacityUnits(assignment: Assignment, node: NodeId, from: number, to: number): void {
   for (let i = from; i < to; i++) {
-    const name = `${tokenSeed}#${i}`;
-    if (assignment.units.length === 0) assignment.units.push({ node, name, load: assignment.owners.length });
-    else addCapacityUnit(assignment, node, name);
+    if (assignment.units.length === 0) assignment.units.push({ node, load: assignment.owners.length });
+    else addCapacityUnit(assignment, node, `${node}#${i}`);
   }
 }
 
@@ -80,7 +72,7 @@ function replaceCapacityUnits(assignment: Assignment, old: NodeId, { id, capacit
   removeCapacityUnits(assignment, old, capacity);
   const kept = assignment.units.filter(({ node, load }) => node === old && load !== undefined);
   for (const unit of kept) unit.node = id;
-  addCapacityUnits(assignment, id, id, kept.length, capacity);
+  addCapacityUnits(assignment, id, kept.length, capacity);
 }
 
 /**
@@ -106,7 +98,7 @@ function addCapacityUnit({ units, owners, shuffled }: Assignment, node: NodeId, 
       taken++;
     }
   }
-  units.push({ node, name, load: taken });
+  units.push({ node, load: taken });
 }
 
 /**
@@ -129,7 +121,7 @@ function removeCapacityUnit({ units, owners, shuffled }: Assignment, leavingUnit
 }
 
 /** Returns a traversal order seeded by `name`. A stride coprime with the partition count visits each partition once. */
-function partitionOrderFor(name: string, partitions: number): Order {
+function partitionOrderFor(name: string, partitions: number): { start: number; stride: number } {
   const random = randomStream(0, name);
   const start = random.integer(0, partitions - 1);
   let stride = random.integer(1, partitions);

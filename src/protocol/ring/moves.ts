@@ -1,5 +1,6 @@
 // Computes which token ranges a ring change moves, and between which nodes (rule 5). `modulo` placement moves nearly
 // every key; the other placements move about 1/nodes of the keys.
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { Ring } from './ring';
 
@@ -27,11 +28,8 @@ const known = new WeakMap<Ring, WeakMap<Ring, Moves>>();
 
 /** Returns the data movement from one ring to another, for replication factor `n`. Cached per pair of rings. */
 export function movesBetween(before: Ring, after: Ring, n: number): Moves {
-  const ofBefore = known.get(before) ?? new WeakMap<Ring, Moves>();
-  known.set(before, ofBefore);
-  const moves = ofBefore.get(after) ?? computeMoves(before, after, n);
-  ofBefore.set(after, moves);
-  return moves;
+  const ofBefore = getOrInsert(known, before, () => new WeakMap());
+  return getOrInsert(ofBefore, after, () => computeMoves(before, after, n));
 }
 
 interface GainSoFar {

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import type { NodeSettings } from '../settings';
 
-/** Returns the first node of each rack, then the other nodes, both in ring order. Rackless nodes count as first. */
+/** Moves the first node of each rack to the front, keeping ring order. A node without a rack is its own rack. */
 export function distinctRacksFirst(
   ringOrder: readonly NodeId[],
   rackOf: ReadonlyMap<NodeId, string>,

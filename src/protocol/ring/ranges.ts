@@ -3,6 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { assert } from '../../base/assert';
 import { hexOf, utf8 } from '../../base/bytes';
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { Ring } from './ring';
 
@@ -29,12 +30,7 @@ const known = new WeakMap<Ring, Ranges>();
 
 /** Returns the ring's key ranges, cached per ring. REQUIRES: a ring is always passed with the same `n`. */
 export function rangesOf(ring: Ring, n: number): Ranges {
-  let ranges = known.get(ring);
-  if (ranges === undefined) {
-    ranges = computeRanges(ring, n);
-    known.set(ring, ranges);
-  }
-  return ranges;
+  return getOrInsert(known, ring, () => computeRanges(ring, n));
 }
 
 function computeRanges(ring: Ring, n: number): Ranges {
@@ -43,19 +39,14 @@ function computeRanges(ring: Ring, n: number): Ranges {
   for (let arc = 0; arc < ring.tokens.length; arc++) {
     const homeReplicas = [...ring.homeReplicasOf(arc, n)].sort();
     const name = homeReplicas.join(',');
-    const range = byName.get(name) ?? new ArcsOfRange(ring, name, homeReplicas);
-    byName.set(name, range);
+    const range = getOrInsert(byName, name, () => new ArcsOfRange(ring, name, homeReplicas));
     range.add(arc);
     ofArc.push(range);
   }
   const ofNode = new Map<NodeId, KeyRange[]>();
   for (const name of [...byName.keys()].sort()) {
     const range = byName.get(name) as ArcsOfRange;
-    for (const node of range.homeReplicas) {
-      const list = ofNode.get(node);
-      if (list === undefined) ofNode.set(node, [range]);
-      else list.push(range);
-    }
+    for (const node of range.homeReplicas) getOrInsert(ofNode, node, () => []).push(range);
   }
   return {
     rangeOf: (token) => ofArc[ring.arcOf(token)] as KeyRange,

@@ -81,7 +81,7 @@ function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): 
   const { configuration: ring } = core.ringState;
   const { key } = unowned;
   const onDurable = (): void =>
-    recordAcknowledgement(core, core.self, {
+    onAcknowledgeHandOff(core, core.self, {
       kind: 'AcknowledgeHandOff',
       ring,
       key,
@@ -124,10 +124,6 @@ export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandO
   mergeIntoReplica(core, key, set, 'handed-off', { release: acknowledge });
 }
 
-export function onAcknowledgeHandOff(core: Core, from: NodeId, message: AcknowledgeHandOff): void {
-  recordAcknowledgement(core, from, message);
-}
-
 // True if the owner has acknowledged these versions since its last known restart. Older acknowledgements do not count,
 // because the owner may have lost its disk. A restart that gossip has not yet reported goes unnoticed.
 function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId, set: VersionSet): boolean {
@@ -140,7 +136,11 @@ function hasAcknowledged(core: Core, { acknowledged }: UnownedKey, owner: NodeId
   );
 }
 
-function recordAcknowledgement(core: Core, owner: NodeId, { ring, key, clock, incarnation }: AcknowledgeHandOff): void {
+export function onAcknowledgeHandOff(
+  core: Core,
+  owner: NodeId,
+  { ring, key, clock, incarnation }: AcknowledgeHandOff,
+): void {
   if (!isSameRing(ring, core.ringState.configuration)) return;
   for (const unowned of [...core.unownedKeys.table.values()]) {
     if (unowned.key !== key) continue;

@@ -7,6 +7,7 @@ import {
   createVersion,
   type OverruledWrites,
   type Sibling,
+  sameSibling,
   type VersionCreation,
   type VersionSet,
   type Write,
@@ -41,12 +42,10 @@ export function findLwwDiscards(a: VersionSet, b: VersionSet): OverruledWrites |
   const winner = latestVersion([...a.siblings, ...b.siblings]);
   if (winner === undefined) return undefined;
   const uncoveredSiblings = (from: VersionSet, by: VersionSet): Sibling[] =>
-    from.siblings.filter((one) => !isSameVersion(one, winner) && !covers(by.clock, one.dot));
+    from.siblings.filter((one) => !sameSibling(one, winner) && !covers(by.clock, one.dot));
   const losers = [...uncoveredSiblings(a, b), ...uncoveredSiblings(b, a)];
   return losers.length === 0 ? undefined : { winner, losers };
 }
-
-const isSameVersion = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
 const latestVersion = (versions: readonly Sibling[]): Sibling | undefined =>
   versions.reduce<Sibling | undefined>(

@@ -8,6 +8,7 @@ import {
   type Lineage,
   mergeSets,
   type Sibling,
+  sameSibling,
   type VersionCreation,
   type VersionSet,
   type Write,
@@ -38,15 +39,13 @@ export function mergeWithAncestors(a: VersionSet, b: VersionSet): VersionSet {
 function retainAncestors(set: VersionSet, candidates: readonly Sibling[]): VersionSet {
   const kept: Sibling[] = [];
   for (const one of candidates) {
-    if (one.lineage === undefined || set.siblings.some((other) => isSameVersion(one, other))) continue;
-    if (kept.some((other) => isSameVersion(one, other))) continue;
+    if (one.lineage === undefined || set.siblings.some((other) => sameSibling(one, other))) continue;
+    if (kept.some((other) => sameSibling(one, other))) continue;
     if (one.value === undefined || toTagAndPayload(one.value).payloadBytes <= MAX_ANCESTOR_BYTES) kept.push(one);
   }
   kept.sort(newestFirst);
   return { ...set, superseded: kept.slice(0, MAX_SUPERSEDED) };
 }
-
-const isSameVersion = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
 function newestFirst(a: Sibling, b: Sibling): number {
   const age = (b.lineage?.timeMs ?? 0) - (a.lineage?.timeMs ?? 0);

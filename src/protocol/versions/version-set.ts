@@ -144,7 +144,7 @@ function holdsDot(set: VersionSet, dot: Dot): boolean {
   return false;
 }
 
-const sameSibling = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
+export const sameSibling = (a: Sibling, b: Sibling): boolean => sameDot(a.dot, b.dot) && a.digest === b.digest;
 
 /** Keeps only the newest version, ordered by counter and then by actor (rule 18, ABD timestamps). */
 export const mergeRegisters = (a: VersionSet, b: VersionSet): VersionSet => keepNewestSibling(mergeSets(a, b));

@@ -30,15 +30,9 @@ export interface CompactorOptions {
   tableBytes: number;
 }
 
-export interface CompactionTotals {
-  compactions: number;
-  moves: number;
-  readBytes: number;
-  writtenBytes: number;
-}
-
 export class Compactor {
-  readonly totals: CompactionTotals = { compactions: 0, moves: 0, readBytes: 0, writtenBytes: 0 };
+  /** Totals since the engine was opened. */
+  readonly totals = { compactions: 0, moves: 0, writtenBytes: 0 };
   private job: CompactionJob | undefined;
   /** Tables in which compaction found corruption. They are not compacted again until the engine is reopened. */
   private readonly damaged = new Set<number>();
@@ -130,7 +124,6 @@ export class Compactor {
     for (const { table } of plan.inputs) tables.deleteWhenUnpinned(table);
     const [readBytes, writtenBytes] = [totalTableBytes(plan.inputs), totalTableBytes(outputs)];
     this.totals.compactions++;
-    this.totals.readBytes += readBytes;
     this.totals.writtenBytes += writtenBytes;
     this.onEvent({
       kind: 'CompactionEnded',

@@ -86,7 +86,7 @@ async function openSession(options: IndexedDbOptions, deadline: Deadline): Promi
     session?.end(error);
     options.onError(error);
   };
-  const lock = await takeLock(options.name, deadline, () => endWith(diskError('disk-superseded')));
+  const lock = await takeNodeLock(options.name, deadline.signal, () => endWith(diskError('disk-superseded')));
   deadline.moveTo(BROWSER_TIMEOUT_MS);
   const opening = openNextVersion(options.name, {
     blocked() {
@@ -122,7 +122,7 @@ function releaseLockAfterOpen(opening: ReturnType<typeof openNextVersion>, lock:
 
 async function destroyDatabase(options: IndexedDbOptions, deadline: Deadline): Promise<void> {
   let timeoutError = diskError('disk-open-timeout');
-  const lock = await takeLock(options.name, deadline, () => undefined);
+  const lock = await takeNodeLock(options.name, deadline.signal, () => undefined);
   deadline.moveTo(BROWSER_TIMEOUT_MS);
   const deleting = deleteDB(options.name, {
     blocked() {
@@ -134,11 +134,6 @@ async function destroyDatabase(options: IndexedDbOptions, deadline: Deadline): P
   await deadline.race(deleting, () => timeoutError);
 }
 
-function takeLock(name: string, deadline: Deadline, onLost: () => void): Promise<NodeLock> {
-  if (!('indexedDB' in globalThis) || !('locks' in navigator)) throw diskError('disk-unavailable');
-  return takeNodeLock(name, deadline.signal, onLost);
-}
-
 interface NodeLock {
   release(): void;
 }
@@ -148,6 +143,7 @@ interface NodeLock {
  * dies. Rejects with LabError `disk-locked` when `signal` aborts. Calls `onLost` if the lock is stolen.
  */
 function takeNodeLock(name: string, signal: AbortSignal, onLost: () => void): Promise<NodeLock> {
+  if (!('indexedDB' in globalThis) || !('locks' in navigator)) throw diskError('disk-unavailable');
   return new Promise((resolve, reject) => {
     let isHeld = false;
     const holdLock = (): Promise<void> => {

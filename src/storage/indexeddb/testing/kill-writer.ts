@@ -77,7 +77,8 @@ const diskWriteOf = ({ name, text }: NamedWrite): DiskWrite | undefined => {
   if (text !== undefined) {
     return { kind: 'PutChunk', store, file: Number(file), chunk: Number(chunk), value: padded('disk', text) };
   }
-  return chunk === '0' ? { kind: 'DeleteFile', store, file: Number(file) } : undefined; // deleting chunk 0 removes the file
+  // One DeleteFile removes all chunks, so only chunk 0 needs a write.
+  return chunk === '0' ? { kind: 'DeleteFile', store, file: Number(file) } : undefined;
 };
 
 async function writeForEver(target: Target, commit: (writes: readonly NamedWrite[]) => Promise<void>): Promise<void> {
