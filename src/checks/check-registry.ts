@@ -72,11 +72,8 @@ const exemptAfterDiskLosses: Exemption = ({ settings: { w }, diskLosses: losses 
  * Linearizability survives fewer than min(R, W) disk losses, because a node rebuilds before serving reads. A lost disk
  * also loses the ring state, so a run with ring changes tolerates only fewer than N/2 losses.
  */
-const exemptIfNotLinearizable: Exemption = ({
-  settings: { consistency, n, r, w },
-  diskLosses: losses,
-  ringChanges,
-}) => {
+const exemptIfNotLinearizable: Exemption = ({ settings, diskLosses: losses, ringChanges }) => {
+  const { consistency, n, r, w } = settings;
   if (consistency !== 'cp') return `'${consistency}' does not guarantee it`;
   if (ringChanges && losses > (n - 1) / 2)
     return `${losses} disks were lost or damaged in a run with ring changes, at least half of N = ${n}`;

@@ -108,10 +108,8 @@ const guaranteedChecks = (checks: readonly string[], settings: Settings): readon
   checks.filter((check) => isGuaranteed(check, settings));
 
 /** Returns why a violation may be temporary, such as a write in progress, or undefined if it is final. */
-const pendingReason = (
-  { key = '', at }: Violation,
-  { events, settings, unsettled: because }: Run,
-): string | undefined => pendingWriteReason(events, key) ?? because ?? unsettledReason(events, settings, [key], at);
+const pendingReason = ({ key = '', at }: Violation, { events, settings, unsettled }: Run): string | undefined =>
+  pendingWriteReason(events, key) ?? unsettled ?? unsettledReason(events, settings, [key], at);
 
 function pendingWriteReason(events: readonly LabEvent[], key: string): string | undefined {
   const closed = new Set<string>();

@@ -30,15 +30,10 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
   const ids = read?.siblings?.map(({ dot }) => versionId(dot)) ?? [];
   if (key === undefined || ids.length < 2) return undefined;
   const base = findCommonAncestor(lab, key, ids);
-  const orders = mergeOrders(ids.length).map((order) =>
-    findMergeOrder(
-      lab,
-      key,
-      order.map((i) => ids[i] as string),
-    ),
-  );
+  const idOrders = mergeOrders(ids.length).map((order) => order.map((i) => ids[i] as string));
+  const orders = idOrders.map((order) => findMergeOrder(lab, key, order));
   const [first] = orders;
-  if (base === undefined || first === undefined || !orders.every(isKnownOrder)) return undefined;
+  if (base === undefined || first === undefined || !orders.every((order) => order !== undefined)) return undefined;
   const together = mergeInOrder(first, threeWayMerge);
   const latest = ids
     .flatMap((id) => key.versions.get(id) ?? [])
@@ -50,8 +45,6 @@ export function findSiblingAncestry(lab: ObservableLab, request: RequestId): Sib
     orders,
   };
 }
-
-const isKnownOrder = (order: MergeOrder | undefined): order is MergeOrder => order !== undefined;
 
 function findMergeOrder(lab: ObservableLab, key: KeyView, ids: readonly string[]): MergeOrder | undefined {
   const [first, ...others] = ids.map((id) => writtenValueOf(lab, key.versions.get(id)));

@@ -150,17 +150,9 @@ function rankCode({ spec, samples }: Field, value: string): string {
 function mergeCode(field: Field, indent: string): string {
   const { spec, samples, children, item } = field;
   const entries = samples.map((sample) => entriesOf(spec, sample));
+  const items = entries.flatMap((one) => [...one.values()]);
   const mergeItem =
-    item === undefined
-      ? 'register'
-      : removableMergeCode(
-          nullableMergeCode(
-            item,
-            entries.flatMap((one) => [...one.values()]),
-            indent,
-          ),
-          spec.conflict,
-        );
+    item === undefined ? 'register' : removableMergeCode(nullableMergeCode(item, items, indent), spec.conflict);
   switch (spec.type) {
     case 'counter':
       return 'counter';

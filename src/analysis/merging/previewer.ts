@@ -11,15 +11,12 @@ import type { Preview, PreviewRequest } from './preview';
 const LIMIT_SECONDS = 10;
 
 export class Previewer {
-  readonly #onPreview: (preview: Preview) => void;
   #worker: WorkerClient<MergeWorker> | undefined;
   #isBusy = false;
   #next: PreviewRequest | undefined;
   #stopTimer = (): void => {};
 
-  constructor(onPreview: (preview: Preview) => void) {
-    this.#onPreview = onPreview;
-  }
+  constructor(private readonly onPreview: (preview: Preview) => void) {}
 
   request(request: PreviewRequest): void {
     this.#next = request;
@@ -62,7 +59,7 @@ export class Previewer {
   #finishPreview(preview: Preview): void {
     this.#stopTimer();
     this.#isBusy = false;
-    if (this.#next === undefined) this.#onPreview(preview);
+    if (this.#next === undefined) this.onPreview(preview);
     else this.#runNext();
   }
 }

@@ -64,18 +64,18 @@ function sampleKeys({ keys = DEFAULT_KEY_COUNT }: PlacementStart): readonly stri
 function placementStats(
   placement: PlacementName,
   before: HypotheticalCluster,
-  { members, ...cluster }: HypotheticalCluster,
+  cluster: HypotheticalCluster,
   tokens: readonly bigint[],
 ): PlacementStats {
   const old = hypotheticalRing(placement, before);
-  const ring = hypotheticalRing(placement, { members, ...cluster });
+  const ring = hypotheticalRing(placement, cluster);
   const counts = new Map<NodeId, number>();
   const keys = tokens.map((token) => {
     const owner = ring.ownerOf(token);
     counts.set(owner, (counts.get(owner) ?? 0) + 1);
     return { token, owner, moved: old.ownerOf(token) !== owner };
   });
-  const loads = members.map(({ id, capacity }) => ({ node: id, capacity, keys: counts.get(id) ?? 0 }));
+  const loads = cluster.members.map(({ id, capacity }) => ({ node: id, capacity, keys: counts.get(id) ?? 0 }));
   return { placement, ring, keys, moved: keys.filter(({ moved }) => moved).length, loads, peak: peakLoadRatio(loads) };
 }
 

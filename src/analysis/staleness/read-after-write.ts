@@ -34,13 +34,14 @@ export class ReadsAfterWrites {
   /** `draw` fills the trial with sampled latencies. */
   constructor(n: number, trials: number, draw: (trial: Trial) => void) {
     const samplesPerReplica = (): Float64Array[] => Array.from({ length: n }, () => new Float64Array(trials));
-    const [writeMs, readMs, freshFromMs] = [samplesPerReplica(), samplesPerReplica(), samplesPerReplica()];
-    const newTimeArray = (): Float64Array => new Float64Array(n);
+    this.#writeMs = samplesPerReplica();
+    this.#readMs = samplesPerReplica();
+    this.#freshFromMs = samplesPerReplica();
     const trial = {
-      shown: newTimeArray(),
-      acknowledged: newTimeArray(),
-      asked: newTimeArray(),
-      answered: newTimeArray(),
+      shown: new Float64Array(n),
+      acknowledged: new Float64Array(n),
+      asked: new Float64Array(n),
+      answered: new Float64Array(n),
       replyMs: 0,
     };
     const order = Array.from({ length: n }, (_, replica) => replica);
@@ -53,14 +54,11 @@ export class ReadsAfterWrites {
       for (let k = 0; k < n; k++) {
         const replica = order[k] ?? 0;
         freshFrom = Math.min(freshFrom, (shown[replica] ?? 0) - (asked[replica] ?? 0));
-        (freshFromMs[k] as Float64Array)[i] = freshFrom;
-        (readMs[k] as Float64Array)[i] = answered[replica] ?? 0;
-        (writeMs[k] as Float64Array)[i] = (acknowledged[k] ?? 0) + replyMs;
+        (this.#freshFromMs[k] as Float64Array)[i] = freshFrom;
+        (this.#readMs[k] as Float64Array)[i] = answered[replica] ?? 0;
+        (this.#writeMs[k] as Float64Array)[i] = (acknowledged[k] ?? 0) + replyMs;
       }
     }
-    this.#writeMs = writeMs;
-    this.#readMs = readMs;
-    this.#freshFromMs = freshFromMs;
   }
 
   /** REQUIRES: 1 ≤ r, w ≤ n. */

@@ -1,5 +1,6 @@
 // Decodes all text files: UTF-8, UTF-16 with or without a byte-order mark, or an explicitly given encoding. Ambiguous
 // input is rejected instead of guessed, and invalid bytes are never replaced by U+FFFD.
+import { beginsWith } from '../bytes';
 import { LabError } from '../lab-error';
 import { didYouMean } from './did-you-mean';
 import { locateInvalidUtf8 } from './invalid-utf8';
@@ -22,7 +23,7 @@ const BYTE_ORDER_MARKS: readonly (readonly [encoding: string, mark: readonly num
 
 /** Throws LabError `bad-encoding`. The message does not include the file name. */
 export function decodeText(bytes: Uint8Array, { encoding, option = 'the encoding' }: DecodeOptions = {}): string {
-  const marked = BYTE_ORDER_MARKS.find(([, mark]) => mark.every((byte, i) => bytes[i] === byte))?.[0];
+  const marked = BYTE_ORDER_MARKS.find(([, mark]) => beginsWith(bytes, mark))?.[0];
   const detected = marked ?? (encoding === undefined ? detectEncoding(bytes) : canonicalEncoding(encoding));
   if (detected === 'utf-32') throw encodingError('it is in UTF-32: save it as UTF-8');
   if (detected === undefined) throw encodingError('it is binary or in an unsupported encoding: save it as UTF-8');

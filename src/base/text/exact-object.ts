@@ -7,12 +7,9 @@ export const exactObject = <Shape extends z.core.$ZodLooseShape>(what: string, s
   z.strictObject(shape, {
     error: (issue) =>
       issue.code === 'unrecognized_keys'
-        ? issue.keys.map((field) => unknownFieldMessage(what, field, Object.keys(shape))).join('; ')
+        ? issue.keys.map((field) => `there is no ${what} '${field}'${didYouMean(field, Object.keys(shape))}`).join('; ')
         : undefined,
   });
-
-const unknownFieldMessage = (what: string, given: string, known: readonly string[]): string =>
-  `there is no ${what} '${given}'${didYouMean(given, known)}`;
 
 /** Describes the violated constraint. Uses the schema's custom message if it has one. */
 export function issueText(issue: z.core.$ZodIssue): string {

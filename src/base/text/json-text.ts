@@ -100,7 +100,7 @@ function parseNatively(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (thrown) {
-    throw new LabError('bad-json', String(thrown instanceof Error ? thrown.message : thrown), { cause: thrown });
+    throw new LabError('bad-json', thrownMessage(thrown), { cause: thrown });
   }
 }
 

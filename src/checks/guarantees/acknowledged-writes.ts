@@ -4,7 +4,6 @@ import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, ResponseEvent, SiblingSummary } from '../../trace/events/event';
-import type { CreatedVersion } from '../trace-model/ancestry';
 import { coverageOf, describeReplica, type KeyHistory } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
@@ -77,7 +76,11 @@ function missingWriteViolations(
   if (versions === undefined) return [missingVersionViolation(response)];
   // A write that was forwarded twice may have created two versions. Storing either is enough.
   const missing = [...has].filter(([, hasDot]) => !versions.some(({ dot }) => hasDot(dot)));
-  return missing.map(([node]) => ({ at, node, key, sentence: lossMessage(history, op, request, versions, node) }));
+  const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
+  return missing.map(([node]) => {
+    const sentence = `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
+    return { at, node, key, sentence };
+  });
 }
 
 const missingVersionViolation = ({ request, op, key, at }: ResponseEvent): Violation => ({
@@ -85,14 +88,3 @@ const missingVersionViolation = ({ request, op, key, at }: ResponseEvent): Viola
   key,
   sentence: `${op} ${request} of ${key} was acknowledged, but no version was ever created for it`,
 });
-
-function lossMessage(
-  history: KeyHistory,
-  op: string,
-  request: RequestId,
-  versions: readonly CreatedVersion[],
-  node: NodeId,
-): string {
-  const ids = versions.map((version) => versionId(version.dot)).join(' or ');
-  return `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
-}

@@ -41,12 +41,7 @@ export function checkCausalMaxima({ events, histories, settings }: Run): readonl
       if (reported.has(id)) continue;
       reported.add(id);
       const sentence = `${observed.subject} of ${history.key} ${what}`;
-      violations.push({
-        at: event.at,
-        node: nodeOf(event.node),
-        key: history.key,
-        sentence,
-      });
+      violations.push({ at: event.at, node: nodeOf(event.node), key: history.key, sentence });
     }
   }
   return violations;
@@ -106,9 +101,7 @@ function checkSiblings(
 }
 
 function otherSiblingsText(siblings: readonly SiblingSummary[], dot: Dot): string {
-  const others = siblings
-    .filter((other) => versionId(other.dot) !== versionId(dot))
-    .map((other) => versionId(other.dot));
+  const others = siblings.map((other) => versionId(other.dot)).filter((id) => id !== versionId(dot));
   return others.length === 0 ? 'nothing' : others.join(', ');
 }
 

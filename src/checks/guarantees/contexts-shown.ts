@@ -19,7 +19,11 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
     const isForgotten = deletedByPurgedPredicate(settings, history);
     const unseen = coveredButUnseenVersions(event, history.ancestry, given.get(event.request) ?? []);
     const violating = unseen.filter(({ dot }) => !isForgotten(dot));
-    if (violating.length > 0) violations.push(unseenVersionsViolation(event, violating));
+    if (violating.length === 0) continue;
+    const { at, node, key, op, request } = event;
+    const ids = violating.map(({ dot }) => versionId(dot)).join(', ');
+    const sentence = `the context that ${op} ${request} of ${key} returned covers ${ids}, which the client never received`;
+    violations.push({ at, node: nodeOf(node), key, sentence });
   }
   return violations;
 }
@@ -46,13 +50,3 @@ function coveredButUnseenVersions(
 // A write that survived a crash in mid-commit has no creation event in the trace, so its ancestors are unknown.
 const hasCreationEvent = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
   ancestry.versionsBetween(actor, counter - 1, counter).length > 0;
-
-const unseenVersionsViolation = (
-  { at, node, key, op, request }: ResponseEvent,
-  unseen: readonly CreatedVersion[],
-): Violation => ({
-  at,
-  node: nodeOf(node),
-  key,
-  sentence: `the context that ${op} ${request} of ${key} returned covers ${unseen.map((version) => versionId(version.dot)).join(', ')}, which the client never received`,
-});

@@ -82,20 +82,13 @@ function checkOwnHeartbeat(
 function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
   const raised = views.ownHeartbeat(of);
   const before = views.lastHeartbeatSeen(node, of);
-  const stale = before !== undefined && !isNewer(heard, before);
-  const invented = raised !== undefined && isNewer(heard, raised);
-  return [
-    ...(stale
-      ? [
-          `${node} accepted gossip about ${of} (${heartbeatText(heard)}) as newer, but already knew ${heartbeatText(before)}`,
-        ]
-      : []),
-    ...(invented
-      ? [
-          `${node} received gossip about ${of} (${heartbeatText(heard)}), but ${of} had only reached ${heartbeatText(raised)}`,
-        ]
-      : []),
-  ];
+  const gossip = () => `gossip about ${of} (${heartbeatText(heard)})`;
+  const problems: string[] = [];
+  if (before !== undefined && !isNewer(heard, before))
+    problems.push(`${node} accepted ${gossip()} as newer, but already knew ${heartbeatText(before)}`);
+  if (raised !== undefined && isNewer(heard, raised))
+    problems.push(`${node} received ${gossip()}, but ${of} had only reached ${heartbeatText(raised)}`);
+  return problems;
 }
 
 function checkMarkedDown(

@@ -113,13 +113,8 @@ function checkExpiry({ kept, maxAgeMs }: Ledger, event: EventOf<'HintExpired'>, 
 function checkRejection(event: EventOf<'HintRefused'>, node: NodeId): readonly Violation[] {
   const { owner, key, because, held, limit } = event;
   if (because !== 'full' || held >= limit) return [];
-  return [
-    violation(
-      event,
-      node,
-      `${node} rejected a hint of ${key} for ${owner} while holding ${held} of at most ${limit} hints`,
-    ),
-  ];
+  const sentence = `${node} rejected a hint of ${key} for ${owner} while holding ${held} of at most ${limit} hints`;
+  return [violation(event, node, sentence)];
 }
 
 const hintId = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;

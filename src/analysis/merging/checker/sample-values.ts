@@ -5,6 +5,9 @@ import { isArray, isObject } from '../model/field';
 
 const MAX_DECIMALS = 6;
 
+// biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
+export const isoText = (ms: number): string => new Date(ms).toISOString();
+
 export const decimalsOf = (samples: readonly Json[]): number =>
   Math.min(
     MAX_DECIMALS,
@@ -17,8 +20,7 @@ export const roundTo = (value: number, decimals: number): number => Number(value
 export function shiftDate(date: string, steps: number): string {
   const [local = ''] = /^.{10}(.\d\d:\d\d(:\d\d)?)?/.exec(date) ?? [];
   const unitMs = local.length === 10 ? 86_400_000 : local.length === 16 ? 60_000 : 1000;
-  // biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
-  const shifted = new Date(dateMs(local) + steps * unitMs).toISOString().slice(0, local.length);
+  const shifted = isoText(dateMs(local) + steps * unitMs).slice(0, local.length);
   return shifted.replace('T', date.charAt(10)) + date.slice(local.length);
 }
 

@@ -3,11 +3,9 @@ import { pick, type RandomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import { clockParts, dateMs, HLC_TEXT, hlcFields, isDate, offsetMinutes, radixOf, zoneOf } from '../model/clock';
 import { distinct, type Field, isObject } from '../model/field';
-import { shiftDate } from './sample-values';
+import { isoText, shiftDate } from './sample-values';
 
 const MINUTE_MS = 60_000;
-// biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
-const isoText = (ms: number): string => new Date(ms).toISOString();
 
 /**
  * Returns the time zones for generated edits. Empty if all times are UTC: the function may then compare them as text.

@@ -148,12 +148,8 @@ function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, i
 /** Returns a question to the user for each assumption (field type or model option) that the passing trial needed. */
 function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonly string[] {
   const fields = allFields(root).flatMap((field) => {
-    const {
-      path,
-      spec,
-      source,
-      candidates: [first = spec],
-    } = field;
+    const { path, spec, source, candidates } = field;
+    const [first = spec] = candidates;
     if (hasAssumedType(field))
       return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.${describeAssumption(spec, first)}`;
     if (source !== 'ambiguous') return [];

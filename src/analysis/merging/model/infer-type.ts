@@ -210,13 +210,9 @@ function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occ
   const inserts = steps.some(([before, after]) =>
     [...after.keys()].some((id, i, ids) => !before.has(id) && before.has(ids[i + 1] ?? '')),
   );
-  const isSorted = lists.every(
-    (list) =>
-      textOf(list) ===
-      textOf(
-        list.toSorted((a, b) => compareFieldValues(SET, key ? propertyAt(a, key) : a, key ? propertyAt(b, key) : b)),
-      ),
-  );
+  const sortKey = (item: Json) => (key ? propertyAt(item, key) : item);
+  const byKey = (a: Json, b: Json) => compareFieldValues(SET, sortKey(a), sortKey(b));
+  const isSorted = lists.every((list) => textOf(list) === textOf(list.toSorted(byKey)));
   const isOrdered = NAMES.ordered(name) || moves || (inserts && !isSorted);
   const hasFlags = findDeletedFlag([{ base: undefined, siblings: items }]) !== undefined;
   // Objects without a single key field may have a composite key, which only the user can name.

@@ -1,5 +1,6 @@
 // Combines the user's field types with inferred ones into a tree, and rejects types that contradict the data.
 import { LabError } from '../../../base/lab-error';
+import type { Json } from '../../../protocol/value';
 import { isDate, isTimestampValue, isWallTime } from './clock';
 import { findClocks, findTombstones } from './designs';
 import {
@@ -178,6 +179,8 @@ function absenceOptions({ type }: FieldSpec, seen: Occurrences): Partial<FieldSp
 const containsTime = (value: unknown): boolean =>
   isWallTime(value) || (typeof value === 'object' && Object.values(value ?? {}).some(containsTime));
 
+const fillWildcard = (pattern: string, name: string): string => pattern.replace('*', () => name);
+
 const TIME: readonly FieldSpec[] = [{ type: 'timestamp' }, { type: 'version' }];
 
 /** Describes each field of a record for type inference. `lists` are the record's collections that have tombstones. */
@@ -191,12 +194,9 @@ function childPositions(spec: FieldSpec, position: Position, lists: readonly Fie
   if (by?.endsWith('.*')) {
     addImpliedSpecs(by.slice(0, -2), { type: 'map', growOnly: true });
     addImpliedSpecs(by, ...TIME);
-  } else if (by !== undefined)
-    for (const [name] of fields)
-      addImpliedSpecs(
-        by.replace('*', () => name),
-        ...TIME,
-      );
+  } else if (by !== undefined) {
+    for (const [name] of fields) addImpliedSpecs(fillWildcard(by, name), ...TIME);
+  }
   if (deletedFlag !== undefined) addImpliedSpecs(deletedFlag, { type: 'register' });
   for (const { tombstones = '' } of lists.map((list) => list.spec)) {
     // If tombstones contain times, the function may purge old ones, so `ignore` (not checked) is also a candidate type.
@@ -256,56 +256,42 @@ function describeMissingField(
     return `it has no field "${deletedFlag}" with a value`;
   if (by === undefined) return undefined;
   const names = type === 'record' ? [...entryOccurrences({ type }, seen).keys()] : [''];
-  const clocks = names.flatMap((name) =>
-    samplesOf(
-      occurrencesAt(
-        seen,
-        by.replace('*', () => name),
-      ),
-    ),
-  );
+  const clocks = names.flatMap((name) => samplesOf(occurrencesAt(seen, fillWildcard(by, name))));
   return clocks.length > 0 && clocks.every(isTimestampValue) ? undefined : `"${by}" is not a timestamp in it`;
 }
 
 function describeShapeMismatch(spec: FieldSpec, seen: Occurrences): string | undefined {
   const { type, by, values } = spec;
   const samples = samplesOf(seen);
-  const errorUnless = (fits: boolean, message: string) => (fits ? undefined : message);
+  const errorUnlessAll = (fits: (sample: Json) => boolean, message: string) =>
+    samples.every(fits) ? undefined : message;
   if (isList(spec)) {
     if (!samples.every(isArray)) return 'it is not an array';
     if (type === 'keyed-list' && spec.key === undefined) return 'it needs a "key" option';
     if (spec.key !== undefined && samples.flat().length === 0) return 'the data has no example item';
     if (samples.flat().some((item) => keyFields(spec).some((name) => propertyAt(item, name) === undefined)))
       return 'an item lacks the field named by "key"';
-    return errorUnless(
-      samples.every((list) => entriesOf(spec, list).size === list.length),
-      'it has duplicate items',
-    );
+    return samples.every((list) => entriesOf(spec, list).size === list.length) ? undefined : 'it has duplicate items';
   }
   if (values !== undefined)
-    return errorUnless(
-      samples.every((one) => values.map(textOf).includes(textOf(one))),
+    return errorUnlessAll(
+      (one) => values.map(textOf).includes(textOf(one)),
       'it has a value that is not in the "values" option',
     );
-  if (type === 'counter') return errorUnless(samples.every(Number.isFinite), 'it is not a number');
-  if (isTimeType(spec))
-    return errorUnless(samples.every(isTimestampValue), 'it is not a number, a date or a hybrid logical clock');
-  if (type === 'text')
-    return errorUnless(
-      samples.every((one) => typeof one === 'string'),
-      'it is not a string',
-    );
+  if (type === 'counter') return errorUnlessAll(Number.isFinite, 'it is not a number');
+  if (isTimeType(spec)) return errorUnlessAll(isTimestampValue, 'it is not a number, a date or a hybrid logical clock');
+  if (type === 'text') return errorUnlessAll((one) => typeof one === 'string', 'it is not a string');
   if (type === 'max' || type === 'min')
-    return errorUnless(
-      samples.every((one) => typeof one === 'number' || typeof one === 'boolean' || isDate(one)),
+    return errorUnlessAll(
+      (one) => typeof one === 'number' || typeof one === 'boolean' || isDate(one),
       'it needs a "values" option that lists its values in ascending order',
     );
-  if (type === 'map') return errorUnless(samples.every(isObject), 'it is not an object');
-  if (type === 'record') return errorUnless(samples.every(isObject) || samples.every(isArray), 'it is not an object');
-  if (type === 'lww') return errorUnless(by !== undefined, 'it needs a "by" option that names its timestamp field');
+  if (type === 'record' && samples.every(isArray)) return undefined;
+  if (type === 'map' || type === 'record') return errorUnlessAll(isObject, 'it is not an object');
+  if (type === 'lww' && by === undefined) return 'it needs a "by" option that names its timestamp field';
   if (type !== 'per-client-counter') return undefined;
-  return errorUnless(
-    samples.every((one) => isObject(one) && Object.values(one).every(Number.isFinite)),
+  return errorUnlessAll(
+    (one) => isObject(one) && Object.values(one).every(Number.isFinite),
     'it is not an object of numbers',
   );
 }
