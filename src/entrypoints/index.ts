@@ -29,7 +29,7 @@ export type { MergeFunction } from '../protocol/versions/merge-function-source';
 export type { LabEvent } from '../trace/events/event';
 export type { LoadFigures, LoadResult } from '../trace/projections/load-metrics';
 
-/** The error class. Ringside throws only an `ErrorCode`; programs may also use the class with codes of their own. */
+/** The error class. Ringside's own errors have an `ErrorCode`; your programs may use any string as the code. */
 export interface LabError extends Error {
   readonly code: ErrorCode | (string & {});
 }

@@ -43,9 +43,9 @@ type Capabilities = {
 };
 
 /**
- * `new Keyv({ store: new RingsideStore(lab) })`. Keyv has one value per key: `get` returns the first sibling, and `set` reads the
- * key and replaces every sibling it finds. The store throws if the cluster rejects a request; Keyv 5 passes
- * that error on only with `throwOnErrors: true`.
+ * Usage: `new Keyv({ store: new RingsideStore(lab) })`. Keyv has one value per key, so `get` returns the first sibling
+ * and `set` replaces all siblings that it reads. The store throws if the cluster rejects a request. Keyv 5 passes that
+ * error on only with `throwOnErrors: true`.
  */
 export class RingsideStore {
   namespace: string | undefined;
@@ -73,8 +73,8 @@ export class RingsideStore {
   }
 
   /**
-   * Only Keyv 5 reads this getter, when it attaches the store, so a read is how the store detects that version. Keyv 5
-   * offers `iterator()` only for a fixed list of dialects, so the store claims to be one of them.
+   * Only Keyv 5 reads this getter, so reading it switches the store to Keyv 5 behaviour. The store reports the dialect
+   * 'etcd' because Keyv 5 offers `iterator()` only for a fixed list of dialects.
    */
   get opts(): { readonly dialect: string } {
     this.#isKeyv5 = true;
@@ -176,7 +176,7 @@ export class RingsideStore {
   }
 }
 
-/** Limits concurrency, because a node rejects too many open requests. */
+/** The batch size. A node rejects new requests when too many are in flight. */
 const AT_ONCE = 500;
 
 async function mapInBatches<Item, Answer>(

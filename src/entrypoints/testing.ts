@@ -34,9 +34,7 @@ export const runFile = async (lab: Lab, name?: string): Promise<string> => runTe
 const DEFAULT_PAGE = 'http://localhost:4173/';
 const MAX_LISTED_COMMANDS = 50;
 
-/**
- * Wraps a test: `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. The cluster is closed when the test ends.
- */
+/** Usage: `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. Closes the cluster when the test ends. */
 export function withCluster(
   config: SettingsInput,
   test: ClusterTest,

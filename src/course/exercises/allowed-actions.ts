@@ -1,4 +1,4 @@
-// Decides which commands an exercise allows. A rejection lists the allowed actions.
+// Decides which commands a student may issue in an exercise.
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { Action } from './exercise';
 
@@ -14,8 +14,7 @@ const ACTION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Action | u
   Cut: 'cut',
   Heal: 'cut',
   SetLink: 'slow',
-  // These commands are never allowed: a specific message or disk fault does not carry over to other seeds, so it cannot
-  // be graded.
+  // Never allowed. Grading replays other seeds, where a specific message or disk fault does not carry over.
   Message: undefined,
   FlipBit: undefined,
   ImportDisk: undefined,
@@ -48,7 +47,7 @@ const FORBIDDEN_LABELS: Readonly<Partial<Record<Command['kind'], string>>> = {
 export function forbiddenReason(actions: readonly Action[], command: Command): string | undefined {
   const { kind } = command;
   if (kind === 'Request' && actions.includes('quorum')) return undefined;
-  // Per-request quorums are forbidden, because they would bypass the R and W that the exercise is about.
+  // Unless the exercise allows them, per-request quorums are forbidden, because they would bypass its R and W.
   if (kind === 'Request')
     return command.request.quorum && "In this exercise, requests use the cluster's R and W. Omit r, w, pr and pw.";
   const action = ACTION_OF[kind];

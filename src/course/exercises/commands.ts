@@ -59,7 +59,7 @@ function linksBetween(some: string, others: string): Link[] {
   );
 }
 
-/** Schedules each step the given number of ms after the previous one. Request numbers continue after `requestCount`. */
+/** Each step runs the given number of ms after the previous one. Request ids start at `requestCount` + 1. */
 export function scheduleSteps(
   steps: readonly (readonly [number, Step])[],
   fromUs = 0,

@@ -1,5 +1,4 @@
-// The Exercise type: cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI
-// actions.
+// An exercise is cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI actions.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { Settings, SettingsInput } from '../../protocol/settings';
@@ -12,19 +11,18 @@ import type { ClusterView } from '../../trace/views/views';
 export interface Attempt {
   readonly settings: Settings;
   readonly view: ClusterView;
-  /** The full trace, which formula goals need. */
+  /** The full trace. Goals that are written as formulas need it. */
   readonly trace: TraceLog;
   readonly events: (filter?: EventFilter) => readonly LabEvent[];
   /** The time at which the setup ends and the student starts. */
   readonly begins: LabTime;
 }
 
-/** Whether the goal is met, with feedback and a position in the trace. */
 export interface GoalResult {
   readonly holds: boolean;
   /** Feedback in one or two sentences, citing names and numbers from the trace. */
   readonly says: string;
-  /** The time that the feedback refers to, if any. */
+  /** The time, request and node that the feedback refers to, if any. */
   readonly at?: LabTime | undefined;
   readonly request?: RequestId | undefined;
   readonly node?: NodeId | undefined;
@@ -44,7 +42,7 @@ export interface Choice {
 
 /** How the exercise varies between the students of an assignment, besides node names and key placement. */
 export interface Variation {
-  /** The original key name. Each student's variant replaces it with a different one. */
+  /** The key that the exercise uses. Each student's variant replaces it with another key. */
   readonly key?: string;
   readonly target?: Target;
   /** Rebuilds the goal using the variant's node and key names. Needed only if the goal refers to those names. */
@@ -55,7 +53,7 @@ export interface Variation {
 export interface Target {
   /** The node that the hints and the reference solution use. */
   readonly node: string;
-  /** The sentence that is added to the goal. */
+  /** A sentence that is appended to the goal text. */
   readonly text: string;
   /** Filters the attempt so that only events that concern `node` can meet the goal. */
   readonly restrict: (attempt: Attempt, node: string) => Attempt;
@@ -72,7 +70,7 @@ export interface Exercise {
   readonly settings: SettingsInput;
   /** Alternative settings. Choosing any but the first counts as one command. */
   readonly choices?: readonly Choice[];
-  /** Setup commands that run before the student starts. `variant` lets the answer differ between attempts. */
+  /** Setup commands that run before the student starts. `variant` is the attempt number, so setups can differ. */
   readonly given?: (settings: Settings, variant: number) => readonly LoggedCommand[];
   /** How long the replicas get to converge after the setup, before the student starts. Default 1000. */
   readonly settlesMs?: number;
@@ -82,7 +80,7 @@ export interface Exercise {
     readonly stage?: 'versions' | 'gossip' | 'merkle' | 'storage';
     readonly panels?: readonly ('client' | 'timeline')[];
   };
-  /** The fewest moves that reach the goal. */
+  /** The fewest commands with which a student can reach the goal. */
   readonly par: number;
   /** Up to three hints: where to look, the condition to meet, and nearly the solution. */
   readonly hints: readonly string[];

@@ -1,4 +1,4 @@
-// Restricts a goal to a student's assigned key or node, by filtering all other events out of the goal function's input.
+// Restricts a goal to a student's assigned key or node, by hiding other keys' and nodes' events from the goal.
 import type { LabEvent } from '../../trace/events/event';
 import type { RequestView } from '../../trace/views/views';
 import type { Attempt, Target } from './exercise';

@@ -1,6 +1,6 @@
-// Derives one student's variant of an exercise. New node names and a new key give a new placement. Nodes are matched by
-// their position in the old and the new key's preference list, so renaming the nodes in a solution solves the variant.
-// Submissions depend on this derivation: changing it needs a new assignment format version.
+// Derives one student's variant of an exercise, with new node names and a new key. Each old node maps to the new node
+// at the same position in the key's preference list, so renaming the nodes in a solution solves the variant. Saved
+// submissions depend on this derivation: changing it needs a new assignment format version.
 
 import { type NodeId, nodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -11,7 +11,7 @@ import type { Settings } from '../../protocol/settings';
 import type { Exercise, Goal } from './exercise';
 import { restrictToKey } from './targets';
 
-/** Node names for variants: airport codes, which datacenters often use as names. */
+/** Airport codes, a common naming scheme for datacenters. */
 const NODE_NAMES =
   'akl ams arn atl bcn bkk bom bos bru cdg cph cpt dfw doh dub dxb eze fra gru hkg iad icn jfk jnb lax lhr lis mel mex muc nbo nrt ord osl pdx prg scl sfo syd tpe vie waw yul yvr zrh'.split(
     ' ',
@@ -60,7 +60,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     const onKey = key === undefined ? attempt : restrictToKey(attempt, key);
     const own = baseGoal(target?.restrict(onKey, renameNode(target.node)) ?? onKey);
     if (own.holds) return own;
-    const any = baseGoal(attempt); // evaluate on all keys and nodes, for the feedback text
+    const any = baseGoal(attempt); // unrestricted, to tell the student if only the key or node is wrong
     return any.holds
       ? {
           ...any,

@@ -40,10 +40,7 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
   }
 }
 
-/**
- * Converts a value to a boolean; a list such as `HintStored(owner = 'n4')` is true if non-empty. Throws LabError
- * `bad-claim`.
- */
+/** A list, such as `HintStored(owner = 'n4')`, is true if it is non-empty. Throws LabError `bad-claim`. */
 export function toBoolean(value: unknown): boolean {
   if (typeof value === 'boolean') return value;
   if (Array.isArray(value)) return value.length > 0;
@@ -153,7 +150,7 @@ function comparisonScope(title: unknown, scope: FormulaScope): FormulaScope {
   );
 }
 
-/** Returns a named request's result for use in formulas. Throws LabError `bad-claim`. */
+/** Returns the fields that a formula can read from a named request. Throws LabError `bad-claim`. */
 function requestResultFields(name: string, view: RequestView | undefined): object {
   if (view === undefined)
     throw new LabError('bad-claim', `'${name}' has not been sent yet, or is older than the last 500 requests`);
@@ -204,7 +201,7 @@ const unknownMemberError = (name: string, parts: readonly string[]): LabError =>
     `there is no '${name}'${didYouMean(name, parts) || ` among ${parts.slice(0, 30).join(', ')}`}`,
   );
 
-/** The built-in functions of lesson formulas. Throws LabError `bad-claim`. */
+/** Calls a built-in formula function. Throws LabError `bad-claim`. */
 function callFunction(name: string, args: readonly unknown[], view: ClusterView): unknown {
   const [first] = args;
   switch (name) {

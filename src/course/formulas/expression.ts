@@ -1,5 +1,4 @@
-// Parses lesson formulas such as `first.outcome = 'ok'` and `HintStored(owner = 'n4').count > 1`, and rejects unknown
-// names.
+// Parses lesson formulas such as `HintStored(owner = 'n4').count > 1`, and rejects unknown names.
 import jsep from 'jsep';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
@@ -47,7 +46,7 @@ for (const [operator, precedence] of Object.entries(BINARY)) jsep.addBinaryOp(op
 for (const operator of ['not', '-']) jsep.addUnaryOp(operator);
 jsep.addLiteral('none', undefined);
 
-/** The view names that formulas can use. */
+/** The fields of `ClusterView` that formulas can refer to by name. */
 const VIEWS: { readonly [Name in ViewName]: true } = {
   loads: true,
   cluster: true,
@@ -93,11 +92,10 @@ const FUNCTIONS: Readonly<Record<string, readonly [least: number, most: number]>
   beside: [2, 2],
 };
 
-/** True if the name belongs to a view, an event kind or a function. */
 export const isReservedName = (name: string): boolean =>
   isViewName(name) || isEventKind(name) || Object.hasOwn(FUNCTIONS, name);
 
-/** `names` are the results and variables defined so far. Throws LabError `bad-claim`. */
+/** `names` are the request and variable names that the lesson has defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {
   const expression = parseSyntax(text);
   checkExpression(expression, text, names, false);
@@ -112,9 +110,7 @@ function parseSyntax(text: string): Expression {
   }
 }
 
-/**
- * With `inEventFilter`, unknown names are allowed because they may be event fields, which are resolved at evaluation.
- */
+/** Throws on unknown names, except inside an event filter, where they may be fields of the event. */
 function checkExpression(
   expression: Expression,
   text: string,

@@ -5,8 +5,8 @@ import type { ClusterView } from '../../trace/views/views';
 import type { Expression } from './expression';
 
 /**
- * What a name in a formula refers to: a request named with `as`, an expression defined with `let` (evaluated at the
- * time it was defined), or a number.
+ * What a name in a formula refers to: a request named with `as`, a `let` expression, or a number. A `let` expression is
+ * evaluated over the trace interval in which it was defined.
  */
 export type Binding =
   | { readonly kind: 'request'; readonly request: RequestId }

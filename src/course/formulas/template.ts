@@ -5,7 +5,6 @@ import { type Expression, parseExpression } from './expression';
 import type { FormulaScope } from './scope';
 import { formatForLesson } from './values';
 
-/** A sequence of literal text and formulas. */
 export type Template = readonly (string | { readonly text: string; readonly expression: Expression })[];
 
 const PARTS = /\{\{|\}\}|\{([^{}]*)\}|\{/g;
@@ -33,7 +32,7 @@ export const interpolate = (text: string, scope: FormulaScope): string =>
     .map((part) => (typeof part === 'string' ? part : formatForLesson(evaluate(part.expression, scope))))
     .join('');
 
-/** Interpolates every string in a step. A string that is just one numeric placeholder becomes a number. */
+/** Interpolates every string in a nested value. A string that is just one numeric placeholder becomes a number. */
 export function interpolateDeep(given: unknown, scope: FormulaScope): unknown {
   if (typeof given === 'string') return /[{}]/.test(given) ? interpolateArgument(given, scope) : given;
   if (Array.isArray(given)) return given.map((one) => interpolateDeep(one, scope));

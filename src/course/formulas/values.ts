@@ -9,7 +9,7 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const isValueSummary = (value: unknown): value is ValueSummary =>
   isObject(value) && 'digest' in value && 'preview' in value;
 
-/** Equality for formulas. Two stored values are compared by digest; a stored value and a literal, by preview text. */
+/** Compares two stored values by digest. Compares a stored value with a literal by the value's preview text. */
 export function areValuesEqual(a: unknown, b: unknown): boolean {
   if (isValueSummary(a)) return isValueSummary(b) ? a.digest === b.digest : a.preview === String(b);
   if (isValueSummary(b)) return areValuesEqual(b, a);
@@ -20,7 +20,6 @@ export function areValuesEqual(a: unknown, b: unknown): boolean {
 
 export const isLess = (a: unknown, b: unknown): boolean => requireNumber(a) < requireNumber(b);
 
-/** Throws LabError `bad-claim` unless the value is a number. */
 export function requireNumber(value: unknown): number {
   if (typeof value === 'number') return value;
   throw new LabError('bad-claim', `${formatForError(value)} is not a number`);

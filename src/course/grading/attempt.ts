@@ -12,12 +12,11 @@ import { settingsOf, type Task } from './task';
 /** Extra replay time, because another seed may reach the goal slightly later than the student's run did. */
 const GRACE_US = usFromMs(5000);
 
-/** A task with the options it was started with. */
 export interface StartedTask {
   readonly task: Task;
-  /** Index of the chosen settings. */
+  /** Index into the exercise's `choices`. */
   readonly choice: number;
-  /** Selects the setup, for exercises whose answer varies between attempts. */
+  /** The attempt number. Some exercises use it to vary their setup. */
   readonly variant: number;
 }
 
@@ -27,7 +26,7 @@ export interface StudentWork extends StartedTask {
   readonly until: LabTime;
 }
 
-/** Returns the exercise's setup as a run. The student starts at its `until`. */
+/** Returns a run of the exercise's setup commands. The student starts at the run's `until` time. */
 export function buildSetupRun(
   { task: { exercise }, choice, variant }: StartedTask,
   seed = 1,
@@ -44,7 +43,7 @@ export function buildAttemptRun(work: StudentWork, seed: number): Run & { readon
   return { ...beginning, commands: [...beginning.commands, ...work.commands], until: work.until };
 }
 
-/** Choosing non-default settings counts as one command. */
+/** Counts the student's commands. Choosing non-default settings counts as one more. */
 export const countCommands = ({ choice, commands }: Pick<StudentWork, 'choice' | 'commands'>): number =>
   countMoves(commands) + (choice === 0 ? 0 : 1);
 
@@ -67,34 +66,28 @@ export function checkGoal(trace: TraceLog, started: StartedTask): GoalResult {
   });
 }
 
-/**
- * Replays the student's commands with this seed and evaluates the goal at `work.until`. If it is not met then,
- * evaluates it again `graceUs` later.
- */
+/** Replays the attempt with this seed and checks the goal at `work.until`, then again `graceUs` later if unmet. */
 export function checkGoalWithSeed(work: StudentWork, seed: number, graceUs = GRACE_US): GoalResult {
   const events = replaySync({ ...buildAttemptRun(work, seed), until: addTime(work.until, graceUs) });
   const trace = new TraceLog();
   trace.append(events.filter(({ at }) => at <= work.until));
   const onTime = checkGoal(trace, work);
   if (onTime.holds) return onTime;
-  // An autosaved attempt ends at its last command. If a request is still pending then, use the later feedback.
+  // An autosaved attempt ends at its last command, which may still be running. The later feedback is then more useful.
   const isPending = [...trace.latest().requests.recent.values()].some(({ outcome }) => outcome === 'running');
   trace.append(events.slice(trace.length));
   const late = checkGoal(trace, work);
   return late.holds || isPending ? late : onTime;
 }
 
-/** Gives the verdict of `checkGoalWithSeed`, but is faster because it first tries without the grace period. */
+/** Same verdict as `checkGoalWithSeed`, but usually faster: it first replays without the grace period. */
 export const passesWithSeed = (work: StudentWork, seed: number): boolean =>
   checkGoalWithSeed(work, seed, 1).holds || checkGoalWithSeed(work, seed).holds;
 
 const MAX_ASSIGNED_COMMANDS = 1000;
 const MAX_ASSIGNED_MINUTES = 60;
 
-/**
- * Returns a failed result if an assigned attempt has too many commands or lasts too long. Both the page and the grader
- * use it.
- */
+/** Returns a failed result if an attempt at an assignment task has too many commands or lasts too long. */
 export function checkAttemptLimits({ task, commands, until }: StudentWork): GoalResult | undefined {
   const isWithin = commands.length <= MAX_ASSIGNED_COMMANDS && until <= usFromMs(MAX_ASSIGNED_MINUTES * 60_000);
   if (task.assignment === undefined || isWithin) return undefined;

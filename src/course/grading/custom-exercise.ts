@@ -13,7 +13,7 @@ import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
 import { NOW } from '../formulas/scope';
 
-/** Built-in exercises whose goal a custom exercise can reuse, because the goal does not depend on their setup. */
+/** A custom exercise can reuse the goals of these built-in exercises, because those goals work with any setup. */
 export const REUSABLE_GOALS = [
   'two-truths',
   'back-to-one',
@@ -62,7 +62,7 @@ export const customExerciseSchema = exactObject('field', {
 
 export type CustomExercise = z.output<typeof customExerciseSchema>;
 
-/** Returns the task link's `definition` parameter. */
+/** Encodes the exercise as the `definition` parameter of a task link. */
 export const encodeCustomExercise = (custom: CustomExercise): string =>
   encodeLinkParameter('definition', JSON.stringify(custom));
 
@@ -87,7 +87,7 @@ export function decodeCustomExercise(name: string, link: string): Exercise | und
   };
 }
 
-/** Builds a goal from a formula, which sees the events since the student started and the latest state of the views. */
+/** Builds a goal from a formula. The formula sees the current cluster state and the events after the setup. */
 function formulaGoal(formula: string): Goal {
   const expression = parseExpression(formula, new Set());
   return ({ trace, begins }) => {

@@ -8,7 +8,7 @@ import type { StudentWork } from './attempt';
 import type { Grade } from './grading';
 import type { GradingWorker } from './grading.worker';
 
-/** Limits wall time, because the sandbox's step limit does not cover built-ins such as a string search. */
+/** A wall-clock limit is needed because the sandbox's step limit does not cover built-ins such as string search. */
 const MAX_SECONDS_PER_RUN = 20;
 
 function startWorker(signal: AbortSignal) {

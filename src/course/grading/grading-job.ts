@@ -1,4 +1,4 @@
-// Grades one result by replaying it. Jobs and their outcomes are plain data, so that workers can run them.
+// Grades one result file by replaying it. Jobs and their outcomes are plain data, so they can be posted to workers.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
 import { formatOf } from '../../base/text/parse-file';
@@ -21,8 +21,8 @@ export interface GradingJob {
   /** The text of a result file. */
   readonly text: string;
   /**
-   * Seeds the random choice of which seeds to replay, so students must not be able to predict it. If the result file
-   * claims a pass, only this sample has to pass. If undefined, all seeds are replayed.
+   * Determines a random sample of the grading seeds, so students must not be able to predict it. A file that claims a
+   * pass is accepted if it passes on that sample. If undefined, all seeds are replayed.
    */
   readonly sampleKey?: string | undefined;
 }
@@ -51,7 +51,7 @@ export interface Outcome {
 /** Returns the outcomes in the order of the jobs. */
 export type JobRunner = (jobs: readonly GradingJob[]) => Promise<readonly Outcome[]>;
 
-/** An invalid result is a failed outcome, not an error. */
+/** An invalid result file gives a 'failed' outcome instead of throwing. */
 export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome> {
   let grading: Promise<Outcome>;
   try {
@@ -65,7 +65,7 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
   return await grading;
 }
 
-/** Rebuilds the run that a result file records, with the given seed. Throws LabError `bad-result`. */
+/** Rebuilds the run that a result file records. Coding exercises ignore `seed`. Throws LabError `bad-result`. */
 export function runFromResultFile(text: string, seed = 1): Run {
   if (formatOf(text) !== 'code') return buildAttemptRun(parseResultFile(text).work, seed);
   const { exercise, source } = readCodeResult(text);

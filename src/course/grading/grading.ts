@@ -23,12 +23,12 @@ export const isPassed = ({ held }: Pick<Grade, 'held'>): boolean => held >= MIN_
 /** Whether the attempt can still pass, assuming that it succeeds on all remaining seeds. */
 export const canStillPass = ({ held, tried }: Grade): boolean => tried - held <= GRADED_SEEDS - MIN_PASSING_SEEDS;
 
-/** Loads the sandbox, which some exercises need for merge functions. Await this before grading. */
+/** Loads the sandbox that runs merge functions. Await this before grading. */
 export const prepareGrading = async (): Promise<void> => {
   await loadMergeCompiler();
 };
 
-/** Yields after each seed so that the caller can report progress or stop. REQUIRES: `prepareGrading`. */
+/** Yields the grade so far after each seed, so the caller can report progress or stop. Call `prepareGrading` first. */
 export function* gradeAcrossSeeds(work: StudentWork): Generator<Grade, Grade> {
   let now: Grade = { held: 0, tried: 0, miss: undefined };
   while (now.tried < GRADED_SEEDS) {

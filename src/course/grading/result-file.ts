@@ -13,7 +13,7 @@ import { parseTaskLink } from './task';
 const FORMAT = 'ringside-result';
 const VERSION = 1;
 const MAX_COMMANDS = 10_000;
-/** The longest run that a result file may record: more lab time than a page left open for a day can reach. */
+/** The most lab time that a result file may record. A page left open for a day stays below this. */
 const MAX_DURATION_US = usFromMs(24 * 3_600_000);
 const MAX_NAME = 200;
 /** Large, because a link may contain a custom exercise. */
@@ -79,7 +79,7 @@ export function parseResultFile(text: string): Result {
   return { student, work, held, tried };
 }
 
-/** Rejects choices and commands that the UI would not have allowed. */
+/** Throws if the work has a settings choice or a command that the UI would not have allowed. */
 function validateStudentWork(work: StudentWork): void {
   const { task, choice, commands, until } = work;
   const { actions, choices = [] } = task.exercise;

@@ -4,16 +4,14 @@ import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import type { StudentWork } from './attempt';
 
-/**
- * Gaps that are multiples of this are ignored as evidence of copying, because scripts and a paused lab produce them.
- */
+/** Gaps that are multiples of this do not indicate copying, because scripts and a paused lab produce them. */
 const ROUND_US = 10_000;
 const MAX_LISTED = 5;
 
 const digest = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
 
 /**
- * Hashes the gaps between commands, so it is unaffected by renamed keys and nodes, changed values or a time shift.
+ * Hashes the time gaps between commands, so renaming keys or nodes, changing values or shifting times has no effect.
  * Returns undefined if there are too few irregular gaps to rule out a chance match.
  */
 export function timingFingerprint({ task, commands, until }: StudentWork): string | undefined {

@@ -8,7 +8,7 @@ import { buildSetupRun, checkAttemptLimits, checkGoalWithSeed, type StudentWork 
 import { canStillPass, gradeAcrossSeeds } from './grading';
 import type { Task } from './task';
 
-/** Schedules the steps after the task's setup, translated to the student's variant. */
+/** Builds an attempt that runs the solution's steps after the setup, with the student's node and key names. */
 export function workFromSteps(task: Task, { solution, choice = 0, waitMs = 1000 }: ReferenceSolution): StudentWork {
   const started = { task, choice, variant: 1 };
   const { commands: setup, until: begins } = buildSetupRun(started);
@@ -32,8 +32,8 @@ export function referenceAttempt(task: Task): StudentWork {
 }
 
 /**
- * Replays a known solution and returns why it fails to prove the task solvable, or undefined if it succeeds. Stops
- * early if it passes on the first `seeds` seeds.
+ * Returns why `solution` does not show that its task is solvable and non-trivial, or undefined if it does. If the
+ * solution passes on the first `seeds` seeds, the remaining seeds are skipped.
  */
 export function solvabilityProblem(solution: StudentWork, seeds: number): string | undefined {
   const [forbidden] = solution.commands.flatMap(

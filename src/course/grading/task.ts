@@ -1,4 +1,4 @@
-// A task is an exercise as assigned by a link, which may pin settings, change the allowed actions and hide help.
+// A task is an exercise plus the overrides in its link, which may fix settings, limit actions and hide hints.
 import { LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { tryParseJson } from '../../base/text/json-text';
@@ -95,7 +95,6 @@ export function taskLink({ link, exercise: { name } }: Task, { actions, hides, s
 export const settingsOf = ({ settings, choices }: Exercise, choice: number): Settings =>
   settingsFrom({ ...settings, ...choices?.[choice]?.settings }, 'in-process');
 
-/** Parses a setting as JSON, falling back to the raw string. */
 function parseSetting(text: string): unknown {
   const value = tryParseJson(text);
   return value === undefined ? text : value;

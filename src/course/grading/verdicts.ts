@@ -21,12 +21,12 @@ export interface Verdict {
   readonly held: string;
   readonly commands: number | '';
   readonly par: number | '';
-  /** The other files whose command timing is identical, which suggests copying. */
+  /** The other files with identical command timing or identical commands, which suggests copying. */
   readonly equalTo: string;
   readonly reason: string;
 }
 
-/** Returns one verdict per stand-alone result file, in input order. */
+/** Returns one verdict per file, in input order. */
 export async function gradeSubmissions(files: readonly Submission[], runJobs: JobRunner): Promise<readonly Verdict[]> {
   const outcomes = (await runJobs(files.flatMap(({ text }) => (typeof text === 'string' ? { text } : [])))).values();
   const graded = files.map(({ file, text }) => {

@@ -10,10 +10,7 @@ import type { Json } from '../../protocol/value';
 
 const FILES = { wal: 'log', manifest: 'manifest', sst: 'table' } as const;
 
-/**
- * Requests keep their ids (`r1`, `r2`, …) as names. Throws LabError `no-lesson` for a command that steps cannot
- * express.
- */
+/** Each request is named after its id, such as `r1`. Throws LabError `no-lesson` if no step can express the command. */
 export function commandToSteps(command: Command): readonly object[] {
   switch (command.kind) {
     case 'Request':

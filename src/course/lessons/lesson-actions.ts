@@ -1,5 +1,4 @@
-// Parses the actions of a lesson step: script steps plus `begin` (send without waiting), `until`, `at`, `let` and
-// `repeat`.
+// Parses a lesson step's actions: script steps plus `begin` (send without waiting), `until`, `at`, `let` and `repeat`.
 
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';

@@ -1,5 +1,4 @@
-// Drafts a lesson from a recorded run: groups its timed commands into steps and generates starter text for the author
-// to edit.
+// Drafts a lesson from a recorded run. Groups the commands into steps and writes starter text for the author to edit.
 
 import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -9,11 +8,11 @@ import { type Run, runToJson } from '../../lab/runs/run-file';
 import { commandToSteps } from './command-to-steps';
 import { LESSON_FORMAT, type LessonFile, type LessonStage, MAX_STEPS } from './lesson-schema';
 
-/** Commands of the same kind less than this far apart form one step. Simultaneous commands of any kind do too. */
+/** Commands share a lesson step if they are simultaneous, or of the same kind and less than this far apart. */
 const PAUSE_US = 1_000_000;
 const MAX_DESCRIBED_COMMANDS = 3;
 
-/** Returns the lesson in its file format, with every step on the given stage. Throws LabError `no-lesson` if the run cannot be converted. */
+/** Every step of the lesson shows the view `stage`. Throws LabError `no-lesson` if the run cannot be converted. */
 export function lessonFromRun(run: Run, title = run.name ?? 'My lesson', stage: LessonStage = 'ring'): LessonFile {
   if (run.sessions !== undefined)
     throw new LabError(

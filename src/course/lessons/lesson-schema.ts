@@ -8,7 +8,7 @@ export const LESSON_FORMAT = 'ringside-lesson';
 export const MAX_STEPS = 50;
 
 const TABS = ['versions', 'gossip', 'merkle', 'storage', 'events'] as const;
-/** What a step can show on the stage: the page's five views, the request history, or the timing of one request. */
+/** What a step can show in the main area: one of five cluster views, the request history, or one request's timing. */
 export const LESSON_STAGES = ['ring', 'versions', 'gossip', 'merkle', 'storage', 'history', 'waterfall'] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
 const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers'] as const;
@@ -26,7 +26,7 @@ const name = z
 
 const showSchema = exactObject('field', {
   stage: z.enum(LESSON_STAGES).optional(),
-  /** Secondary panels beside the stage. */
+  /** Secondary panels beside the main area. */
   panels: z.array(z.enum(PANELS)).max(PANELS.length).optional(),
   /** The parts of the view to highlight, by their `data-part` attribute, such as `node:n1` or `hint`. */
   highlight: z.array(boundedTextSchema(200)).max(8).optional(),
@@ -35,7 +35,7 @@ const showSchema = exactObject('field', {
   tab: z.enum(TABS).optional(),
   key: boundedTextSchema(1024).optional(),
   node: boundedTextSchema(200).optional(),
-  /** The name given to a request with `as`. */
+  /** The request to show, by the name that its action gave it with `as`. */
   request: boundedTextSchema(60).optional(),
   view: z.enum(VIEWS).optional(),
 });

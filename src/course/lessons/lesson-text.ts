@@ -6,7 +6,7 @@ export type LessonSummary = Pick<Lesson, 'terms' | 'takeaway' | 'differences' | 
 /** Returns A for the first answer, B for the second, and so on. */
 export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
 
-/** The labelled paragraphs that end a lesson, without those that the file omits. */
+/** Returns the labelled paragraphs that end a lesson. Paragraphs that the lesson does not define are left out. */
 export const closingNotes = ({ takeaway, differences, reading }: LessonSummary) =>
   [
     { label: 'Takeaway', text: takeaway },

@@ -10,19 +10,15 @@ import { type Lesson, lessonSchema } from './lesson-schema';
 
 export type { Lesson, LessonStep } from './lesson-schema';
 
-/** Whether a file's text is meant to be a lesson. */
 export const isLessonText = (text: string): boolean => /"format"\s*:\s*"ringside-lesson"/.test(text);
 
-/**
- * Parses a lesson file; `where` maps a JSON path to its position. Throws LabError `bad-lesson` or `bad-config` with the
- * line, column and cause.
- */
+/** `where` maps a JSON path to its line and column. Throws LabError `bad-lesson` or `bad-config`. */
 export function parseLesson(text: string): { readonly lesson: Lesson; readonly where: PathLocator } {
   const { value, where } = parseJsonFile(text, 'bad-lesson', 'Invalid lesson');
   return { lesson: validateLesson(value, where), where };
 }
 
-/** Validates a parsed lesson. Throws LabError `bad-lesson` or `bad-config`. */
+/** Throws LabError `bad-lesson` or `bad-config`. */
 export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
   const reject = createErrorThrower('bad-lesson', 'Invalid lesson', where);
   const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) =>

@@ -1,5 +1,5 @@
-// Plays a lesson in process and derives its narration from the trace: each step's time interval, placeholder values and
-// false claims. The page then replays the same run on workers.
+// Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
+// its claims. The page later replays the same run on Web Workers.
 
 import { type LabTime, labTime, nodeId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
@@ -87,10 +87,7 @@ export async function narrateLesson(lesson: Lesson, where: PathLocator = pathTex
   }
 }
 
-/**
- * Whether the lesson marks its glossary links explicitly: always in format version 2, never in version 1, and in
- * version 3 only if its text contains link markup. Otherwise terms are linked automatically.
- */
+/** Version 2 lessons mark glossary links explicitly, and version 3 lessons may. Others are linked automatically. */
 const hasExplicitTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
   (version === 3 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));

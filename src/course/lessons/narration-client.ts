@@ -4,7 +4,7 @@ import type { Narrator, PreparedLesson } from './narration.worker';
 
 export type { PreparedLesson } from './narration.worker';
 
-/** Takes the lesson file's text. Rejects with a LabError that gives the location and cause. */
+/** `text` is the content of a lesson file. Rejects with a LabError that gives the error's location and cause. */
 export async function prepareLesson(text: string): Promise<PreparedLesson> {
   const worker = new Worker(new URL('./narration.worker.ts', import.meta.url), { type: 'module', name: 'lesson' });
   const { call, terminate } = connectWorker<Narrator>(worker, { label: 'lesson', code: 'teller-died' });

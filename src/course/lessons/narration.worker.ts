@@ -1,4 +1,4 @@
-// Worker that plays and narrates a lesson, which takes too long for the main thread.
+// Web Worker that plays and narrates a lesson. That work would block the main thread for too long.
 
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type Lesson, parseLesson } from './lesson';

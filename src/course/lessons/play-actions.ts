@@ -1,4 +1,4 @@
-// Runs a lesson's actions on an in-process lab and records the names they define.
+// Runs a lesson's actions on an in-process lab, and records the request and variable names that they define.
 
 import { type LabTime, labTime, requestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
@@ -11,7 +11,7 @@ import { BEGINNING, type Binding, type FormulaScope, NOW } from '../formulas/sco
 import { interpolateDeep } from '../formulas/template';
 import type { Action } from './lesson-actions';
 
-/** Bounds of the polling interval for `until`, which grows with the time waited. */
+/** Bounds of the polling interval of an `until` action. The interval grows with the time waited. */
 const POLL_INTERVAL_MS = { least: 0.5, most: 10 };
 
 export class Player {
@@ -120,7 +120,7 @@ export class Player {
   }
 }
 
-/** Adds the location in the lesson to a LabError. */
+/** Wraps a LabError in a `lesson-stops` error that names the place in the lesson. Other errors pass through. */
 export function withLocation(place: string, thrown: unknown): unknown {
   if (!(thrown instanceof LabError)) return thrown;
   return new LabError('lesson-stops', `The lesson stops at ${place}: ${thrownMessage(thrown)}`, { cause: thrown });

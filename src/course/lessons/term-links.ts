@@ -6,10 +6,10 @@ export interface TextSpan {
   readonly term?: string;
 }
 
-/** Placeholders are matched too, so that a nested list in a formula is not read as a link. */
+/** Also matches placeholders, so that `[[` inside a formula is not mistaken for a link. */
 const PLACEHOLDER_OR_LINK = /\{\{|\{[^{}]*\}|\[\[([\p{L}][^[\]{}|]*)(?:\|([^[\]{}|]+))?\]\]/gu;
 
-/** Call this before filling in placeholders, so that stored values are never read as markup. */
+/** Call this before filling in placeholders, so that a stored value that contains `[[` is never parsed as a link. */
 export function splitTermLinks(template: string): readonly TextSpan[] {
   const spans: TextSpan[] = [];
   let end = 0;

@@ -1,4 +1,4 @@
-// Concurrent client programs that must produce the same trace on every executor.
+// Concurrent client programs that must produce the same trace in-process and on Web Workers.
 import type { Lab } from '../../lab/api/lab-api';
 
 /** Two clients edit one cart while a third partitions the network. */
@@ -21,7 +21,7 @@ export async function threePrograms(lab: Lab): Promise<void> {
   await Promise.all([edit('phone', 'n1', 40), edit('laptop', 'n5', 70), partitionAndHeal()]);
 }
 
-/** Twenty unnamed callers each read and write their own key three times. */
+/** Twenty anonymous clients each read and write their own key three times. */
 export async function manyCallers(lab: Lab): Promise<void> {
   const count = async (key: string): Promise<void> => {
     for (let i = 0; i < 3; i++) {

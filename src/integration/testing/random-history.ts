@@ -1,5 +1,5 @@
-// Seeded random histories of client requests, faults and ring changes. A preset weights the actions. Every choice follows
-// from the seed and the lab's views, so both executors play the same history.
+// Plays random histories of client requests, faults and ring changes. Every choice depends only on the seed and the
+// cluster state, so a history is the same in-process and on Web Workers.
 import { LabError } from '../../base/lab-error';
 import { pick, type RandomStream, randomStream } from '../../base/random';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
@@ -15,7 +15,7 @@ interface Preset {
   readonly maxDown?: number;
   /** If set, requests overlap, go through random nodes and cross slow links. REQUIRES: the lab is paused. */
   readonly concurrent?: true;
-  /** Lab time allowed for convergence after healing. If omitted, nothing is healed and any action may be rejected. */
+  /** Lab time to wait after the final heal. If omitted, faults are not healed and rejected actions are ignored. */
   readonly healMs?: number;
   /** Rounds of reading every key after healing. */
   readonly finalReads?: number;
@@ -190,7 +190,7 @@ function* healingSteps(
 ): Generator<ScriptStep> {
   if (healMs === undefined) return;
   yield { heal: [] };
-  // Concurrent histories keep their lossy links and may never become idle, so skip both the link reset and `whenIdle`.
+  // Concurrent histories keep their lossy links, so they may never become idle. Skip the link reset and `whenIdle`.
   const nodes = concurrent ? [] : nodesOf(lab);
   const settle: ScriptStep[] = concurrent ? [] : [{ whenIdle: true }];
   for (const [i, a] of nodes.entries())

@@ -1,5 +1,4 @@
-// Simulates browser sessions in one thread. The disks and the journal outlive each lab, and a lab can crash at any
-// call.
+// Simulates browser sessions in one thread. Disks and journal outlive each lab, and a lab can crash at any call.
 import type { NodeId } from '../../base/ids';
 import type { LegacyCluster, OpenOptions, ResumeOptions } from '../../cluster/conductor/conductor-api';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
@@ -14,7 +13,7 @@ import type { Disk, DiskSession } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
 import type { DiskCopy } from '../../storage/import-export/disk-copy';
 
-/** The disk or executor call at which the lab crashes. `lands` says whether that call still takes effect. */
+/** The disk or executor call at which the lab crashes. If `lands` is true, that call still takes effect. */
 export interface CrashPoint {
   readonly among: readonly (keyof Executor | keyof DiskSession)[];
   /** Crashes at the n-th matching call, counting from 1. */
@@ -61,9 +60,7 @@ export class Sessions {
     return this.#open({ name: 'sessions', cluster: clusterOf(config, seed) });
   }
 
-  /**
-   * Resumes the cluster. `earlier` is a legacy record from before the journal; `seen` is the last displayed lab time.
-   */
+  /** `earlier` is a cluster saved before journals existed. `seen` is the last lab time that the page displayed. */
   resume(earlier?: LegacyCluster, seen?: ResumeOptions['seen']): Promise<RingLab> {
     const resume = { earlier, seen, unreadable: undefined };
     return this.#open({ name: 'sessions', cluster: clusterOf({}, 1), resume });

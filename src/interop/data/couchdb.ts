@@ -84,7 +84,7 @@ function conflictOf(key: string, all: readonly Revision[]): readonly StoredConfl
   const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
   if (oldest === undefined || next === undefined) return [];
   const listed = all.flatMap(({ _conflicts, _deleted_conflicts }) => [_conflicts, _deleted_conflicts].flat());
-  // Without revision histories, assume that a revision with a lower generation is the ancestor of the others.
+  // If the file has no revision histories, assume that the revision with the lowest generation is the common ancestor.
   const isAssumed =
     ancestors.size === 0 &&
     all.length > 2 &&

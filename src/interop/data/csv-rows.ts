@@ -23,7 +23,7 @@ const SPARE_ROWS = 100;
 export function parseCsvRows(text: string): CsvRows {
   const standard = parseRows(text);
   if (!('error' in standard)) return standard;
-  // Try RFC 4180 first, because a backslash is an ordinary character there: "C:\temp\".
+  // Backslash escapes are only a fallback, because in RFC 4180 a backslash is an ordinary character: "C:\temp\".
   const escaped = text.includes('\\"') ? parseRows(withDoubledQuotes(text)) : standard;
   return 'error' in escaped
     ? rejectData(standard.error)
@@ -72,10 +72,7 @@ const withLineFeeds = (text: string): string =>
 const parseSample = (text: string, delimiter: string): readonly string[][] =>
   Papa.parse<string[]>(text, { newline: '\n', delimiter, preview: SAMPLE_ROWS, skipEmptyLines: true }).data;
 
-/**
- * Picks the separator that splits the most rows into the same number of columns (at least two). Ties go to the one with
- * more columns.
- */
+/** Picks the separator that splits the most rows into equally many columns (two or more). More columns win a tie. */
 function detectSeparator(text: string): Separator {
   const guesses = (Object.keys(SEPARATORS) as Separator[]).map((separator) => {
     const widths = parseSample(text, separator)

@@ -5,7 +5,7 @@ import type { PlainValue } from '../../lab/api/lab-api';
 /** A table's number format: decimal point, decimal comma or integers only. `text` disables number parsing. */
 export type NumberFormat = 'point' | 'comma' | 'digits' | 'text';
 
-/** User overrides for the automatically detected options. */
+/** User overrides for the options that are otherwise detected. */
 export interface ImportOptions {
   /** Header row number, starting at 1; 0 means no header. */
   readonly header?: number | undefined;
@@ -31,7 +31,7 @@ export interface SkippedEntry {
 export interface ParsedData {
   /** Column names; empty if the format itself defines the key and the value. */
   readonly columns: readonly string[];
-  /** The chosen or detected options; undefined where they do not apply. */
+  /** The import options in effect; undefined if the format has no such option. */
   readonly header?: number;
   readonly key?: number;
   readonly numbers?: NumberFormat;
@@ -58,7 +58,7 @@ export interface DataFile {
   readonly format: string;
   /** Parses the file with these options. Throws LabError `bad-data`. */
   readonly read: (options: ImportOptions) => ParsedData;
-  /** The keys that have several siblings. Only for formats that have siblings. */
+  /** Returns the keys that have several siblings. Absent if the format cannot represent siblings. */
   readonly conflicts?: () => readonly StoredConflict[];
 }
 
@@ -74,7 +74,6 @@ export const rejectData = (reason: string): never => {
 export const rejectTooManyEntries = (what: string): never =>
   rejectData(`it has more than ${MAX_ENTRIES.toLocaleString('en')} ${what}: split it`);
 
-/** Rejects an oversized file before it is parsed. */
 export function checkSize(size: number): void {
   if (size > MAX_DATA_MIB * 1024 * 1024) rejectData(`it is larger than ${MAX_DATA_MIB} MiB: split it`);
 }

@@ -46,10 +46,7 @@ export function parseDynamoDbExport({ documents }: JsonDocuments): DataFile | un
   };
 }
 
-/**
- * Guesses the primary key, which exports do not declare. Tries conventional names, the pagination cursor's attributes
- * and finally a unique attribute.
- */
+/** Exports do not declare the primary key. Tries conventional names, the pagination cursor, then a unique attribute. */
 function guessPrimaryKey(
   records: readonly Located<Fields>[],
   names: readonly string[],

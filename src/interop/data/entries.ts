@@ -34,7 +34,7 @@ function rowValue(fields: Row['fields']): PlainValue {
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as PlainValue;
 }
 
-/** Wraps a format that defines its own keys and values and so has no import options. Throws LabError `bad-data`. */
+/** Builds a DataFile for a format with fixed keys and values, and so no import options. Throws LabError `bad-data`. */
 export function fixedLayoutFile(
   format: string,
   keySource: string,
@@ -46,7 +46,7 @@ export function fixedLayoutFile(
   return { format, read: () => parsed };
 }
 
-/** Filters out duplicate keys and entries that the store would reject. */
+/** Skips entries that the store would reject. If several entries have the same key, the last one wins. */
 export function validateEntries(candidates: readonly Entry[]): ValidatedEntries {
   const entries = new Map<string, Entry>();
   const skipped: SkippedEntry[] = [];

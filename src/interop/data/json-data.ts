@@ -5,7 +5,7 @@ import { fixedLayoutFile } from './entries';
 import type { JsonDocuments } from './json-documents';
 import { isObject, type Located, readRecords } from './records';
 
-/** Interprets JSON documents as a data file. Throws LabError `bad-data`. */
+/** Throws LabError `bad-data`. */
 export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): DataFile {
   if (isLines) return listToDataFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
@@ -21,9 +21,7 @@ export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): Da
   return fixedLayoutFile('JSON', 'property names', { entries, notes });
 }
 
-/**
- * Returns the value if it is an array, or the only array of objects in a wrapper such as {"users": […], "total": 2}.
- */
+/** Returns the value if it is an array. Also unwraps a single array of objects, as in {"users": […], "total": 2}. */
 function findList(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value;
   if (!isObject(value)) return undefined;

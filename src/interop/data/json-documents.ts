@@ -13,7 +13,7 @@ export interface JsonDocuments {
   readonly notes: readonly string[];
 }
 
-/** Parses text as JSON or JSON Lines. Throws LabError `bad-data`. */
+/** Throws LabError `bad-data`. */
 export function parseJsonDocuments(text: string, expectsLines = false, maxLines = MAX_ENTRIES): JsonDocuments {
   const { exact, notes } = quoteLongNumbers(text);
   const lines = parseLines(exact, expectsLines, maxLines);
@@ -51,10 +51,7 @@ function quoteLongNumbers(text: string): { readonly exact: string; readonly note
   return { exact, notes };
 }
 
-/**
- * Parses JSON Lines, recognised by a complete value on the first line followed by more lines. Returns undefined for
- * ordinary JSON.
- */
+/** Returns undefined for ordinary JSON. JSON Lines has a complete value on the first line, followed by more lines. */
 function parseLines(text: string, expectsLines: boolean, maxLines: number): readonly Located[] | undefined {
   const lines = text.split(/\r\n|\r|\n/).map((line, i) => ({ line, location: `line ${i + 1}` }));
   const filled = lines.filter(({ line }) => line.trim() !== '');

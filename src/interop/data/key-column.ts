@@ -1,4 +1,4 @@
-// Guesses the key column: one named "key", or else one with an id-like name and unique values.
+// Guesses the key column. Prefers a column named "key", then one with an id-like name and unique values.
 
 interface NamedColumn {
   readonly name: string;
@@ -39,7 +39,6 @@ export function findKeyColumn(columns: readonly NamedColumn[]): number {
   );
 }
 
-/** True for a typical name of a key column. */
 export const isKeyName = (name: string): boolean => /^key$/i.test(name) || keyNameRank(name) < NAMES.length;
 
 function keyNameRank(name: string): number {

@@ -12,7 +12,7 @@ import { fixedLayoutFile } from './entries';
 import { tryParseExactJson } from './json-documents';
 import { readLiveRecords, storedKeysInRecords } from './stored-keys';
 
-/** Reads a zipped LevelDB directory. Throws LabError `bad-data`. */
+/** Throws LabError `bad-data`. */
 export const readZippedLevelDb = (zip: Uint8Array): DataFile => {
   const files = unzipFiles(zip, MAX_DATA_MIB, rejectData);
   const names = files.map(([path]) => path);

@@ -1,5 +1,5 @@
-// Imports a multipart/mixed HTTP response as siblings. Riak and CouchDB's open_revs both respond in this format. MIME
-// libraries need CRLF and the response's boundary parameter, and a body pasted from a terminal has neither.
+// Imports a multipart/mixed HTTP response from Riak or from CouchDB's open_revs as siblings. MIME libraries do not work
+// here: they need CRLF and the boundary parameter, and a body pasted from a terminal has neither.
 import type { PlainValue } from '../../lab/api/lab-api';
 import { parseCouchDbExport } from './couchdb';
 import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
@@ -7,7 +7,7 @@ import { fixedLayoutFile } from './entries';
 import { tryParseExactJson } from './json-documents';
 
 const SAMPLE_CHARACTERS = 10_000;
-/** The start of a body, of an HTTP request or response, or of a curl transcript. */
+/** Matches the start of a multipart body, an HTTP request or response, or a curl transcript. */
 const RESPONSE_START = /^\s*(?:--|HTTP\/|[<>*$] |curl |Siblings:|GET \S+ HTTP\/\d)/;
 const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?content-type:/im;
 
@@ -36,7 +36,7 @@ interface Part {
   readonly location: string;
   readonly value: PlainValue;
   readonly isDeleted: boolean;
-  /** Declared as JSON, but invalid or not representable without loss. */
+  /** True if the part is declared as JSON, but is invalid or would lose precision when parsed. */
   readonly isBadJson: boolean;
 }
 

@@ -71,7 +71,7 @@ export function parseNumberCells(
     if (fraction !== undefined) decimals.add(fraction.length);
     endsInZero ||= /\d0$/.test(fraction ?? '');
   }
-  // Prices have a fixed number of decimals (1.10, 2.55), so a mix such as 1.10 and 1.9 suggests version numbers. A
-  // single zero (7.0) does not count, because Python and Java write whole floats that way.
+  // A mix such as 1.10 and 1.9 suggests version numbers, because prices have a fixed number of decimals (1.10, 2.55).
+  // 7.0 does not count as ending in zero, because Python and Java write whole floats that way.
   return endsInZero && decimals.size > 1 ? undefined : found;
 }

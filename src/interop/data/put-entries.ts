@@ -14,7 +14,7 @@ export interface PutReport {
   readonly rejected: readonly (SkippedEntry & { readonly key: string })[];
 }
 
-/** Enough concurrent requests to keep every node busy while still cancelling quickly. */
+/** High enough to keep every node busy, and low enough that cancelling an import is quick. */
 const CONCURRENCY = 500;
 
 /** Runs the lab at maximum speed during the import, then restores its speed and play state. */
@@ -42,13 +42,13 @@ export async function putEntries(
   return { stored, rejected };
 }
 
-/** Reads an existing key first, so that importing a file again replaces values instead of creating siblings. */
+/** Returns the reason if the write fails. Reads an existing key first, so that a re-import creates no siblings. */
 async function putOne(lab: Lab, writer: LabClient, { key, values }: Entry): Promise<string | undefined> {
   const [first, ...others] = values;
   try {
     if (lab.view('versions').has(key)) await writer.get(key);
     let result = await writer.put(key, first);
-    // Siblings mean that the key existed before the trace began. Write again with the returned context.
+    // Siblings reveal an existing key that the trace does not list. A second put with their context replaces them.
     if (result.outcome === 'ok' && (result.siblings?.length ?? 0) > 1) result = await writer.put(key, first);
     for (const value of others) if (result.outcome === 'ok') result = await writer.put(key, value, { blind: true });
     return failureReason(result);

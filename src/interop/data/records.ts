@@ -18,7 +18,7 @@ export const fieldNames = (records: readonly Located<Fields>[]): readonly string
   ...new Set(records.flatMap(({ value }) => Object.keys(value))),
 ];
 
-/** Returns the index of the likeliest key among `names`. */
+/** Returns the index in `names` of the field that is most likely the key. */
 export const findKeyField = (records: readonly Located<Fields>[], names: readonly string[]): number =>
   findKeyColumn(names.map((name) => ({ name, cells: records.map(({ value }) => toKeyText(fieldOf(value, name))) })));
 

@@ -81,10 +81,7 @@ const headerRowIndex = (rows: readonly Cells[]): number =>
     .slice(0, HEADER_SEARCH_ROWS)
     .findIndex((cells) => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name));
 
-/**
- * Recognises Ringside's CSV export. It also checks the `type` values, because other tables may have the same column
- * names.
- */
+/** Other tables may have the same column names as Ringside's CSV export, so this also checks the `type` values. */
 export function isRingsideCsv(rows: readonly Cells[]): boolean {
   const header = headerRowIndex(rows);
   const body = header === -1 ? [] : rows.slice(header + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));

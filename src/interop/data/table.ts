@@ -17,7 +17,7 @@ import { findKeyColumn, isKeyName } from './key-column';
 import { guessNumberFormat, parseNumberCells } from './numbers';
 
 const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
-/** Matches the text that a units row may contain. */
+/** Matches the cells of a units row in non-numeric columns: empty, a dash, the word "unit" or bracketed text. */
 const UNIT_PLACEHOLDER = /^(?:|[-–—]+|units?:?|\(.*\)|\[.*\])$/i;
 
 /** Converts a table's rows to entries. Throws LabError `bad-data`. */
@@ -106,16 +106,15 @@ const cellAt = ({ cells }: NumberedRow, at: number): string => cells[at]?.trim()
 const isNumeric = (cell: string): boolean => /^[-−+(]?[$€£]?\s?\d[\d.,'’\s]*(?:e[+-]?\d+)?[$€£%)]?$/i.test(cell);
 
 /**
- * Finds table rows that describe the data: a units row below the header and a total row at the end. Left in, they
- * would turn numeric columns into text and change which column is detected as the key. Maps each such row to the
- * reason for skipping it.
+ * Finds a units row below the header and a total row at the end, and maps each to the reason for skipping it. Such rows
+ * would turn numeric columns into text and mislead key detection.
  */
 function findAnnotationRows(body: readonly NumberedRow[], names: readonly string[]): ReadonlyMap<NumberedRow, string> {
   const found = new Map<NumberedRow, string>();
   const [first, last] = [body[0], body.at(-1)];
   if (first === undefined || last === undefined) return found;
   if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it lists units of measurement, not data');
-  // If the column is named "key", a last row labelled "total" is ordinary data.
+  // In a column named "key", a last cell that says "total" is an ordinary key.
   const label = last.cells.findIndex(isFilled);
   if (names[label]?.trim().toLowerCase() !== 'key' && isTotalRow(last, label, body.slice(found.size, -1)))
     found.set(last, 'it is a total row');
@@ -131,8 +130,7 @@ function isUnitsRow(row: NumberedRow, below: readonly NumberedRow[]): boolean {
 }
 
 /**
- * True if the row holds totals. A label such as "total" is not enough: the row must also contain a column's sum, or
- * lack a cell that every other row has.
+ * A label such as "total" is not enough: the row must also hold a column's sum, or lack a cell that all others have.
  */
 function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow[]): boolean {
   const isLabelled = TOTAL_LABEL.test(cellAt(row, label));
@@ -161,7 +159,7 @@ const isSum = (total: string, cells: readonly string[]): boolean =>
 interface Header {
   /** The row number, or 0 if the table has no header. */
   readonly row: number;
-  /** True if nothing distinguishes the row from data. */
+  /** True if the row looks like neither a header nor data, and was taken as the header by default. */
   readonly isAssumed: boolean;
 }
 
@@ -184,10 +182,7 @@ const cellTypeOf = (cell: string): string | undefined => CELL_TYPES.find(([, pat
 /** Reduces a cell to its shape, so that `user17` matches `user4` and `cart:ann` matches `cart:bob`. */
 const cellPattern = (cell: string): string => cell.replace(/:\S+/, ':').replace(/\d+/g, '0');
 
-/**
- * Decides whether a table has a header by comparing its first full row with the rows below it. REQUIRES: no empty
- * rows.
- */
+/** Compares the first full row with the rows below to decide whether it is a header. REQUIRES: no empty rows. */
 function detectHeader(rows: readonly NumberedRow[]): Header {
   const sample = rows.slice(0, SAMPLE_ROWS);
   const width = mostCommon(sample.map(countFilled)) ?? 1;
@@ -201,10 +196,7 @@ function detectHeader(rows: readonly NumberedRow[]): Header {
   return { row: isHeader === false ? 0 : (first?.number ?? 0), isAssumed: isHeader === undefined };
 }
 
-/**
- * Decides whether `first` is a header by comparing it with the rows below. Returns undefined if the evidence is
- * balanced.
- */
+/** Returns undefined if `first` looks as much like a header as like the rows below it. */
 function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boolean | undefined {
   const cells = first.cells.map((cell) => cell.trim());
   if (/^(?:id|key)$/i.test(cells[0] ?? '')) return true;

@@ -1,7 +1,7 @@
 // Registry of trace exporters, each loaded on demand. To add a format, add an entry to EXPORTERS.
 import type { LabEvent } from '../../trace/events/event';
 
-/** `nowEpochMs`: when the run is exported. */
+/** `nowEpochMs` is the wall-clock time of the export. */
 type Serializer = (events: readonly LabEvent[], nowEpochMs: number) => string | Uint8Array<ArrayBuffer>;
 
 interface Exporter {

@@ -1,4 +1,4 @@
-// Exports client operations as Jepsen histories (one EDN map per line), in the three forms that its checkers expect.
+// Exports client operations as histories (one EDN map per line) for Jepsen and its checkers Knossos and Elle.
 
 import { type EDNVal, toEDNString, toKeyword } from 'edn-data';
 import { zipSync } from 'fflate';
@@ -15,20 +15,17 @@ interface Line {
   readonly fields: Readonly<Record<string, EDNVal>>;
 }
 
-/** An operation's name, and its value at invocation and at completion. */
+/** Returns an operation's Jepsen name (`:f`), its value at invocation and its value at completion. */
 type Encoder = (traced: TracedRequest) => readonly [f: string, invoked: EDNVal, completed: EDNVal];
 
-/** All keys in one history, with [key value] pairs. */
+/** Exports all keys in one history. Each operation's value is a [key value] pair. */
 export const exportJepsen = (events: readonly LabEvent[]): string =>
   historyText(collectRequests(events), (traced) => {
     const [f, invoked, completed] = registerOperation(traced, null);
     return [f, [traced.received.key, invoked], [traced.received.key, completed]];
   });
 
-/**
- * The value of a missing key, written at the start of each history. nil cannot be used, because Knossos accepts a nil
- * read in any state.
- */
+/** Stands for a missing key, and is each history's first write. nil will not do: Knossos accepts any read of nil. */
 const ABSENT = toKeyword('absent');
 /** A zip without the Zip64 extension cannot hold more files. */
 const MAX_ZIP_FILES = 65_535;

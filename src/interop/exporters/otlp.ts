@@ -26,7 +26,7 @@ export function exportOtlp(events: readonly LabEvent[], endsAtEpochMs: number): 
   const roots = collectRequests(events).map((source) => rootSpan(source, end));
   const numbers = new Map(roots.map(({ request }, i) => [request, i + 1]));
   const all = [...roots, ...replicaSpans(events, new Set(numbers.keys()))];
-  // Collectors merge spans that share a trace id, so ids depend on the run and on the export time.
+  // Collectors merge spans that share a trace id, so derive ids that differ for each run and each export.
   const exportId = hashHex(JSON.stringify([endsAtEpochMs, events[0], all]));
   const derivedId = (kind: 'trace' | 'span', number: number): string =>
     hashHex(`${exportId} ${kind} ${number}`).slice(0, kind === 'trace' ? 32 : 16);
@@ -80,7 +80,7 @@ function rootSpan(source: TracedRequest, end: number): Span {
   };
 }
 
-/** Each span lasts from the request to a replica until its response or timeout. */
+/** Returns a span for each request to a replica. The span ends at the replica's response or timeout. */
 function replicaSpans(events: readonly LabEvent[], known: ReadonlySet<RequestId>): readonly Span[] {
   const open = new Map<string, EventOf<'MessageSent'>>();
   const lost = new Set<MessageId>();

@@ -70,7 +70,7 @@ function messageEntries(events: readonly LabEvent[], pidOf: (node: string) => nu
       cat: 'message',
       name: MESSAGE_NAMES[event.type],
     };
-    // Perfetto parses a string id as hexadecimal and drops the flow if that fails.
+    // The flow id must be a number. Perfetto parses a string id as hexadecimal and drops the flow if that fails.
     const id = entries.push({ ...slice, dur: 1, args: { message: event.id } });
     const send = sends.get(event.id);
     if (event.kind === 'MessageSent') sends.set(event.id, slice);

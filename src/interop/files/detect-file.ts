@@ -24,7 +24,7 @@ import type { InputFormat, OpenOptions } from './input-formats';
 const FIRST = /^\s*\{[^{[]*"format"\s*:\s*"ringside-(\w+)"/;
 const MAX_INTRODUCTION_LINES = 4;
 
-/** Non-data files are returned as text for their own parsers. */
+/** Only data files are parsed here. Other files are returned as text for their own parsers. */
 export type DetectedFile =
   | RingsideFile
   | ({ readonly is: 'history' } & HistorySource)
@@ -36,9 +36,9 @@ export interface RingsideFile {
 }
 
 interface DetectOptions extends OpenOptions {
-  /** The option that sets the encoding, for error messages. */
+  /** The name of the option that sets the encoding, to mention in error messages. */
   readonly option?: string;
-  /** Treats an unrecognised JSON object as a script, even with misspelt fields. Scripts ignore `format`. */
+  /** Treats any unrecognised JSON object as a script, even if its fields are misspelt or the `format` option is set. */
   readonly expectsScript?: boolean;
 }
 
@@ -106,17 +106,14 @@ function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
   return format === undefined && startsLikeJsonObject(text) && hasSteps(text) ? 'script' : undefined;
 }
 
-/** True if `steps` is a top-level field rather than part of nested data. Invalid JSON that mentions it also counts. */
+/** True if the JSON has a top-level `steps` array, or is invalid but mentions one. */
 function hasSteps(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
   const file = tryParseJson(text);
   return !isObject(file) || 'steps' in file;
 }
 
-/**
- * Matches the output of `commandLog()`. Also matches a bare list of script steps, so that the run parser can explain
- * the missing wrapper.
- */
+/** Matches `commandLog()` output, and a bare list of script steps, for which the run parser has a helpful error. */
 const isCommandList = (text: string): boolean =>
   /^\s*\[\s*(?:\]|\{\s*"at"\s*:\s*\d+\s*,\s*"command"\s*:\s*\{|\{\s*"(?:put|partition)"\s*:\s*\[)/.test(text);
 
@@ -156,8 +153,8 @@ function stripCodeFence(text: string): string {
 }
 
 /**
- * Identifies Ringside's own file types by their `format` field. Returns `run`, `data` and so on, or undefined for
- * other text. Falls back to a full parse because tools that sort JSON keys can move `format` away from the start.
+ * Returns `run` for `"format": "ringside-run"`, and so on. Falls back to a full parse, because tools that sort JSON
+ * keys can move `format` away from the start.
  */
 function readFormatField(text: string): string | undefined {
   const first = FIRST.exec(text)?.[1];

@@ -1,4 +1,4 @@
-// An exercise in finding two nodes whose clocks were skewed during a recorded run. The nodes vary between attempts.
+// An exercise: find the two nodes whose clocks were skewed during a recorded run. Each attempt skews different nodes.
 import type { NodeId } from '../../../base/ids';
 import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
@@ -9,7 +9,7 @@ import { areSkewedNodesKilled } from '../../exercises/goals/clocks';
 
 const SLOW_MS = -20_000;
 const NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi', 'ivan', 'judy', 'ken', 'lea'];
-/** Owners of the `cart:NAME` keys. There are enough that every node replicates some cart, in any student's variant. */
+/** Names for the `cart:NAME` keys. There are enough that every node replicates some cart, whatever the ring layout. */
 const PEOPLE = ['', '2', '3', '4', '5'].flatMap((suffix) => NAMES.map((name) => name + suffix));
 
 /** Builds the setup: skews two nodes' clocks, then has each node overwrite a value written through another replica. */

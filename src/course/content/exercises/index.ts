@@ -33,7 +33,7 @@ export const EXERCISES: readonly Exercise[] = [
   CRASH_RECOVERY,
 ];
 
-/** Returns the built-in exercise with this name. Throws LabError `no-such-exercise`. */
+/** Throws LabError `no-such-exercise` if no built-in exercise has this name. */
 export function getExercise(name: string): Exercise {
   const exercise = EXERCISES.find((each) => each.name === name);
   if (exercise !== undefined) return exercise;

@@ -1,4 +1,4 @@
-// A reference solution for each exercise. Building an assignment replays it to verify that the exercise is solvable.
+// Reference solutions. When a teacher builds an assignment, they are replayed to verify that each exercise is solvable.
 import { cut, get, heal, kill, put, remove, type Step, setClock, start, wipe } from '../../exercises/commands';
 
 export interface ReferenceSolution {

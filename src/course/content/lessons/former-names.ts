@@ -1,4 +1,4 @@
-// Names that built-in lessons had in earlier releases. Addresses, progress and assignments still contain them.
+// Maps the former names of built-in lessons to the current ones. Old URLs, progress and assignments still use them.
 
 export const RENAMED_LESSONS: ReadonlyMap<string, string> = new Map([
   ['a-bigger-machine', 'weighted-nodes'],

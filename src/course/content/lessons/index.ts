@@ -42,7 +42,7 @@ import virtualNodes from './virtual-nodes.json';
 import weightedNodes from './weighted-nodes.json';
 import writePath from './write-path.json';
 
-/** The first screen's demo: a lesson that is not part of the course. */
+/** The demo that plays on the start page. It is a lesson, but not part of the course. */
 export const DEMO: unknown = demo;
 
 export const LESSONS: readonly unknown[] = [

@@ -97,7 +97,7 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
 
 const subjectsOf = (event: LabEvent) => ('subject' in event && event.subject !== undefined ? [event.subject] : []);
 
-/** Met when plain vector clocks produce ten siblings although two clients always write with their last context. */
+/** Met when a key has ten siblings, although its two writers always sent their latest context. */
 export const hasSiblingExplosion: Goal = (attempt) => {
   const fullest = [...attempt.view.versions.values()]
     .flatMap((key) => [...key.holders].map(([node, { holds, since }]) => ({ key: key.key, node, holds, since })))

@@ -1,4 +1,4 @@
-// Goals about failures and recovery: resurrection, false suspicion, hinted handoff, anti-entropy and restarts.
+// Goals about failures and recovery: deleted keys that reappear, failure detection, hints, anti-entropy and restarts.
 
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
@@ -63,7 +63,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   );
 };
 
-/** Met when a running node is marked down by one peer and up by another. */
+/** Met when one peer considers a running node down while another peer considers it up. */
 export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   for (const [believer, beliefs] of view.membership) {
     for (const [subject, belief] of beliefs) {
@@ -116,7 +116,7 @@ function whyNoSuspicion({ links }: ClusterView): string {
     : `Links have been cut since ${timeText(since)}, but no node suspects another. Either gossip takes another route or the failure detector needs more time.`;
 }
 
-/** Met when a fallback has stored a hint, delivered it to its owner and deleted it. */
+/** Met when a fallback node has stored a hint, delivered it to the intended replica and deleted it. */
 export const isHintDelivered: Goal = (attempt) => {
   const { view, events, begins } = attempt;
   const home = events({ from: begins, kind: 'HintDeleted' }).find((event) => {
@@ -190,8 +190,8 @@ export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
 };
 
 /**
- * Met when a restarted node recovered at least one SSTable. The write-ahead log is not checked: a flush is always
- * triggered by a new write, so the log always has a record to replay.
+ * Met when a restarted node recovered at least one SSTable. The write-ahead log needs no check: the write that triggers
+ * a flush always leaves a record to replay.
  */
 export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(

@@ -12,7 +12,7 @@ export const quotedValue = (value: ValueSummary | undefined): string => valueTex
 
 export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => client ?? 'an unnamed client';
 
-/** Returns the student's requests in order, excluding the setup. */
+/** Returns the student's requests in order, without those of the exercise's setup. */
 export const studentRequests = ({ view, begins }: Attempt): readonly RequestView[] =>
   [...view.requests.recent.values()].filter(({ startedAt }) => startedAt >= begins);
 

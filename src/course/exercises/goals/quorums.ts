@@ -127,7 +127,7 @@ function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
     : `The get at ${timeText(answeredAt)} read from ${joinWithAnd(readers)} and did not miss an acknowledged write.`;
 }
 
-/** Met when, in `cp` mode, a put is rejected for lack of a quorum while the other side can read the key. */
+/** Met when one side of a partition rejects a put for lack of a quorum, while the other side can read the key. */
 export const isRejectedByMinority: Goal = (attempt) => {
   const { settings, view } = attempt;
   const requests = studentRequests(attempt);

@@ -9,8 +9,8 @@ import { acknowledgedBy, clientLabel, goalMissed, goalReached, quotedValue, time
 const MAX_IMBALANCE = 1.15;
 
 /**
- * Met when each node's share of the keys is not much above its share of the total machine size. `sizes` are the true
- * sizes, which may differ from the capacities that the student configured.
+ * Met when no node owns more than MAX_IMBALANCE times its fair share of the ring. Fair shares follow the true machine
+ * `sizes`, not the capacities that the student configured.
  */
 export const balancedOwnershipGoal =
   (sizes: Readonly<Record<string, number>>): Goal =>
@@ -49,7 +49,7 @@ export const toleratesOneFailure: Goal = ({ settings, view }) => {
     : goalReached(says, { at: requests[0]?.answeredAt });
 };
 
-/** Met when every get returned the preceding put. */
+/** Met when every get succeeded and returned the latest acknowledged write. */
 export const readsOwnWrites: Goal = ({ view }) => {
   const gets = [...view.requests.recent.values()].filter(({ op }) => op === 'get');
   const stale = gets.filter((get) => get.outcome !== 'ok' || get.missed !== undefined);

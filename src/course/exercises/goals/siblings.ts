@@ -68,7 +68,6 @@ function whyNoSiblings(
   );
 }
 
-/** Returns all pairs of concurrent values. */
 function concurrentPairs({ versions }: KeyView): readonly [VersionNode, VersionNode][] {
   const written = [...versions.values()].filter(({ value }) => value !== undefined);
   return written.flatMap((a, i) =>
@@ -92,7 +91,7 @@ function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefi
 /** Met when all home replicas hold the same single value, written by the student. */
 export const areSiblingsResolved: Goal = (attempt) => checkSingleVersion(attempt, latestKey(attempt));
 
-/** Returns the most recently created key: the one that the setup wrote, unless the student has created another. */
+/** Returns the most recently created key. That is the setup's key, unless the student has created another. */
 const latestKey = ({ view }: Attempt): string | undefined => [...view.versions.keys()].at(-1);
 
 function checkSingleVersion(attempt: Attempt, key: string | undefined): GoalResult {
@@ -212,7 +211,7 @@ interface Edited {
   readonly added: { readonly item: string; readonly by: string };
 }
 
-/** Met when the reader's first get returns a cart that reflects both edits. */
+/** Met when the first get by `reader` returns a cart that has the added item and lacks the removed one. */
 export const bothEditsKeptGoal =
   ({ reader, removed, added }: Edited): Goal =>
   ({ view }) => {

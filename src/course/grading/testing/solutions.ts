@@ -1,4 +1,4 @@
-// A near miss for each exercise, with the expected feedback.
+// For each exercise: an attempt that almost solves it, and the feedback expected for that and for an empty attempt.
 import { type ReferenceSolution, SOLUTIONS } from '../../content/exercises/solutions';
 import { cut, get, heal, kill, put, remove, setClock, start, wipe } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
