@@ -29,10 +29,7 @@ import type { RangeTransfer } from './transfer/range-receiver-state';
 import type { UnownedKeyState } from './transfer/unowned-key-state';
 import type { Versioning } from './versions/versioning';
 
-/**
- * The state of one node. A comment prefix such as "Ring:" names the module that owns the field; other modules only read
- * it.
- */
+/** The state of one node. A comment prefix such as "Ring:" names the only module that may modify the field. */
 export interface Core {
   readonly settings: Settings;
   readonly limits: Limits;
@@ -51,14 +48,11 @@ export interface Core {
   readonly versioning: Versioning;
   /** Hooks through which user code replaces a built-in algorithm; set only with `settings.customFunction`. */
   readonly overrides?: Overrides;
-  /** Lab time of the input being handled. */
+  /** The lab time at which the current input is handled. */
   now: LabTime;
   /** The node's local clock, which may be skewed, in whole µs. */
   clockUs: number;
-  /**
-   * True if the input belongs to a load request that is counted but not traced (load-request-ids.ts), so that handlers
-   * can skip building events.
-   */
+  /** True if the input belongs to an untraced load-generator request (load-request-ids.ts). Handlers skip events. */
   metricsOnly: boolean;
   /** Outputs of the input being handled, in order. */
   outputs: Output[];
@@ -75,13 +69,11 @@ export interface Core {
    * first write (local-replica.ts).
    */
   fallbackActors: number;
-  /**
-   * Set while the disk is full. The node then writes nothing except retries of its deferred metadata (full-disk.ts).
-   */
+  /** Set while the disk is full. The node then only retries its deferred metadata writes (full-disk.ts). */
   fullDisk: FullDisk | undefined;
   /**
-   * Membership: incremented to refute a suspicion, and persisted before it is gossiped. If a full disk prevents that,
-   * the lab records the incarnation and supplies a higher one at the next start.
+   * Membership: the SWIM incarnation number, incremented to refute a suspicion. It is persisted before it is gossiped.
+   * If the disk is full, the lab remembers it instead and supplies a higher one at the next start.
    */
   incarnation: number;
   heartbeat: number;
@@ -89,10 +81,7 @@ export interface Core {
   readonly members: Members;
   /** Membership: status changes to gossip in a large cluster. */
   readonly gossipUpdates: GossipUpdates;
-  /**
-   * Membership: when the last message arrived. `hearingSince` is when messages resumed after the last gap of
-   * `suspectAfterMs` or more.
-   */
+  /** Membership: when the last message arrived, and when the last silence of `suspectAfterMs` or more ended. */
   lastHeardAt: LabTime;
   hearingSince: LabTime;
   isIsolated: boolean;
@@ -110,7 +99,6 @@ export interface Core {
 
   /** `cp`: progress in rebuilding after data loss; undefined if the node's data is intact. */
   rebuilding: RebuildState | undefined;
-  /** The number of rebuilds since the node started. */
   rebuildCount: number;
 
   /** Anti-entropy: in-memory Merkle trees of the local replicas; undefined if anti-entropy is off. */
@@ -124,10 +112,7 @@ export interface Core {
 
   /** Unreadable records: disk damage already reported since the node started. */
   readonly knownDamage: Set<string>;
-  /**
-   * Keys whose record was unreadable on disk and has not been rewritten; a cache may still serve them. The set is
-   * bounded.
-   */
+  /** A bounded set of keys that were unreadable on disk and are not rewritten yet. A cache may still serve them. */
   readonly unreadableKeys: Set<string>;
 
   /** Key lock: the keys that are locked for a read-merge-write, each with its queue of waiting operations. */
@@ -153,7 +138,7 @@ export function reply(core: Core, response: ClientReply): void {
   core.outputs.push({ kind: 'Reply', reply: response });
 }
 
-/** Reads records from storage, and calls `then` in the later step in which the result arrives. */
+/** Requests records from storage. `then` runs when the result arrives, as a later input. */
 export function read(core: Core, keys: readonly string[], then: (result: StorageResult) => void): void {
   const op = core.nextOp++;
   core.storageWaiters.set(op, then);

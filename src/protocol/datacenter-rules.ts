@@ -4,10 +4,12 @@ import { type Reason, reasonFor } from '../base/reasons';
 type ReplicasPerDc = Readonly<Record<string, number>> | undefined;
 type Members = readonly { readonly id: string; readonly dc?: string | undefined }[];
 
-/** Limits cluster size: each host gets a list of its links to other datacenters, so the cost is quadratic in nodes. */
+/** The node limit with datacenters. Each node lists its links to other datacenters, so the cost is quadratic. */
 const MAX_DATACENTER_NODES = 128;
 
-/** Returns a reason if a node's `dc` does not match `replicasPerDc`, or if there are too many nodes. */
+/**
+ * Returns an error if a node's datacenter is missing or not listed in `replicasPerDc`, or if there are too many nodes.
+ */
 export function dcAssignmentError(replicasPerDc: ReplicasPerDc, members: Members): Reason | undefined {
   if (replicasPerDc === undefined) {
     const node = members.find(({ dc }) => dc !== undefined);

@@ -2,7 +2,7 @@
 import type { WriteEntry } from './outputs';
 
 export interface FullDisk {
-  /** Writes that must become durable before any other, by record key. */
+  /** The writes to retry, by record key. They must become durable before any other write. */
   readonly deferred: Map<string, WriteEntry>;
   /** Writes that have failed since the node started. */
   attempts: number;

@@ -14,7 +14,7 @@ export type Input =
   | { readonly kind: 'Client'; readonly request: ClientRequest }
   /** The user requests a ring change through this node. */
   | { readonly kind: 'ChangeRing'; readonly change: RingChange }
-  /** The incomplete changes that the user has requested through any node. Produces no outputs. */
+  /** The unfinished ring changes that the user has requested through any node. Produces no outputs. */
   | {
       readonly kind: 'RingRequests';
       readonly requests: readonly RingRequest[];
@@ -23,10 +23,7 @@ export type Input =
   | { readonly kind: 'Timer'; readonly timer: Timer }
   | { readonly kind: 'StorageDone'; readonly op: number; readonly result: StorageResult };
 
-/**
- * A client's get, put or delete. `Context` is the type of the causal context, which selects the versions that a write
- * replaces.
- */
+/** A client's get, put or delete. A write's causal context selects the versions that it replaces. */
 export type ClientRequest<Context = Clock | undefined> = {
   readonly request: RequestId;
   readonly key: string;
@@ -64,7 +61,6 @@ export type StorageResult =
   | { readonly kind: 'Read'; readonly values: readonly (Uint8Array | undefined)[] }
   | {
       readonly kind: 'Scanned';
-      /** The scanned records, in key order. */
       readonly records: readonly StoredRecord[];
       /** The key after which the scan continues; undefined at the end. */
       readonly next: string | undefined;

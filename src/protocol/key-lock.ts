@@ -1,5 +1,5 @@
-// Per-key locks serialise read-merge-write, so that concurrent writes on a replica do not overwrite each other (rule
-// 12). All I/O goes through the lock, which is released automatically when a callback returns with no I/O pending.
+// Per-key locks serialise each read-merge-write, so that concurrent writes do not overwrite each other (rule 12). All
+// I/O goes through the lock, which is released automatically when a callback returns with no I/O pending.
 import { assert } from '../base/assert';
 import { type Core, read, trace, write } from './core';
 import type { StorageResult } from './inputs';
@@ -15,14 +15,10 @@ export interface LockedKey {
   readonly key: string;
   read(records: readonly string[], then: (result: StorageResult) => void): void;
   write(batch: readonly WriteEntry[], release: () => void, then?: () => void): void;
-  /** Runs `then` after this lock is released. */
   afterRelease(then: () => void): void;
 }
 
-/**
- * Runs `work` once it has the key's lock. If the queue is full because the disk cannot keep up, calls `onQueueFull`
- * immediately instead.
- */
+/** Runs `work` once it has the key's lock. If `MAX_WAITING` operations are queued, calls `onQueueFull` instead. */
 export function withKeyLock(core: Core, key: string, work: (lock: LockedKey) => void, onQueueFull: () => void): void {
   const lock = core.locks.get(key);
   if (lock !== undefined) {

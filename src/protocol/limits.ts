@@ -1,9 +1,9 @@
-// Size limits that normally only large runs reach. The swarm lowers them, so that its short runs reach them too.
+// Size limits that only large runs reach. The randomized tests (src/swarm) lower them, so that short runs do too.
 
 export const DEFAULT_LIMITS = {
-  /** Purged tombstones that a node remembers (purged-keys.ts). */
+  /** The number of purged tombstones that a node remembers (purged-keys.ts). */
   purgedKeys: 4096,
-  /** Unowned keys that a node tracks at once (unowned-keys.ts). */
+  /** The number of keys that a node tracks for handoff because it stores but does not own them (unowned-keys.ts). */
   unownedKeys: 512,
   /** Records per batch of a disk scan or range stream. */
   scanRecords: 256,

@@ -1,5 +1,5 @@
-// The union of all messages between nodes, named in the imperative. A message must not be modified after sending,
-// because the in-process executor passes it by reference.
+// The union of all messages between nodes, named in the imperative. Never modify a message after sending it: nodes that
+// run in one thread receive it by reference.
 
 import type { RequestMessage } from './coordinator/request-messages';
 import type { HintMessage } from './handoff/hint-messages';

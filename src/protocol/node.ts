@@ -62,24 +62,21 @@ export interface ProtocolNode {
    */
   start(now: LabTime, diskFull?: Reason): Output[];
   /**
-   * Handles one input and returns the resulting outputs. `clockUs` is the node's possibly skewed clock, used only to
-   * timestamp versions. `metricsOnly` is true if the resulting events are not traced.
+   * Handles one input and returns the outputs. `clockUs` is the node's possibly skewed clock, used only to timestamp
+   * versions. `metricsOnly` is true if the resulting events are not traced.
    */
   step(input: Input, now: LabTime, clockUs: number, metricsOnly?: boolean): Output[];
   /** True if the request is closed, so that its timers have no effect. */
   isOver(request: RequestId): boolean;
-  /**
-   * True while a request, storage operation, hint delivery, anti-entropy round, tombstone purge, rebuild or ring change
-   * is in progress.
-   */
+  /** True while a request, disk operation, hint delivery, anti-entropy round, purge, rebuild or ring change runs. */
   busy(): boolean;
   /** True if the node's only work is the comparison of Merkle roots that starts a scheduled anti-entropy round. */
   isOnlyComparingRoots(): boolean;
 }
 
 /**
- * Creates the state machine around a booted `core`. `writes` are the start-up writes, which it retries if the disk was
- * full. `dataLoss` is set if the node must rebuild acknowledged data.
+ * Creates the state machine around a booted `core`. `writes` are the start-up writes, retried if the disk was full.
+ * `dataLoss` starts a `cp` rebuild, and `hasLostData` starts anti-entropy without delay.
  */
 export function createProtocolNode(
   core: Core,

@@ -18,9 +18,7 @@ export type Output =
   /** The node has left the cluster and must be stopped permanently. */
   | { readonly kind: 'Leave' };
 
-/**
- * A storage operation on engine keys (records.ts). The host responds with StorageDone, for a write once it is durable.
- */
+/** A storage operation on the keys of records.ts. The host responds with StorageDone, after any write is durable. */
 export type StorageCommand =
   | { readonly kind: 'Read'; readonly op: number; readonly keys: readonly string[] }
   /** Reads records with `prefix` that sort after `after`, until `count` records or `bytes` bytes are reached. */

@@ -6,7 +6,7 @@ import type { RequestPlan } from './ring/preference';
 import type { VersionSet } from './versions/version-set';
 import type { Versioning } from './versions/versioning';
 
-/** A method returns undefined to leave the decision to the built-in code. */
+/** Each method may return undefined, in which case the built-in algorithm decides. */
 export interface Overrides {
   readonly versioning?: Versioning;
   plan?(key: string): RequestPlan | undefined;

@@ -4,8 +4,5 @@ import type { Settings } from './settings';
 /** True if fallbacks count towards a quorum (rule 17). */
 export const isSloppy = (settings: Settings): boolean => settings.consistency === 'ap' && settings.hintedHandoff;
 
-/**
- * True if only home replicas count towards a quorum. Replicas then reject requests with an older ring (rules 18,
- * 19).
- */
+/** True in `cp` and `ca` mode, where quorums are strict and replicas reject an outdated ring (rules 18, 19). */
 export const isStrict = (settings: Settings): boolean => settings.consistency !== 'ap';

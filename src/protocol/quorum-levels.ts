@@ -27,8 +27,8 @@ type RequestKind = 'get' | 'put' | 'delete';
 const OPTIONS = { get: ['r', 'pr'], put: ['w', 'pw'], delete: ['w', 'pw'], load: ['r', 'w', 'pr', 'pw'] } as const;
 
 /**
- * Returns the `quorum` field of a request, load plan or event: the options that apply, in a fixed order. If none apply,
- * the field is omitted, so that it does not change the trace hash.
+ * Returns `{ quorum }` with the options that apply to `kind`, in a fixed order. Returns undefined if none apply, so
+ * that an empty field does not change the trace hash.
  */
 export function quorumField(
   kind: RequestKind | 'load',
@@ -120,8 +120,8 @@ function levelError(settings: Settings, option: QuorumOption, level: QuorumLevel
   return undefined;
 }
 
-// Returns an error if a level waits for fewer than min(R, W) replicas in `cp` or `ca` mode. Even a majority can be too
-// few: a node that lost its disk rebuilds on the assumption that min(R, W) replicas have each version (rebuilding.ts).
+// In `cp` or `ca` mode, returns an error if a level waits for fewer than min(R, W) replicas. Even a majority can be too
+// few, because a rebuild after disk loss assumes that min(R, W) replicas have each version (rebuilding.ts).
 function weakQuorumError(settings: Settings, option: QuorumOption, level: QuorumLevel): string | undefined {
   if (!isStrict(settings) || countsOnlyHomeReplicas(option)) return undefined;
   const { consistency, n, r, w, replicasPerDc } = settings;

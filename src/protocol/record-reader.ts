@@ -3,10 +3,7 @@ import { decode as decodeVarint } from 'uint8-varint';
 import { textOf } from '../base/bytes';
 import { LabError } from '../base/lab-error';
 
-/**
- * Node names of up to this many bytes are cached: they occur in every record, and a lookup is ten times faster than
- * decoding.
- */
+/** Node names of up to this many bytes are cached. They occur in every record, and decoding is ten times slower. */
 const NAME_BYTES = 6;
 const MAX_CACHED_NAMES = 4096;
 const names = new Map<number, string>();

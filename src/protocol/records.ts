@@ -24,8 +24,8 @@ export const REBUILDING_KEY = 'm/rebuilding';
 /** A reused buffer for encoding. Finished records are copied out of it. */
 const scratch = new ByteWriter();
 /**
- * The property that caches a version set on its encoded bytes. The memtable returns the same array, so recent writes
- * need no decoding. A separate cache map would cost as much as encoding.
+ * `encodeSet` stores the version set on the encoded array under this symbol. The memtable returns that same array, so
+ * recent writes need no decoding. A separate cache map would cost as much as encoding.
  */
 const DECODED_SET = Symbol('version set');
 type SetRecord = Uint8Array & { [DECODED_SET]?: VersionSet };
@@ -76,7 +76,7 @@ export const decodeNumber = (bytes: Uint8Array): number => decodeVarint(bytes);
 export const encodeText = utf8;
 export const decodeText = textOf;
 
-/** The last actor and counter with which a node coordinated a write of a key as a fallback. */
+/** The actor and counter that this node last used for a key when it coordinated a write as a fallback. */
 export interface FallbackActor {
   /** The number of the fallback actor, counted from 1 across all keys. */
   readonly epoch: number;

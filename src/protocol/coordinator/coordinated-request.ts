@@ -10,12 +10,11 @@ import type { VersionSet } from '../versions/version-set';
 import type { MergedResponse, Operation, ReplicaState } from './outcome';
 import { countMissingResponses, type KeyCondition, unmetConditions } from './quorum-conditions';
 
-/** The state of one contacted replica. A timed-out slot stays in the list when a fallback replaces it. */
+/** The state of one replica that the coordinator contacted. The slot is kept even after a fallback replaces it. */
 export interface ReplicaSlot {
   readonly node: NodeId;
   readonly standsInFor: NodeId | undefined;
   state: ReplicaState['state'];
-  /** True if the replica rejected the write because its disk is full. */
   diskFull: boolean;
   readonly since: LabTime;
   /** Reads: the versions returned; undefined if the replica does not have the key. */
@@ -49,7 +48,7 @@ export interface CoordinatedRequest {
   readonly newOwners: readonly NodeId[];
   /** `cp`, `ca`: the ring version used throughout the request. */
   readonly ring: RequestRing | undefined;
-  /** If a replica rejected the request's ring as outdated: that replica's newer ring version. */
+  /** Set when a replica rejects the request's ring as outdated. Holds that replica's newer ring version. */
   outdatedBy: string | undefined;
   /** The extended preference list, from which fallbacks are chosen, each at most once. */
   readonly extendedPreference: readonly NodeId[];
@@ -67,10 +66,7 @@ export interface CoordinatedRequest {
   answered: boolean;
   outcome: 'ok' | 'failed' | 'unknown';
   reason: Reason | undefined;
-  /**
-   * Reads: the merged versions returned to the client. Writes: the versions to replicate, set once they are durable
-   * locally.
-   */
+  /** Reads: the merged versions for the client. Writes: the versions to replicate, set once they are durable here. */
   result: VersionSet | undefined;
   /** The merged value returned to the client instead of siblings. */
   merged: MergedResponse | undefined;
@@ -84,9 +80,9 @@ export const isWaiting = ({ state }: ReplicaSlot): boolean => state === 'waiting
 export const homeReplicaOfTarget = ({ node, standsInFor }: Target): NodeId => standsInFor ?? node;
 
 /**
- * Counts the home replicas whose slot satisfies the `counts` predicate; with two quorum lists, returns the lower count.
- * A home replica and its fallback count once, because their data ends up on the same disk. The result stays below
- * `needed` while a condition of the per-request quorum is unmet.
+ * Counts progress towards the quorum: the home replicas that have a slot for which `counts` is true. A home replica and
+ * its fallback count once, because their data ends up on one disk. With two quorum lists, the lower count applies. The
+ * result stays below `needed` while a condition of the per-request quorum is unmet.
  */
 export function countTowardsQuorum(
   { quorums, slots, needed, conditions }: CoordinatedRequest,
@@ -122,8 +118,8 @@ export const replicaStates = (request: CoordinatedRequest): ReplicaState[] => [
 ];
 
 /**
- * True if the request is past its timeout, for example after a node pause. Its data may have been deleted and purged
- * since (rule 28), so that data must not be sent to replicas.
+ * True if the request has outlived its timeout, for example during a node pause. The key may have been deleted and
+ * purged since (rule 28), so the coordinator must not send the request's data to replicas.
  */
 export const isPastTimeout = (
   { now, settings }: { readonly now: LabTime; readonly settings: Settings },
@@ -176,7 +172,7 @@ const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => n
 const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
-// Returns the replicas to report as timed out. With a per-request quorum this excludes pending nodes: the request can
-// fail right after contacting a node that cannot help it, such as a fallback under PW.
+// Returns the replicas to report as timed out. Replicas that are still waiting count too, except with a per-request
+// quorum: such a request can fail before they have had time to respond.
 const unresponsiveSlots = ({ slots, conditions }: CoordinatedRequest): ReplicaSlot[] =>
   slots.filter((slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined));

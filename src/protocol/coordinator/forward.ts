@@ -59,7 +59,7 @@ export function onCoordinateWrite(
   { request, key, value, context, quorum }: CoordinateWrite,
 ): void {
   if (isDiskFull(core) && !core.seenForwards.has(request)) {
-    rememberForward(core, request); // a duplicate of this message must not run the write that we reject here
+    rememberForward(core, request); // so that a duplicate of this message cannot run the rejected write
     send(core, from, { kind: 'RefuseWrite', request });
     return;
   }
@@ -100,8 +100,8 @@ export function onAcceptTimeout(core: Core, write: ForwardedWrite, unresponsive:
   if (write.accepted || write.response !== undefined || write.forwardedTo.at(-1) !== unresponsive) return;
   const { request } = write.clientWrite;
   const next = nextCoordinator(core, write);
-  // Do not re-forward in `cp` or `ca` mode, where a write must take effect at most once, or if only the primary may
-  // coordinate it.
+  // Do not re-forward in `cp` or `ca` mode, where a write must take effect at most once. Nor with primary-secondary
+  // replication, where only the primary may coordinate.
   const mayReforward = core.settings.consistency === 'ap' && core.settings.replication === 'peer-to-peer';
   const instead = mayReforward ? next : undefined;
   if (!mayReforward && next !== undefined) probe('forward-not-retried');
@@ -170,8 +170,8 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
 }
 
 /**
- * Handles a coordinator's report on a forwarded write. The first report is passed to the client, and the final one
- * closes the request. A coordinator that timed out may still report.
+ * Passes a coordinator's first report on to the client, and closes the request on the final report. A report may also
+ * come from an earlier coordinator that timed out.
  */
 export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): void {
   const write = core.forwarded.get(report.request);

@@ -10,8 +10,6 @@ export interface ForwardedWrite {
   /** Coordinators that rejected the write because their disk is full. They stored nothing. */
   readonly rejectedBy: NodeId[];
   forwardedAt: LabTime;
-  /** True once the current coordinator has accepted the write. */
   accepted: boolean;
-  /** The response sent to the client, if any. */
   response: ClientReply | undefined;
 }

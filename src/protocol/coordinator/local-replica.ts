@@ -124,7 +124,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
   };
   lock.read([hintKey(owner, key), actorKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      // Discarding the unreadable hint gives the node a new actor ID, so it is safe to restart at epoch 0.
+      // `discardUnreadable` gives the node a new actor ID, so its fallback actor numbers can safely restart at 0.
       discardUnreadable(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }

@@ -1,4 +1,4 @@
-// Merges siblings into one value for the client's response (conflicts: merge) and traces the result.
+// With `conflicts: 'merge'`, merges siblings into one value for the client's response and traces the result.
 import { describeReason, reasonFor } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import { summarise, type ValueSummary } from '../value';
@@ -38,7 +38,6 @@ function mergeFailureFields({ line, message, reasonData: cause = reasonFor('erro
   return { problem: describeReason(reasonData).slice(0, MAX_ERROR_LENGTH), reasonData };
 }
 
-/** Returns the `merged` field for an event, or an empty object if nothing was merged. */
 export const mergedSummaryField = (
   merged: MergedResponse | undefined,
 ): { readonly merged?: { readonly value: ValueSummary | undefined } } =>

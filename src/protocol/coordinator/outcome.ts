@@ -7,7 +7,6 @@ export type Operation = 'put' | 'get' | 'delete';
 /** `failed`: nothing was stored. `unknown`: the write may have taken effect (rule 16). */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
-/** The status of one replica in a request. */
 export interface ReplicaState {
   readonly node: NodeId;
   /**
@@ -20,7 +19,7 @@ export interface ReplicaState {
   readonly state: 'acknowledged' | 'waiting' | 'timed-out' | 'refused' | 'skipped';
 }
 
-/** The result of merging siblings (conflicts: merge). An undefined value is a deletion. */
+/** The result of merging siblings with `conflicts: 'merge'`. An undefined value is a deletion. */
 export interface MergedResponse {
   readonly value: Value | undefined;
 }

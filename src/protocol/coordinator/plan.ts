@@ -53,13 +53,13 @@ export function planReadAll({ ring, settings }: Core, key: string): RequestPlan 
 export const conditionsFor = (core: Core, plan: RequestPlan, { conditions }: RequestQuorum): KeyCondition[] =>
   conditions.map((condition) => {
     const { option, dc } = condition;
-    // PR counts only home replicas. The quorum list of an `all` read includes fallbacks, so use the preference list.
+    // The PR option counts only home replicas, but an `all` read also has fallbacks in `plan.quorums`.
     const lists = plan.all && countsOnlyHomeReplicas(option) ? [plan.preference] : plan.quorums;
     const eligible = lists.map((list) => list.filter((node) => dc === undefined || datacenterOf(core, node) === dc));
     return { ...condition, eligible };
   });
 
-/** Returns why the plan's nodes cannot satisfy the per-request quorum; undefined if they can or there is none. */
+/** Returns why the planned nodes cannot satisfy `quorum`. Returns undefined if they can, or if `quorum` is unset. */
 export function unreachableQuorumReason(
   core: Core,
   plan: RequestPlan,
@@ -70,7 +70,7 @@ export function unreachableQuorumReason(
   return unmet.length === 0 ? undefined : reasonFor('unavailable-quorum', unmet);
 }
 
-/** True unless the request is a `local_quorum` write and the node is in another datacenter (rule 44). */
+/** True if the node may coordinate the write. A `local_quorum` write must stay in this datacenter (rule 44). */
 export const mayCoordinate = (core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean =>
   quorum === undefined ||
   isInLocalDatacenter(core, node) ||

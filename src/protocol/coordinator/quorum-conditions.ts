@@ -31,7 +31,6 @@ export function countMissingResponses(conditions: readonly KeyCondition[], respo
   return Math.max(any, home);
 }
 
-/** Returns the conditions that the responders do not satisfy. */
 export const unmetConditions = (conditions: readonly KeyCondition[], responders: readonly Target[]): UnmetCondition[] =>
   conditions.flatMap((condition) => {
     const { option, level, dc = null, needed } = condition;

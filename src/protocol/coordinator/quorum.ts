@@ -88,7 +88,7 @@ export function openRequest(
   return open;
 }
 
-/** Starts tracking a replica's response (its slot), and sets a timeout if the replica is remote. */
+/** Adds a slot that tracks the target's response. Sets a timeout unless the target is this node. */
 export function openSlot(core: Core, request: CoordinatedRequest, { node, standsInFor }: Target): ReplicaSlot {
   const slot: ReplicaSlot = {
     node,
@@ -114,7 +114,6 @@ export function openSlot(core: Core, request: CoordinatedRequest, { node, stands
 export const isReadPhase = ({ phase, op }: CoordinatedRequest): boolean =>
   phase === 'learn' || (phase === 'quorum' && op === 'get');
 
-/** Sends the current phase's read or write to the slot's node. */
 export function sendToReplica(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
   const { key } = request;
   if (isReadPhase(request)) {
@@ -131,7 +130,6 @@ export function sendToReplica(core: Core, request: CoordinatedRequest, slot: Rep
   }
 }
 
-/** A replica's read result: its versions and any purged tombstone that it remembers. */
 type ReplicaResponse = Partial<Pick<ReplicaSlot, 'found' | 'purged'>>;
 
 /** Records a replica's write acknowledgement or read response. */
@@ -165,7 +163,7 @@ export function recordResponse(
   });
 }
 
-/** Marks a replica as having rejected the request because it has a newer ring. Returns true if the slot changed. */
+/** Records that a replica rejected the request because the request's ring is outdated. Returns false if ignored. */
 export function markRejectedForOldRing(
   core: Core,
   request: CoordinatedRequest,
@@ -180,7 +178,7 @@ export function markRejectedForOldRing(
   return true;
 }
 
-/** Stops counting a replica towards the quorum because it has lost data. Returns true if the slot changed. */
+/** Records that a replica has lost data and cannot count towards the quorum. Returns false if nothing changed. */
 export function markReplicaRebuilding(core: Core, request: CoordinatedRequest, replica: NodeId): boolean {
   const slot = request.slots.find((one) => one.node === replica);
   if (slot === undefined || (slot.state !== 'waiting' && slot.state !== 'timed-out')) return false;
@@ -190,7 +188,7 @@ export function markReplicaRebuilding(core: Core, request: CoordinatedRequest, r
   return true;
 }
 
-/** Merges the versions returned so far, excluding those deleted by a purged tombstone. */
+/** Merges the replicas' responses so far. Drops versions that a replica reports as deleted and purged. */
 export function mergeResponses(core: Core, request: CoordinatedRequest): VersionSet {
   let set = EMPTY_SET;
   for (const slot of request.slots)
@@ -221,7 +219,7 @@ export function onReplicaTimeout(core: Core, request: CoordinatedRequest, replic
   return true;
 }
 
-// Stores a local hint for a new owner that missed the write.
+// Stores a hint on this node if the slot's node is about to own the key (ring change) and missed the write.
 function storeHintForNewOwner(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
   if (!isNewOwner(request, slot) || !isSloppy(core.settings) || request.op === 'get' || request.result === undefined)
     return;
@@ -229,10 +227,7 @@ function storeHintForNewOwner(core: Core, request: CoordinatedRequest, slot: Rep
   mergeIntoHint(core, slot.node, request.key, request.result, { stored: noop, refused: noop });
 }
 
-/**
- * Replaces a replica that rejected the write (hint limit or full disk) without waiting. Returns true if the request
- * changed.
- */
+/** Tries a fallback for a replica that rejected the write. Returns false if the rejection is ignored. */
 export function onReplicaRejection(
   core: Core,
   request: CoordinatedRequest,

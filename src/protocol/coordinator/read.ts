@@ -61,10 +61,7 @@ export function coordinateRead(
   }
 }
 
-/**
- * Called after each response or timeout. Responds once the outcome is certain; runs read repair and closes when no
- * replica is pending.
- */
+/** Responds once the outcome is certain. When no replica is pending, runs read repair and closes the request. */
 export function advanceRead(core: Core, request: CoordinatedRequest): void {
   const mayLearnMore = request.all && request.slots.some(isWaiting);
   const certain = request.answered ? undefined : quorumOutcome(request);

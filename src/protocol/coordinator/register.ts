@@ -70,10 +70,7 @@ export function advanceLearnPhase(core: Core, request: CoordinatedRequest): void
   closeRequest(core, request);
 }
 
-/**
- * The write-back phase of a read: sends the newest version to replicas that lack it, and responds once a majority has
- * it.
- */
+/** Writes the newest version back to the replicas that lack it. The read responds once a majority has it. */
 export function writeBack(core: Core, request: CoordinatedRequest, newest: VersionSet): void {
   const { set: stored } = core.versioning.truncate(newest);
   const learned = request.slots;
@@ -125,7 +122,7 @@ export function beginStorePhase(
   trace(core, { kind: 'StorePhaseStarted', request: request.request, needed: request.needed, held });
 }
 
-/** Returns a conflict if the put has a context and the stored version is newer than that context. */
+/** Returns a conflict error if the write has a context and that context does not cover the stored version. */
 export function compareAndSetConflict({ context }: ClientWrite, stored: VersionSet): Reason | undefined {
   const [newest] = stored.siblings;
   if (context.length === 0 || newest === undefined || covers(context, newest.dot)) return undefined;

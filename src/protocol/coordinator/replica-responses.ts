@@ -29,14 +29,14 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     return;
   }
   if (kind === 'ReturnReplica' && isOwnerWithoutData(core, from)) {
-    onRefuseRead(core, from, id); // the replica lacks data for its ranges but does not know it yet
+    onRefuseRead(core, from, id); // the ring lists this replica as lacking its data, though it may not know
     return;
   }
   recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});
   advanceRequest(core, request);
 }
 
-/** Handles a write rejected for a hint limit or a full disk, by trying the next node immediately. */
+/** Tries the next node at once after a rejection for a hint limit or a full disk. */
 export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: RefuseHint | RefuseWrite): void {
   const isFull = kind === 'RefuseWrite';
   const forwarded = core.forwarded.get(id);
@@ -49,7 +49,7 @@ export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: R
   if (onReplicaRejection(core, request, from, isFull ? 'disk-full' : 'no-hint')) advanceRequest(core, request);
 }
 
-/** Handles a read rejected by a replica that has lost data. */
+/** Handles a replica's rejection of a read. A replica rejects reads after it has lost data. */
 export function onRefuseRead(core: Core, from: NodeId, id: RequestId): void {
   const request = core.coordinated.get(id);
   if (request !== undefined && isReadPhase(request) && markReplicaRebuilding(core, request, from))
@@ -78,8 +78,7 @@ export function onRequestTimeout(core: Core, id: RequestId): void {
   }
   const request = core.coordinated.get(id);
   if (request === undefined) return;
-  // A node that forwarded a write and then coordinated it itself has two timers. Ignore the earlier one, which was set
-  // for the forwarding.
+  // If this node forwarded the write and later took it over, two timers exist. Ignore the one set when forwarding.
   if (core.now - request.openedAt < usFromMs(core.settings.requestTimeoutMs)) {
     probe('timer-of-forwarding');
     return;

@@ -32,7 +32,6 @@ export type RequestEvent =
       readonly request: RequestId;
       readonly asked: NodeId;
       readonly afterUs: number;
-      /** The next coordinator to try, if any. */
       readonly next: NodeId | undefined;
     }
   | {
@@ -47,7 +46,7 @@ export type RequestEvent =
       /** New owners in a pending ring change, which also receive writes. Absent if there are none. */
       readonly gainers?: readonly NodeId[];
     }
-  /** `cp`: the learn phase found the newest version. Replicas now store it (read) or its successor (write). */
+  /** `cp`: the coordinator has read the newest version. Replicas now store it (for a get) or a newer one (write). */
   | {
       readonly kind: 'StorePhaseStarted';
       readonly request: RequestId;
@@ -63,9 +62,7 @@ export type RequestEvent =
       readonly since: number;
       readonly standIn: NodeId | undefined;
     }
-  /**
-   * The coordinator sees too few healthy nodes and rejects the request without contacting any. RequestAnswered follows.
-   */
+  /** The coordinator sees too few healthy nodes and rejects the request at once. RequestAnswered follows. */
   | {
       readonly kind: 'RequestRefused';
       readonly request: RequestId;
@@ -84,7 +81,7 @@ export type RequestEvent =
       readonly replica: NodeId;
       readonly answered: number;
       readonly needed: number;
-      /** Reads only: whether the replica knew the key. */
+      /** Reads only: true if the replica has the key. */
       readonly found: boolean | undefined;
     }
   | {
@@ -94,10 +91,7 @@ export type RequestEvent =
       readonly afterUs: number;
       readonly replacement: NodeId | undefined;
     }
-  /**
-   * A replica rejected the write, because its disk is full or it is a fallback that cannot store the hint (see
-   * HintRefused).
-   */
+  /** A replica rejected the write: its disk is full, or it is a fallback that cannot store the hint (HintRefused). */
   | {
       readonly kind: 'ReplicaRefused';
       readonly request: RequestId;

@@ -4,6 +4,5 @@ import type { Core } from '../core';
 
 const MAX_OPEN_REQUESTS = 1000;
 
-/** Returns the reason to reject a request if the node is at the limit, else undefined. */
 export const overloadReason = ({ self, coordinated, forwarded }: Core): Reason | undefined =>
   coordinated.size + forwarded.size < MAX_OPEN_REQUESTS ? undefined : reasonFor('overloaded', self, MAX_OPEN_REQUESTS);

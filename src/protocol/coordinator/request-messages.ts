@@ -47,7 +47,7 @@ export interface ReportWrite {
   readonly request: RequestId;
   readonly outcome: Outcome;
   readonly reason: Reason | undefined;
-  /** The coordinator's siblings after the write, so that the client sees every version that its new context covers. */
+  /** The coordinator's siblings after the write. The client must see every version that the new context covers. */
   readonly siblings: readonly Sibling[] | undefined;
   /** The merged value returned instead of the siblings. */
   readonly merged?: MergedResponse | undefined;
@@ -103,9 +103,7 @@ export interface ReturnReplica {
   readonly key: string;
   /** The replica's versions; undefined if it does not have the key. */
   readonly set: VersionSet | undefined;
-  /**
-   * A purged tombstone that the replica remembers (purged-keys.ts). It suppresses older versions from other replicas.
-   */
+  /** A tombstone that the replica has purged but remembers (purged-keys.ts). It hides other replicas' old versions. */
   readonly purged?: VersionSet | undefined;
 }
 

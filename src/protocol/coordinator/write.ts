@@ -32,7 +32,6 @@ import {
 import { beginLearnPhase, beginStorePhase, compareAndSetConflict } from './register';
 import { markUnknownIfMaybeStored, rejectRequest, rejectUnavailable } from './rejection';
 
-/** A write that the coordinator has accepted. */
 interface OpenWrite {
   readonly clientWrite: ClientWrite;
   readonly open: CoordinatedRequest;
@@ -166,8 +165,8 @@ function rejectWrite(
   closeRequest(core, open);
 }
 
-// Makes this node a fallback for the first home replica in its datacenter. Needed when a write was forwarded here
-// although, in this node's own view, it is not one of the key's targets.
+// Makes this node a fallback for the first home replica in its datacenter. A peer with a different membership view can
+// forward a write here although this node's own plan does not include itself.
 function selfAsFallback(core: Core, plan: RequestPlan): Target {
   probe('unexpected-fallback-coordinator');
   return {

@@ -26,10 +26,7 @@ export function tickHints(core: Core): void {
   for (const owner of core.hints.owners()) if (isHealthy(core, owner)) deliverHintsTo(core, owner);
 }
 
-/**
- * Sends the owner its hints. Does nothing on a full disk, where delivered hints could not be deleted and would be
- * resent forever.
- */
+/** Sends the owner its hints. Skipped on a full disk, where delivered hints cannot be deleted and would repeat. */
 export function deliverHintsTo(core: Core, owner: NodeId): void {
   if (isDiskFull(core)) return;
   for (let free = MAX_CONCURRENT_DELIVERIES - core.hints.inFlightTo(owner); free > 0; free--) {
@@ -56,7 +53,7 @@ function deliverHint(core: Core, hint: HeldHint): void {
   });
 }
 
-/** Handles an unacknowledged delivery. The next round resends the hint; a duplicate is harmless. */
+/** Handles a delivery that was not acknowledged. The next gossip interval resends the hint; duplicates are harmless. */
 export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   const hint = core.hints.get(owner, key);
   if (hint === undefined) return;
@@ -64,10 +61,7 @@ export function onHintTimeout(core: Core, owner: NodeId, key: string): void {
   endHintReplication(core, hint);
 }
 
-/**
- * Deletes the hint that the owner acknowledged. If the hint has gained versions since it was sent, it is kept and sent
- * again.
- */
+/** Deletes the acknowledged hint. A hint that gained versions after it was sent is kept and sent again. */
 export function onAcknowledgeHint(core: Core, from: NodeId, { key, clock }: AcknowledgeHint): void {
   if (isDiskFull(core)) return; // the hint is resent when there is space to delete it
   if (core.hints.get(from, key) !== undefined) deleteDeliveredHint(core, from, key, clock);
@@ -92,7 +86,7 @@ function deleteDeliveredHint(core: Core, owner: NodeId, key: string, clock: Ackn
   withKeyLock(core, key, deleteIfDelivered, retryLater);
 }
 
-/** Reports and drops a hint that could not be read during an ownership handoff. */
+/** Reports and drops a hint that was unreadable when this node tried to pass it to the key's new owners. */
 export function onHintReadFailed(core: Core, owner: NodeId, key: string, result: StorageResult): void {
   decodeHintResult(core, key, result);
   const hint = core.hints.get(owner, key);

@@ -22,10 +22,7 @@ export type HandoffEvent =
       readonly heldBy: readonly NodeId[];
       readonly held: number;
     }
-  /**
-   * The hint is past the hint window but is kept, because fewer than W home replicas are known to have its data.
-   * Emitted once.
-   */
+  /** A hint older than the hint window is kept, because fewer than W home replicas have confirmed it. Emitted once. */
   | {
       readonly kind: 'HintKept';
       readonly key: string;
@@ -57,8 +54,8 @@ export interface RecoveredHint {
   readonly owner: NodeId;
   readonly storedAtMs: number;
   /**
-   * The hint's versions, which may include a write that became durable just before a crash and has no event. Omitted
-   * after the first 2,000 hints, to limit the event's size.
+   * The hint's versions. The trace may lack a write that became durable just before a crash, so they are listed here.
+   * Only the first 2,000 hints have them, to limit the event's size.
    */
   readonly siblings: readonly SiblingSummary[] | undefined;
 }

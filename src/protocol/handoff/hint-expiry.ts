@@ -13,7 +13,7 @@ import { type Clock, descends } from '../versions/clock';
 import type { HeldHint, HintReplication } from './hint-index';
 import { decodeHintResult, deleteHint, dropUnreadableHint } from './hint-store';
 
-/** The maximum number of overdue hints processed per gossip interval. */
+/** The maximum number of hints older than the hint window that are processed per gossip interval. */
 const MAX_AGED_HINTS_PER_ROUND = 256;
 
 const hintWindowUs = ({ settings }: Core): number =>
@@ -61,10 +61,7 @@ function replicateToHomeReplicas(core: Core, hint: HeldHint, homeReplicas: reado
   });
 }
 
-/**
- * Records that a home replica has stored everything that `clock` covers, and expires hints that have reached W
- * replicas.
- */
+/** Records that `replica` has stored all writes that `clock` covers. Expires hints that W replicas now have. */
 export function recordHintReplicated(core: Core, replica: NodeId, key: string, clock: Clock): void {
   for (const owner of core.hints.ownersOf(key)) {
     const hint = core.hints.get(owner, key);
@@ -87,10 +84,10 @@ function expireHint(core: Core, { owner, key, storedAt }: HeldHint, replication:
         trace(core, { kind: 'HintExpired', key, owner, ageMs, heldBy, held: core.hints.held });
       deleteHint(lock, owner, emitExpired);
     });
-  withKeyLock(core, key, deleteIfReplicated, () => {}); // if the queue is full, a later interval retries
+  withKeyLock(core, key, deleteIfReplicated, () => {}); // if the lock queue is full, the next round retries
 }
 
-/** Ends the attempt to copy an overdue hint to its home replicas, once the replica timeout has passed. */
+/** Stops waiting for the home replicas to store a hint that is due to expire, once the replica timeout has passed. */
 export function endHintReplication(core: Core, hint: HeldHint): void {
   const { replication } = hint;
   if (replication === undefined || core.now - replication.since < usFromMs(core.settings.replicaTimeoutMs)) return;
@@ -98,7 +95,7 @@ export function endHintReplication(core: Core, hint: HeldHint): void {
   if (replication.heldBy.size < core.settings.w) emitHintKept(core, hint, [...replication.heldBy]);
 }
 
-/** Emits HintKept once per hint, instead of in every gossip interval. */
+/** Reports that a hint is older than the hint window but cannot expire yet. Emits only once per hint. */
 function emitHintKept(core: Core, hint: HeldHint, homeReplicas: readonly NodeId[]): void {
   if (hint.hasEmittedKept) return;
   hint.hasEmittedKept = true;

@@ -1,5 +1,4 @@
-// An in-memory index of the hints on disk: their owners, ages and delivery state. It avoids scanning all hints except
-// at start-up.
+// An in-memory index of the hints on disk, with their owners, ages and delivery state. Only start-up scans the disk.
 import type { LabTime, NodeId } from '../../base/ids';
 import type { Clock } from '../versions/clock';
 
@@ -12,13 +11,13 @@ export interface HeldHint {
   attempts: number;
   /** True while a delivery has been sent and is neither acknowledged nor timed out. */
   inFlight: boolean;
-  /** Set while an overdue hint is being copied to the home replicas so that it can expire. */
+  /** Set while a hint older than the hint window is copied to the home replicas, so that it can expire. */
   replication: HintReplication | undefined;
-  /** True once the HintKept event has reported that this hint is overdue but cannot expire yet. */
+  /** True once a HintKept event has reported that this hint is too old but cannot expire yet. */
   hasEmittedKept: boolean;
 }
 
-/** Tracks the home replicas that have stored an overdue hint's versions or newer ones. */
+/** Tracks which home replicas have stored an expiring hint's versions, or newer ones. */
 export interface HintReplication {
   readonly clock: Clock;
   readonly since: LabTime;
@@ -33,12 +32,10 @@ interface OwnerQueue {
 
 export class HintIndex {
   readonly #owners = new Map<NodeId, OwnerQueue>();
-  /**
-   * All hints, oldest first, starting at `#oldest`. Entries for replaced or deleted hints are stale and are skipped.
-   */
+  /** A queue of hints, oldest first, with its head at index `#oldest`. Replaced or deleted hints are skipped. */
   #ages: HeldHint[] = [];
   #oldest = 0;
-  /** Overdue hints in round-robin order, without stale entries. */
+  /** The hints that are older than the hint window, in round-robin order. */
   readonly #aged = new Set<HeldHint>();
   #held = 0;
   #inFlight = 0;
@@ -47,7 +44,6 @@ export class HintIndex {
     return this.#held;
   }
 
-  /** The number of deliveries in progress. */
   get inFlight(): number {
     return this.#inFlight;
   }
@@ -123,10 +119,7 @@ export class HintIndex {
     this.#inFlight += inFlight ? 1 : -1;
   }
 
-  /**
-   * Returns the owner's next hint and moves it to the back of the queue, so that an undeliverable hint does not block
-   * others.
-   */
+  /** Returns the owner's next hint and moves it to the back, so that an undeliverable hint cannot block the others. */
   nextToDeliver(owner: NodeId): HeldHint | undefined {
     const hints = this.#owners.get(owner)?.hints;
     for (const hint of hints?.values() ?? []) {
@@ -164,7 +157,7 @@ export class HintIndex {
     return this.get(hint.owner, hint.key) === hint;
   }
 
-  // Removes stale entries once they outnumber the valid ones.
+  // Drops replaced and deleted hints from the age queue once they outnumber the current ones.
   #pruneAgeQueue(): void {
     if (this.#ages.length <= 2 * this.#held + 64) return;
     this.#ages = this.#ages.slice(this.#oldest).filter((hint) => this.#isCurrentEntry(hint));

@@ -13,8 +13,6 @@ export interface DeliverHint {
 export interface AcknowledgeHint {
   readonly kind: 'AcknowledgeHint';
   readonly key: string;
-  /**
-   * The owner's untruncated clock after storing the hint. The fallback deletes its hint only if this clock covers it.
-   */
+  /** The receiver's untruncated clock after the merge. The hint is deleted only if this clock covers it. */
   readonly clock: Clock;
 }

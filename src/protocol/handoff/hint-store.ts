@@ -12,7 +12,7 @@ import { summariseSiblings, type VersionSet } from '../versions/version-set';
 import type { HandoffEvent } from './hint-events';
 import type { HeldHint } from './hint-index';
 
-/** True if the node is at its hint limit and has no hint for this owner and key to merge into. */
+/** True if storing this hint would exceed the hint limit. Merging into an existing hint never does. */
 export const isAtHintLimit = ({ hints, settings }: Core, owner: NodeId, key: string): boolean =>
   hints.get(owner, key) === undefined && hints.held >= settings.hintLimit;
 
@@ -23,8 +23,8 @@ export function traceHintRejected(core: Core, owner: NodeId, key: string): void 
 }
 
 /**
- * Updates the hint index for `set`, which replaces the hint's `held` versions. Returns the encoded record and the trace
- * event, which the caller must write and emit.
+ * Prepares to replace a hint's stored versions (`held`) with `set`, and updates the hint index. The caller must write
+ * the returned record and emit the returned event.
  */
 export function prepareHintWrite(
   core: Core,
@@ -43,13 +43,12 @@ export function prepareHintWrite(
   };
 }
 
-/** True if any sibling of `older` is still in `newer`. */
 const hasSiblingIn = (older: VersionSet, newer: VersionSet): boolean =>
   older.siblings.some(({ dot, digest }) =>
     newer.siblings.some((one) => sameDot(one.dot, dot) && one.digest === digest),
   );
 
-/** Decodes a hint from a read result. Returns undefined if it is missing or unreadable, and traces the latter. */
+/** Returns undefined if the hint is missing or unreadable. Emits RecordUnreadable in the second case. */
 export function decodeHintResult(core: Core, key: string, result: StorageResult): Hint | undefined {
   if (result.kind === 'Failed')
     trace(core, { kind: 'RecordUnreadable', key, what: 'hint', ...reasonFields(result.reason) });
@@ -65,7 +64,7 @@ export function dropUnreadableHint(core: Core, { owner, key, storedAt }: HeldHin
     const emitHintLost = (): void => trace(core, { kind: 'HintLost', key, owner, held: core.hints.held });
     deleteHint(lock, owner, emitHintLost);
   };
-  withKeyLock(core, key, deleteIfUnchanged, () => {}); // if the key's queue is full, the next delivery retries
+  withKeyLock(core, key, deleteIfUnchanged, () => {}); // if the lock queue is full, the next delivery retries
 }
 
 /**

@@ -24,8 +24,8 @@ export const nextRingLacksMajority = (core: Core): boolean =>
   core.nextRing !== undefined && !hasLiveMajority(core, core.nextRing);
 
 /**
- * Returns a queue in which a dead node's removal precedes the change in progress, or undefined if that reordering is
- * unsafe or would not help. `pending` lists the new owners that have not received their ranges.
+ * Returns a queue that removes a dead node first and then retries the ring change in progress. Returns undefined if
+ * that is unsafe or would not help. `pending` lists the new owners that have not received their ranges.
  */
 export function queueAfterSuspension(
   core: Core,
@@ -54,14 +54,14 @@ function canRemovalFinish(core: Core, change: RingChange): boolean {
   const { settings, ring, ringState } = core;
   const next = sharedRing(settings, [...ringState.configuration.changes, change]);
   const newOwners = [...movesBetween(ring, next, settings.n).gains.keys()];
-  // If the blocked change has no live majority, it must be suspended in any case. Otherwise suspend it only if this
-  // removal would not itself wait for a dead new owner.
+  // The removal needs a live majority. It must also not wait for a dead new owner, unless the ring change in progress
+  // has no live majority and must be suspended anyway.
   return hasLiveMajority(core, next) && (nextRingLacksMajority(core) || !newOwners.some((node) => isDown(core, node)));
 }
 
 /**
- * Decides whether the change may complete without the `pending` new owners, which must all be down and queued for
- * removal. If so, returns the updated list of owners that never received their ranges (`unfilled`).
+ * Returns the ring's new `unfilled` list (owners without data) if the change may complete without the `pending` new
+ * owners, else undefined. Each of them must be down and queued for removal.
  */
 export function unfilledNodesAfterSkip(
   core: Core,

@@ -25,10 +25,7 @@ import type { Claim } from './ring-state';
 
 /** The longest mean wait between two elections of one candidate, in gossip intervals. */
 const MAX_BACKOFF_INTERVALS = 16;
-/**
- * How many `suspectAfterMs` periods a blocked claimant waits for another member to take over before it starts an
- * election itself.
- */
+/** How many `suspectAfterMs` periods a blocked claimant waits to be replaced before it starts an election. */
 const STALLED_PERIODS = 3;
 
 /** Starts or continues an election if this node should be the candidate. Called every gossip interval. */
@@ -54,7 +51,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { self, ring, ringState } = core;
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
-  if (!voting) return true; // regain the vote at once, before more disk losses leave too few voters
+  if (!voting) return true; // win back the vote now, before more disk losses leave too few voters
   if (isClaimant(core) && configuration.term < highestAbandonedTerm(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
@@ -68,8 +65,8 @@ function shouldBeCandidate(core: Core): boolean {
   return [...ring.nodes, ...otherMembers(core)].find((node) => canBeClaimant(core, node)) === self;
 }
 
-// True if this node cannot adopt a newer ring because it has promised to follow a candidate that is down or not in that
-// ring. It must then start an election itself, because the two rings may disagree on who the first live member is.
+// True if this node has promised its vote to a candidate that is down or was removed, and so cannot adopt a newer ring.
+// It must start an election itself, because the two rings may disagree on which member should.
 function isBlockedByFailedCandidate(core: Core): boolean {
   const { rejectedRing, promisedTo, stalledMs } = core.ringState;
   if (stalledMs >= STALLED_PERIODS * core.settings.suspectAfterMs) return true; // see `isStalledClaimant`
@@ -79,9 +76,8 @@ function isBlockedByFailedCandidate(core: Core): boolean {
   );
 }
 
-// True if this node is the claimant and has pending changes, but cannot write them because it promised a higher term to
-// a candidate that has since failed. Another member takes over only if it made the same promise, so the claimant may
-// have to start an election itself.
+// True if this claimant cannot write its pending ring changes, because it promised a higher term to a candidate that
+// then failed. Only a member that made the same promise would take over, so the claimant may have to start an election.
 function isStalledClaimant(core: Core): boolean {
   const { configuration, promised, promisedTo } = core.ringState;
   if (configuration.claimant !== core.self || promised <= configuration.term || promisedTo === core.self) return false;
@@ -128,7 +124,6 @@ function requestPromises(core: Core, claim: Claim): void {
   }
 }
 
-/** Returns the newest configuration among this node's and those in the promises. */
 function newestRing({ ringState }: Core, { promises }: Claim): RingConfiguration {
   let newest = ringState.configuration;
   for (const { ring } of promises.values()) if (isNewerRing(ring, newest)) newest = ring;
@@ -156,7 +151,7 @@ export function onClaimRing(core: Core, from: NodeId, { term, incarnation }: Cla
     if (ringState.saves === 0) respond(); // stay silent until the promise is durable; the candidate retries
     return;
   }
-  if (isDiskFull(core)) return; // the promise could not be persisted
+  if (isDiskFull(core)) return; // a full disk cannot persist the promise
   ringState.promised = term;
   ringState.promisedTo = from;
   ringState.promisedIncarnation = incarnation;
@@ -186,8 +181,7 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   }
   if (!granted) {
     if (term < claim.term) return;
-    // This rejection concerns our old configuration, not our candidacy: the voter has already promised us the new term.
-    // Keep waiting.
+    // The voter rejected a configuration from our previous term. It did not reject this election, so keep waiting.
     if (promise.rejectsRing === true) {
       probe('election-outlasted-rejection');
       return;
@@ -202,8 +196,8 @@ export function onPromiseRing(core: Core, from: NodeId, promise: PromiseRing): v
   becomeClaimantIfElected(core, claim);
 }
 
-// Discards promises from a peer's earlier incarnation, because the peer may have forgotten them in a disk loss. Such a
-// peer cannot vote again until a majority knows its new incarnation, so any majority of promises reveals it.
+// Discards a promise if the peer that made it has since restarted, because the peer may have lost it with its disk.
+// Such a peer votes again only after a majority learns its new incarnation, so any majority of promises reveals that.
 function dropStalePromises({ ringState }: Core, { promises }: Claim): void {
   const known = [ringState.incarnations, ...[...promises.values()].map(({ incarnations }) => incarnations)];
   for (const [node, { incarnation }] of promises) {
@@ -244,7 +238,7 @@ function hasWonElection(core: Core, nodes: readonly NodeId[], promises: Claim['p
   return voters.length === 0 || votes.length > voters.length / 2;
 }
 
-// Abandons the election because this node was removed from the ring. It can safely withdraw the vote it gave itself.
+// Gives up the election because this node was removed from the ring. It can safely withdraw its vote for itself.
 function abandonElection(core: Core, newest: RingConfiguration): void {
   const { ringState } = core;
   ringState.claim = undefined;

@@ -50,10 +50,7 @@ import { pendingProposals } from './ring-state';
 /** The maximum number of members to which the configuration is resent per gossip interval. */
 const MAX_RESENDS_PER_ROUND = 64;
 
-/**
- * The size limit of `pendingRejections`. When it is reached, the map is cleared and each invalid change waits for
- * another epoch.
- */
+/** The size limit of `pendingRejections`. At the limit the map is cleared, which delays rejections by one epoch. */
 const MAX_PENDING_REJECTIONS = 64;
 
 export const isClaimant = ({ self, ringState: { configuration, promised, voting } }: Core): boolean =>
@@ -62,7 +59,7 @@ export const isClaimant = ({ self, ringState: { configuration, promised, voting 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function writeNextEpochIfReady(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < highestAbandonedTerm(core)) return; // an abandoned node may have used a higher term
+  if (core.ringState.configuration.term < highestAbandonedTerm(core)) return; // must first win a higher term
   const next = isRingCommitted(core) ? nextConfiguration(core) : suspendStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -108,8 +105,8 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
   return queue.length === now.queue.length && !isUnsure ? undefined : { ...now, epoch, queue };
 }
 
-// Returns a configuration that suspends the change in progress if its new ring has no live majority and so can never
-// commit. Suspending it needs only a majority of the old ring.
+// If the new ring has no live majority, the change in progress can never commit. Returns a configuration that suspends
+// the change, which needs only a majority of the old ring.
 function suspendStalledChange(core: Core): RingConfiguration | undefined {
   if (!nextRingLacksMajority(core)) return undefined;
   const { configuration: now } = core.ringState;
@@ -126,10 +123,7 @@ const includesAmendment = ({ abandoned = [], expired = 0 }: RingConfiguration, a
 const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendment): Partial<RingConfiguration> =>
   'abandon' in amendment ? { abandoned: [...abandoned, amendment.abandon] } : { expired: amendment.expire };
 
-/**
- * Asks the claimant to mark a node as abandoned, or removals as expired, unless the configuration already does. The
- * caller retries until it does.
- */
+/** Asks the claimant for an amendment that the configuration lacks. Callers repeat this until it is included. */
 export function requestAmendment(core: Core, amendment: Amendment): void {
   const { configuration } = core.ringState;
   if (includesAmendment(configuration, amendment)) return;
@@ -142,10 +136,9 @@ export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 
   if (!includesAmendment(ringState.configuration, amendment)) ringState.amendment = amendment;
 }
 
-// Returns the queue with the valid proposals appended. An invalid proposal is rejected only once `mayRejectProposal` allows it;
-// until then `isUnsure` is set, which makes the claimant write an epoch even if nothing changed. A proposal also waits
-// if another one, possibly still on its way, could make it valid: a removal that would leave fewer than N nodes waits
-// for a join.
+// Returns the ring change queue with the valid proposals appended. `isUnsure` means that an invalid proposal cannot be
+// rejected before the claimant commits another epoch (see `mayRejectProposal`). A proposal also waits if a later one
+// could make it valid: removing a node from an N-node ring waits for a join.
 function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]; readonly isUnsure: boolean } {
   const { settings, ringState } = core;
   const { configuration: now } = ringState;
@@ -169,8 +162,8 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
   return { queue, isUnsure };
 }
 
-// True if the claimant has committed an epoch since it first saw this invalid proposal. Only that proves that its view
-// is current, because a claimant may have been replaced without knowing it.
+// True if the claimant has committed an epoch since it first saw this invalid proposal. A claimant can be replaced
+// without knowing it, so only a new commit proves that its configuration is current.
 function mayRejectProposal({ ringState: { pendingRejections, configuration } }: Core, change: RingChange): boolean {
   const name = JSON.stringify(change);
   const since = pendingRejections.get(name);
@@ -206,10 +199,7 @@ function traceRingChangeBegun(core: Core, change: RingChange): void {
   trace(core, { kind: 'RingChangeBegun', change, ownedShare, share, gains: each });
 }
 
-/**
- * Resends the configuration to members that have not acknowledged it. The claimant and leaving nodes call this every
- * gossip interval.
- */
+/** Resends the configuration to members that have not acknowledged it. Run by the claimant and by leaving nodes. */
 export function resendRing(core: Core): void {
   const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
@@ -219,10 +209,7 @@ export function resendRing(core: Core): void {
   for (const node of late.slice(0, MAX_RESENDS_PER_ROUND)) send(core, node, { kind: 'AdoptRing', ring });
 }
 
-/**
- * Traces why the current or next ring change is blocked, once per reason. `transferBlocker` is why this node cannot
- * receive its new ranges.
- */
+/** Traces why a ring change is blocked, once per reason. `transferBlocker` is why this node's transfer is stuck. */
 export function traceRingChangeBlocked(core: Core, transferBlocker: Reason | undefined): void {
   const { ringState } = core;
   const { joint, queue } = ringState.configuration;
@@ -261,8 +248,7 @@ function reasonForWaiting(core: Core): Reason | undefined {
   return missing.length === 0 ? undefined : reasonFor('awaiting-transfer', missing);
 }
 
-// Returns a reason if this node is joining and its seed (the only member it knows at first) does not respond. The node
-// later tries other contacts (proposal-delivery.ts).
+// Returns a reason if this node is joining and its seed node, the only member that it knows, does not respond.
 function unresponsiveSeedReason({ self, now, lastHeardAt, ringState, settings }: Core): Reason | undefined {
   const { seed, configuration, isMember: isIn } = ringState;
   if (seed === undefined || isIn || !isInitialRing(configuration)) return undefined;
@@ -291,7 +277,7 @@ export function onProposeRingChange(core: Core, from: NodeId, { change }: Propos
   storeProposal(core, change, () => {});
 }
 
-/** Stores a proposal for delivery to the claimant. Events from `emit` are held back until it is durable. */
+/** Stores a proposed ring change for the claimant. Events from `emit` are held back until the proposal is durable. */
 export function storeProposal(core: Core, change: RingChange, emit: () => void): void {
   if (!addProposal(core, change)) return;
   if (isDiskFull(core)) {
@@ -338,7 +324,6 @@ export function recordRangesReceived(
   writeNextEpochIfReady(core);
 }
 
-/** True while a ring change is in progress, queued or proposed. */
 export const hasPendingChanges = ({ ringState }: Core): boolean =>
   ringState.configuration.joint !== undefined ||
   ringState.configuration.queue.length > 0 ||

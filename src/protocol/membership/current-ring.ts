@@ -30,10 +30,7 @@ export function addProposal({ ringState }: Core, change: RingChange): boolean {
   return ringState.proposals !== before;
 }
 
-/**
- * Persists the ring state. Messages and events that `release` emits are held back until it is durable; `then` runs
- * after that.
- */
+/** Persists the ring state. `release` and `then` work as in `write` (core.ts). */
 export function saveRing(core: Core, release: () => void, then: () => void): void {
   const { ringState } = core;
   const configuration = ringState.writing ?? ringState.configuration;
@@ -49,17 +46,16 @@ export function saveRing(core: Core, release: () => void, then: () => void): voi
 export const deferRingSave = (core: Core): void =>
   deferWrite(core, { key: RING_KEY, value: encodeRingState(core.ringState) });
 
-/** True if the node has not acknowledged the current configuration. */
 export const hasNotAcknowledgedRing = ({ ringState: { followers, voteless } }: Core, node: NodeId): boolean =>
   !followers.has(node) && !voteless.has(node);
 
 /** True if this node is in the current ring or in the new ring of a pending change. */
 export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 
-/** Returns all other members of the current ring and of the ring after the change in progress. */
+/** Returns the other members, including a node that is joining. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
 
-/** Caches the results of `electorates`, because all nodes in a thread query the same configuration object. */
+/** Caches the results of `electorates`. The nodes in one thread share their configuration objects. */
 const knownElectorates = new WeakMap<RingConfiguration, readonly (readonly NodeId[])[]>();
 
 /**
@@ -76,21 +72,15 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
   return found;
 }
 
-/**
- * Returns the highest election term that a node abandoned by the user may have used, or 0 if none is abandoned. A
- * claimant must win a higher term.
- */
+/** Returns the highest term that a node declared permanently lost may have used, or 0. A claimant must exceed it. */
 export const highestAbandonedTerm = ({ ringState }: Core): number =>
   ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
 
-/** True if `supports` holds for a majority of the nodes, or for all nodes except those that the user has abandoned. */
+/** True if `supports` holds for a majority of the nodes, or for every node that is not declared permanently lost. */
 export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
   nodes.filter(supports).length > nodes.length / 2 || nodes.every((node) => supports(node) || isAbandoned(core, node));
 
-/**
- * True if the configuration is durable on a quorum, so that no configuration of the same or a lower term can replace
- * it.
- */
+/** True if the configuration is durable on a quorum. No configuration of this or a lower term can then undo it. */
 export function isRingCommitted(core: Core): boolean {
   const { configuration, followers, durable } = core.ringState;
   if (isInitialRing(configuration)) return true;
@@ -105,8 +95,8 @@ export const usesOutdatedRing = ({ ringState }: Core, ring: RequestRing | undefi
   ring !== undefined && supersedesRequestRing(ringState.configuration, ring);
 
 /**
- * Like `usesOutdatedRing`, but after data loss it also compares with the cluster's newest ring at start-up (`fence`), which
- * this node may have known and forgotten.
+ * Like `usesOutdatedRing`, but also compares with `fence`: the cluster's newest ring when this node restarted after
+ * data loss. The node may have known that ring and forgotten it.
  */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
   if (usesOutdatedRing(core, ring)) return true;

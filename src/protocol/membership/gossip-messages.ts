@@ -8,7 +8,7 @@ export type GossipMessage = Gossip | AskSuspicion | AnswerSuspicion;
 export interface Gossip {
   readonly kind: 'Gossip';
   readonly table: readonly GossipRow[];
-  /** The sender's ring version. If the receiver's differs, the two exchange the newer configuration. */
+  /** The sender's ring version. If the receiver has another version, the newer configuration goes to the older node. */
   readonly ring: RingVersion;
 }
 

@@ -14,18 +14,15 @@ export function selectGossipTargets(core: Core): readonly NodeId[] {
   return [...random.sample(reachable, settings.fanout), ...random.sample(down, 1)].map(({ node }) => node);
 }
 
-// Picks the nodes that monitor this node's heartbeat, plus random partners: `fanout` of them if there are recent status
-// changes to spread, else one.
+// Picks the nodes that monitor this node's heartbeat, one monitored peer that is marked down, and random partners.
+// There are `fanout` partners if recent status changes must spread, else one.
 function selectLargeClusterTargets({ self, now, members, random, gossipUpdates, settings }: Core): readonly NodeId[] {
   const others = members.gossipPartners(random, gossipUpdates.hasRecent(now) ? settings.fanout : 1);
   const down = members.watchedRows(now).filter(({ status }) => status === 'down');
   return [...new Set([...members.watchersOf(self), ...others, ...random.sample(down, 1).map(({ node }) => node)])];
 }
 
-/**
- * Builds a gossip message with the whole membership table or, in a large cluster, only status changes. The row `about`
- * is always included.
- */
+/** Includes the whole membership table or, in a large cluster, only status changes. `about` is always included. */
 export function buildGossip(core: Core, about?: MembershipRow): Gossip {
   const { self, incarnation, heartbeat, members, ringState } = core;
   const table: GossipRow[] = [{ node: self, incarnation, heartbeat, down: false }];

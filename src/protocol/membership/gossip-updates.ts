@@ -5,7 +5,7 @@ import { addTime, type LabTime } from '../../base/ids';
 import type { RandomStream } from '../../base/random';
 import type { MembershipRow } from './membership-row';
 
-/** The maximum rows per message: those with a recent status change, and older ones that are repeated in rotation. */
+/** The row limits of one gossip message: rows with a recent status change, and older rows repeated in rotation. */
 const MAX_RECENT_ROWS = 192;
 const MAX_ROTATED_ROWS = 64;
 
@@ -18,7 +18,7 @@ export class GossipUpdates {
   /** Recent updates, oldest first. A row may appear more than once. */
   #recent: RecentUpdate[] = [];
   readonly #all = new Map<MembershipRow['node'], MembershipRow>();
-  /** The position of the rotation through `#all`. */
+  /** The index in `#all` of the next row to repeat. */
   #cursor = 0;
 
   /** Records a status change, which counts as recent for `forUs`. */

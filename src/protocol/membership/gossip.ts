@@ -52,8 +52,8 @@ export function onGossip(core: Core, from: NodeId, { table, ring }: Gossip): voi
   send(core, from, buildGossip(core, core.members.isLarge ? sender : undefined));
 }
 
-// Returns the local row that a gossiped row updates. A large cluster keeps no row for most members: one is created for
-// a status change, but not for the sender's own heartbeat.
+// Returns the local row that a gossiped row updates. In a large cluster most members have no row. A status change
+// creates one, but the sender's own heartbeat does not.
 function rowToUpdate({ members, now }: Core, { node, down }: GossipRow, from: NodeId): MembershipRow | undefined {
   return down || node !== from ? members.getOrCreate(node, now) : members.get(node);
 }
@@ -101,7 +101,7 @@ export function setStatus(core: Core, row: MembershipRow, status: MembershipRow[
   row.confirmers.clear();
 }
 
-// Accepts a gossiped down status, unless this node has seen a newer heartbeat than the status refers to.
+// Marks the peer down as the gossip reports, unless this node already has newer information about that peer.
 function applyDownStatus(core: Core, row: MembershipRow, theirs: GossipRow, from: NodeId): void {
   if (row.status === 'down' ? theirs.incarnation <= row.incarnation : isNewer(row, theirs)) {
     if (row.status !== 'down') probe('stale-down-verdict');
@@ -119,10 +119,7 @@ function onGossipAboutSelf(core: Core, theirs: GossipRow, from: NodeId): void {
   if (!stale) refuteSuspicion(core, theirs.incarnation, from);
 }
 
-/**
- * Refutes a suspicion with a higher incarnation. It is persisted before it is gossiped (rule 24), unless the disk is
- * full.
- */
+/** Refutes a suspicion by gossiping a higher incarnation, persisted first (rule 24) unless the disk is full. */
 export function refuteSuspicion(core: Core, suspected: number, heardFrom: NodeId): void {
   if (core.refuting || suspected < core.incarnation) {
     probe(core.refuting ? 'refuting-already' : 'stale-suspicion');

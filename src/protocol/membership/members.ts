@@ -5,7 +5,7 @@ import type { RandomStream } from '../../base/random';
 import type { Membership } from './membership';
 import { type MembershipRow, newRow } from './membership-row';
 
-/** Up to this size every node watches every other, and gossip carries the whole table. */
+/** In a cluster of up to this size, every node monitors every other node, and gossip carries the whole table. */
 const MAX_SMALL_CLUSTER_SIZE = 64;
 
 const EMPTY_MEMBERSHIP: Membership = { nodes: [], circle: [], places: new Map(), strides: [] };
@@ -66,7 +66,6 @@ export class Members {
     return row === undefined ? this.isLarge && this.has(node) : row.status === 'up';
   }
 
-  /** Like `get`, but creates the row if the member has none. */
   getOrCreate(node: NodeId, now: LabTime): MembershipRow | undefined {
     const known = this.#rows.get(node);
     if (known !== undefined || !this.isLarge || !this.has(node)) return known;
@@ -79,7 +78,6 @@ export class Members {
     return this.#rows.values();
   }
 
-  /** All other members, in the order of the ring. */
   others(): readonly NodeId[] {
     return this.#membership.nodes.filter((node) => node !== this.#self);
   }
@@ -91,10 +89,7 @@ export class Members {
     return this.#watched;
   }
 
-  /**
-   * Large clusters: returns the nodes that monitor this node's heartbeat. They are the next members in name-hash order
-   * (`circle`) that are not marked down.
-   */
+  /** Large clusters: returns the monitors of `node`, which are its next successors on `circle` not marked down. */
   watchersOf(node: NodeId): readonly NodeId[] {
     const { circle, places } = this.#membership;
     const place = places.get(node);

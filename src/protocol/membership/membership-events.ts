@@ -6,7 +6,7 @@ export type MembershipEvent =
   | {
       readonly kind: 'MembershipMerged';
       readonly from: NodeId;
-      /** The rows that advanced: [node, incarnation, heartbeat]. */
+      /** The membership rows whose incarnation or heartbeat increased, as [node, incarnation, heartbeat]. */
       readonly rose: readonly (readonly [NodeId, number, number])[];
     }
   | { readonly kind: 'NodeSuspected'; readonly of: NodeId; readonly lastRoseAt: number }

@@ -8,9 +8,7 @@ export interface MembershipRow {
   heartbeat: number;
   /** When this node last saw (incarnation, heartbeat) advance. */
   lastHeartbeatAt: LabTime;
-  /**
-   * `suspected` is local to this node. `down` is confirmed by peers and applies to `incarnation` and all earlier ones.
-   */
+  /** `suspected` is this node's own opinion. `down` is confirmed by peers, for `incarnation` and all earlier ones. */
   status: 'up' | 'suspected' | 'down';
   statusSince: LabTime;
   /** The peers that have confirmed the current suspicion; empty unless suspected. */
@@ -30,7 +28,6 @@ export const newRow = (node: NodeId, now: LabTime): MembershipRow => ({
   isWatched: false,
 });
 
-/** True when the first pair is newer: a higher incarnation, or the same one with a higher heartbeat. */
 export const isNewer = (
   a: { readonly incarnation: number; readonly heartbeat: number },
   b: { readonly incarnation: number; readonly heartbeat: number },

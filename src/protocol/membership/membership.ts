@@ -1,10 +1,10 @@
-// The member list and gossip topology, shared by all nodes in a thread that have the same rings.
+// The member list and gossip topology. Nodes in one thread share this object if they have the same ring.
 import type { NodeId } from '../../base/ids';
 import { randomStream } from '../../base/random';
 import { type Ring, tokenOf } from '../ring/ring';
 
 export interface Membership {
-  /** The members in ring order, followed by joining nodes. */
+  /** The members of the current ring, followed by joining nodes. */
   readonly nodes: readonly NodeId[];
   /**
    * The members sorted by name hash; `places` has their indexes. In a large cluster, a member's successors on this

@@ -1,6 +1,6 @@
 // Delivers proposed ring changes to the claimant, even if the node that first received them never returns (rule 32). A
-// joining node tries other members if its seed is silent. Every member is notified of requested removals, and one of
-// them proposes a removal again if it does not appear in the ring.
+// joining node tries other members if its seed does not respond. The lab notifies every member of each requested node
+// removal, and one member proposes the removal again if it does not reach the ring configuration.
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -51,8 +51,8 @@ function likelySuccessor(core: Core): NodeId | undefined {
     : undefined;
 }
 
-// If a joining node has heard nothing for a while, resends its join to other members. It does so even if its own
-// configuration has queued the join, because that configuration may never be committed.
+// A joining node that has received no message for a while resends its join request to other members. It does so even if
+// its own configuration has queued the join, because that configuration may never be committed.
 function tryOtherContacts(core: Core): void {
   const { self, ringState } = core;
   if (isMember(core) || core.now - core.lastHeardAt < usFromMs(fallbackAfterMs(core))) return;
@@ -64,8 +64,8 @@ function tryOtherContacts(core: Core): void {
 }
 
 /**
- * If every member that this node knows is leaving, they may all be gone already. After a delay, asks the nodes that
- * will remain for the current ring.
+ * Asks the final members (those left after all requested changes) for the current ring if this node knows none of them.
+ * The members that it does know may all have left.
  */
 export function requestRingIfOutdated(core: Core): void {
   const { self, members, ringState, settings } = core;
@@ -77,7 +77,7 @@ export function requestRingIfOutdated(core: Core): void {
   for (const node of core.random.sample(finalMembers, CONTACTS_PER_ROUND)) send(core, node, { kind: 'AskRing' });
 }
 
-/** Replaces the list of changes that the user has requested and that are not complete. */
+/** Stores the latest list of unfinished ring changes that the user has requested. */
 export function onRingRequests(
   { ringState }: Core,
   requests: readonly RingRequest[],
@@ -91,7 +91,9 @@ export function onRingRequests(
   }));
 }
 
-/** Proposes requested changes that have not reached the ring in time. Called every gossip interval. */
+/**
+ * Proposes a user's ring change again if the configuration has lacked it for too long. Called every gossip interval.
+ */
 export function tickRingRequests(core: Core): void {
   const { ringState, settings } = core;
   const { configuration } = ringState;
@@ -110,8 +112,8 @@ export function tickRingRequests(core: Core): void {
   }
 }
 
-// Returns the healthy, remaining members that may propose a lost change again; the first one does. Returns none if this
-// node is not among the first `MAX_BACKUPS` members or sees no healthy quorum.
+// Returns the members that may propose a lost ring change again. Only the first one does so. The list is empty if this
+// node is not among the first `MAX_BACKUPS` members, or if it sees no healthy quorum.
 function backupProposersFor(core: Core, change: RingChange): readonly NodeId[] {
   const { nodes } = core.ring;
   if (!nodes.slice(0, MAX_BACKUPS).includes(core.self)) return [];

@@ -117,7 +117,7 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
   }
   if (isNewerRing(ring, configuration) && voting && ring.term < promised) {
     core.ringState.rejectedRing = ring;
-    // The candidate that this node promised to follow may never win, so tell the claimant to win a higher term.
+    // This node promised a higher term to a candidate that may never win. Ask the claimant to start a new election.
     if (ring.claimant !== core.self) {
       const { incarnations } = core.ringState;
       const rejection = {

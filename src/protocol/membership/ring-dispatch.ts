@@ -162,7 +162,7 @@ export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): bo
   return true;
 }
 
-/** Messages that an expired node may still send, because it needs them to learn the ring. */
+/** Messages that are accepted even from an expired node, because that node needs them to learn the current ring. */
 const ELECTION_MESSAGES: ReadonlySet<Message['kind']> = new Set([
   'AdoptRing',
   'AcknowledgeRing',
@@ -170,13 +170,12 @@ const ELECTION_MESSAGES: ReadonlySet<Message['kind']> = new Set([
   'PromiseRing',
 ]);
 
-/** True if this node has been removed from the ring. */
 const isLeaving = (core: Core): boolean =>
   !isMember(core) && core.ringState.configuration.changes.some((change) => leavingNodeOf(change) === core.self);
 
 /**
- * True while this node has unfinished work on a ring change or data transfer. Elections, and work blocked by a full
- * disk, do not count, because they may never finish.
+ * True while this node has unfinished work on a ring change or data transfer. Elections and work blocked by a full disk
+ * do not count, because they may never finish.
  */
 export const isRingBusy = (core: Core): boolean => !isDiskFull(core) && hasRingWork(core);
 

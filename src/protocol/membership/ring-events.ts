@@ -16,7 +16,7 @@ export interface KnownRing extends RingVersion {
 
 /** Membership changes and range transfers (rules 5, 32, 33). */
 export type RingEvent =
-  /** A node accepted a change to send to the claimant. It is durable, unless the disk is full. */
+  /** A node accepted a ring change to send to the claimant. The proposal is durable, unless the disk is full. */
   | { readonly kind: 'RingChangeProposed'; readonly change: RingChange }
   | {
       readonly kind: 'RingChangeRefused';
@@ -71,12 +71,12 @@ export type RingEvent =
     }
   /** A new owner has received its ranges from enough previous owners. */
   | { readonly kind: 'RangesReceived'; readonly sources: readonly NodeId[] }
-  /** An unowned key, or a hint for a removed node, reached all owners and was deleted here. */
+  /** This node sent a key that it does not own, or a hint for a removed node, to all owners and then deleted it. */
   | {
       readonly kind: 'KeyHandedOff';
       readonly key: string;
       readonly to: readonly NodeId[];
       readonly hintFor: NodeId | undefined;
     }
-  /** The node is leaving without handing off some data, because that data is unreadable or its removal has expired. */
+  /** The node leaves without handing off some data: the data is unreadable, or the node was removed too long ago. */
   | { readonly kind: 'CopiesLeftBehind'; readonly reason: string; readonly reasonData?: Reason | undefined };

@@ -13,7 +13,6 @@ export type RingMessage =
   | ClaimRing
   | PromiseRing;
 
-/** Proposes a change to the claimant, or to a node that relays it. */
 export interface ProposeRingChange {
   readonly kind: 'ProposeRingChange';
   readonly change: RingChange;
@@ -26,18 +25,16 @@ export interface RefuseRingChange {
 }
 
 /**
- * A request to mark a node as permanently lost (`abandon`), or to refuse data from the nodes removed by the first
- * `expire` ring changes.
+ * `abandon` marks a node as permanently lost. `expire` rejects all data from the nodes that the first `expire` ring
+ * changes removed.
  */
 export type Amendment = { readonly abandon: NodeId } | { readonly expire: number };
 
-/** Asks the claimant to amend the configuration. */
 export interface AmendRing {
   readonly kind: 'AmendRing';
   readonly amendment: Amendment;
 }
 
-/** Requests the receiver's ring configuration. */
 export interface AskRing {
   readonly kind: 'AskRing';
 }
@@ -59,10 +56,7 @@ export interface AcknowledgeRing {
 export interface ClaimRing {
   readonly kind: 'ClaimRing';
   readonly term: number;
-  /**
-   * The sender's incarnation when the election began. A promise applies only to that incarnation, because the sender
-   * may lose its state in a restart.
-   */
+  /** The sender's incarnation when the election began. A promise covers only that one: a restart may lose state. */
   readonly incarnation: number;
 }
 
@@ -81,7 +75,7 @@ export interface PromiseRing {
   readonly voteless?: boolean;
   /** The sender's incarnation. If the sender restarts, it may have lost this promise with its disk. */
   readonly incarnation: number;
-  /** For each node that has requested a promise from the sender, that node's incarnation at the time. */
+  /** For each node to which the sender has made a promise, that node's incarnation at the time. */
   readonly incarnations: Incarnations;
   readonly ring: RingConfiguration;
 }

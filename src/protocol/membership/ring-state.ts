@@ -17,14 +17,12 @@ import type { Amendment, Incarnations } from './ring-messages';
 
 export interface Claim {
   readonly term: number;
-  /** This node's incarnation when the election began. Distinguishes a retry from a new request after a disk loss. */
-  readonly incarnation: number;
-  /** The promises received so far. */
-  readonly promises: Map<NodeId, ElectionPromise>;
   /**
-   * True if a non-voter has already promised a higher term. This election can then be won only by a majority, not
-   * unanimously.
+   * This node's incarnation when the election began. Voters use it to tell a retry from a request after a disk loss.
    */
+  readonly incarnation: number;
+  readonly promises: Map<NodeId, ElectionPromise>;
+  /** True if a non-voter has promised a competing candidate. This rules out a unanimous win, but not a majority. */
   isOutbid: boolean;
 }
 
@@ -39,7 +37,6 @@ export interface ElectionPromise {
 
 export interface NodeRingState {
   configuration: RingConfiguration;
-  /** The ring version that is persisted on disk. */
   durable: RingVersion;
   /** Claimant: the next epoch while it is being persisted. No node, including this one, uses it until it is durable. */
   writing: RingConfiguration | undefined;
@@ -52,19 +49,17 @@ export interface NodeRingState {
   /** The incarnation of the candidate that requested the promise; undefined once the election is over. */
   promisedIncarnation: number | undefined;
   /**
-   * The latest incarnation in which each peer obtained a promise from this node. A node that lost its disk needs
-   * promises from a majority before it votes again, so every majority includes a node that knows its new incarnation.
+   * For each peer, its latest incarnation to which this node made a promise. Candidates use this to detect promises
+   * that a peer made before it lost its disk.
    */
   incarnations: Incarnations;
-  /**
-   * False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins a term of its own.
-   */
+  /** False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins an election. */
   voting: boolean;
   /** True if the user has declared this node permanently lost. It then neither votes nor starts elections. */
   readonly isAbandoned: boolean;
   /**
-   * Changes proposed through this node, persisted until they complete or are rejected. Bounded. They stay here even
-   * when a configuration includes them, because an uncommitted configuration can be superseded.
+   * Ring changes proposed through this node, at most `MAX_PROPOSALS`. Each is persisted until it completes or is
+   * rejected, because a configuration that merely queues it can still be superseded.
    */
   proposals: readonly RingChange[];
   /** The only node that a joining node knows at first. */
@@ -78,25 +73,22 @@ export interface NodeRingState {
    * the loss, so it must reject coordinators with older ones.
    */
   readonly fence: RingOutline | undefined;
-  /** Incomplete changes that the user has requested, each with how long it has been missing from the ring. */
+  /** Unfinished ring changes that the user has requested. `missingMs` is how long the configuration has lacked one. */
   requests: readonly (RingRequest & { missingMs: number })[];
   /** The members once all requested changes are complete. */
   finalMembers: readonly NodeId[];
-  /** For how long none of `finalMembers` has been in this node's configuration, which suggests that it is outdated. */
+  /** How long this node has known none of `finalMembers`. A long time suggests that its configuration is outdated. */
   outdatedMs: number;
-  /** Claimant: the amendment to include in the next epoch. It is not persisted, because its sender repeats it. */
+  /** Claimant: the amendment to include in the next epoch. It is not persisted, because the requester retries. */
   amendment: Amendment | undefined;
 
   /** True if this node is in the current ring or in the new ring of a pending change. */
   isMember: boolean;
-  /** True if a new configuration became durable in this step. Transfers are updated at the end of the step. */
+  /** True if a new configuration became durable while handling the current input. Transfers restart afterwards. */
   isNew: boolean;
   /** The voters that have acknowledged the configuration to this node. */
   readonly followers: Set<NodeId>;
-  /**
-   * Nodes that acknowledged the configuration but cannot vote (lost or full disk). They need no resend and do not count
-   * towards a majority.
-   */
+  /** Nodes that acknowledged the configuration but cannot vote, because their disk was lost or is full. */
   readonly voteless: Set<NodeId>;
   /** Claimant: the new owners that have received their ranges, each with its incarnation at the time. */
   readonly received: Map<NodeId, number>;
@@ -105,10 +97,7 @@ export interface NodeRingState {
   claim: Claim | undefined;
   /** The number of elections that this node has started since it last adopted a configuration. */
   claimCount: number;
-  /**
-   * Claimant: how long it has been unable to change the ring because it promised a higher term to a candidate that then
-   * failed.
-   */
+  /** Claimant: how long its promise to a failed candidate has kept it from changing the ring. */
   stalledMs: number;
   /** The last newer configuration that this node rejected because it has promised a higher term. */
   rejectedRing: RingConfiguration | undefined;
@@ -120,16 +109,13 @@ export interface NodeRingState {
 
 export interface RingRequest {
   readonly change: RingChange;
-  /** The leaving node, if the user has abandoned it, accepting the loss of its data and its vote. */
+  /** The leaving node, if the user has declared it permanently lost, together with its data and its vote. */
   readonly abandons?: NodeId | undefined;
-  /**
-   * Set with `abandons`: the highest election term that any node has used. The remaining members may never have seen
-   * it.
-   */
+  /** Set with `abandons`: the highest election term that any node has used. The other members may not know it. */
   readonly highestTerm?: number;
 }
 
-/** Limits a node's pending proposals. Beyond it, user requests are rejected and peers have to retry. */
+/** The limit on a node's pending proposals. At the limit, user requests are rejected and peers have to retry. */
 export const MAX_PROPOSALS = 32;
 
 /** The JSON stored in the record m/ring. Existing disks depend on these field names, so do not rename them. */
@@ -155,21 +141,20 @@ export interface RingBootSpec {
   readonly joining: JoinSpec | undefined;
   /** For an added node: the other nodes through which it may join. */
   readonly otherContacts?: readonly NodeId[];
-  /** For a removed node: a member to ask for the current ring, in case all the members that it knows have left. */
+  /** For a removed node: a member to ask for the current ring, in case all the peers it knows have left. */
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
   readonly ringRequests?: readonly RingRequest[];
   readonly finalMembers?: readonly NodeId[];
-  /** True if the user has abandoned this node, so that the others may have changed the ring without its vote. */
+  /** True if the user has declared this node permanently lost. The ring may have changed without its vote. */
   readonly isAbandoned?: boolean;
 }
 
 const decodeRingState = (record: Uint8Array): StoredRingState => JSON.parse(decodeText(record)) as StoredRingState;
 
-/** Decodes the configuration in an m/ring record. */
 export const decodeRingConfiguration = (record: Uint8Array): RingConfiguration => decodeRingState(record).configuration;
 
-/** Decodes a stopped node's m/ring record into its proposals and configuration (undefined for the initial one). */
+/** Decodes a stopped node's m/ring record. `ring` is undefined if the node still has the initial configuration. */
 export function storedRingOf(record: Uint8Array | undefined): {
   readonly ring: RingConfiguration | undefined;
   readonly proposals: readonly RingChange[];

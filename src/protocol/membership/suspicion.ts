@@ -9,10 +9,7 @@ import { applyHeartbeat, refuteSuspicion, sendGossip, setStatus } from './gossip
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
 import { isNewer, type MembershipRow } from './membership-row';
 
-/**
- * Once a suspicion has lasted this many `suspectAfterMs` periods, a confirmation is accepted even if it is a repeat or
- * carries an old heartbeat.
- */
+/** After this many `suspectAfterMs` periods of suspicion, even repeated or stale confirmations are accepted. */
 const LONG_SUSPICION_PERIODS = 3;
 
 /** Called for every incoming message, which proves that this node is not isolated. */
@@ -43,14 +40,11 @@ export function detectFailures(core: Core): void {
 const isSilent = (core: Core, row: MembershipRow): boolean =>
   core.now - row.lastHeartbeatAt >= usFromMs(core.settings.suspectAfterMs);
 
-// True if this node has itself been connected for `suspectAfterMs`. Until then, a peer's missing heartbeat proves
-// nothing.
+// True if this node has been receiving messages for `suspectAfterMs`. Before that, a peer's silence proves nothing.
 const hasReliableView = (core: Core): boolean =>
   !core.isIsolated && core.now - core.hearingSince >= usFromMs(core.settings.suspectAfterMs);
 
-/**
- * Returns the peers that can confirm a suspicion: all live ones or, in a large cluster, the suspect's other watchers.
- */
+/** Returns all live peers or, in a large cluster, the other live nodes that monitor the suspect. */
 function confirmingPeersFor({ self, members }: Core, suspect: NodeId): readonly NodeId[] {
   const all = members.isLarge ? members.watchersOf(suspect) : members.others();
   return all.filter((node) => node !== self && members.isUp(node));
@@ -104,9 +98,9 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
     return;
   }
   const isLong = core.now - row.statusSince >= LONG_SUSPICION_PERIODS * usFromMs(core.settings.suspectAfterMs);
-  // A response with an older heartbeat than ours is stale: it answers an earlier suspicion, or its sender marked the
-  // suspect down and has ignored its heartbeats since. Count it only once the suspicion has lasted long; if it never
-  // counted, a dead node could stay suspected forever.
+  // A confirmation with an older heartbeat than ours is stale. It answers an earlier suspicion, or its sender has
+  // marked the suspect down and ignores its heartbeats. Count it after a long suspicion anyway, or a dead node could
+  // stay suspected forever.
   if (isNewer(row, response)) {
     if (!isLong) return;
     probe('stale-confirmation-counted');

@@ -12,14 +12,11 @@ import { maxRequestLifetimeUs } from './tombstone';
 /** Only `cp` mode needs rebuilding, and with N = 1 there is no replica to rebuild from. */
 export const rebuildsAfterDataLoss = ({ consistency, n }: Settings): boolean => consistency === 'cp' && n > 1;
 
-/** True if this node has lost data and has not finished rebuilding. */
+/** True if this node has lost data and has not rebuilt it yet, or if it never received its ranges. */
 export const isAwaitingRebuild = (core: Core): boolean =>
   core.rebuilding !== undefined || isOwnerWithoutData(core, core.self);
 
-/**
- * True if, in `cp` mode, a ring change made the node an owner although it never received its ranges. It serves no reads
- * until it is removed.
- */
+/** `cp`: true if a ring change made the node an owner without its data. It serves no reads until it is removed. */
 export const isOwnerWithoutData = ({ settings, ringState }: Core, node: NodeId): boolean =>
   ringState.configuration.unfilled?.includes(node) === true && settings.consistency === 'cp';
 

@@ -26,10 +26,7 @@ function scheduleTick(core: Core, afterUs: number): void {
   setTimer(core, afterUs, { kind: 'AntiEntropyTick', number: core.antiEntropy.tick });
 }
 
-/**
- * Schedules the next round, timed from the start of this one. `compared` is true if this round completed, and `found`
- * if it repaired something.
- */
+/** Schedules the next round relative to this round's start. `compared`: it completed. `found`: it repaired a key. */
 export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, compared: boolean, found: boolean): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = found ? cycleLength(state.ranges) : Math.max(0, state.fastRoundsLeft - 1);
@@ -41,7 +38,6 @@ export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, co
   scheduleTickAfter(core, beganAt, compared && nextUrgentPair(core) !== undefined ? 0 : intervalFraction(core));
 }
 
-/** Schedules the next attempt when no round could start. */
 export function scheduleRetryTick(core: Core): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = Math.max(0, state.fastRoundsLeft - 1);
@@ -85,8 +81,8 @@ const cycleLength = (ranges: readonly KeyRange[]): number =>
   ranges.length * ((ranges[0]?.homeReplicas.length ?? 1) - 1);
 
 /**
- * Returns the (range, peer) pair at position `place` of the cycle. Every range comes up once before any repeats, so a
- * wiped node recovers in the first pass.
+ * Returns the (range, peer) pair at index `place` of the cycle. The cycle visits every range once before it repeats
+ * any, so a wiped node recovers in the first pass.
  */
 function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
   const range = ranges[place % ranges.length] as KeyRange;

@@ -49,10 +49,7 @@ export function onListBucket(core: Core, from: NodeId, request: ListBucket): voi
 
 type KeyDigests = readonly { readonly key: string; readonly digest: Uint8Array }[];
 
-/**
- * Compares the initiator's key digests (`theirs`) with this node's. In the result, 'me' means the initiator and 'peer'
- * this node.
- */
+/** `theirs` are the initiator's digests. In the result, 'me' means the initiator and 'peer' means this node. */
 function findDifferingKeys(theirs: KeyDigests, own: KeyDigests): readonly DifferingKey[] {
   const ownDigests = new Map(own.map(({ key, digest }) => [key, digest]));
   const initiatorKeys = new Set(theirs.map(({ key }) => key));
@@ -66,7 +63,7 @@ function findDifferingKeys(theirs: KeyDigests, own: KeyDigests): readonly Differ
   return differing;
 }
 
-// Returns this node's Merkle tree for the range, or undefined if its ring lacks the range or gives it other boundaries.
+// Returns this node's Merkle tree for the range, or undefined if this node has no range with the same boundaries.
 function treeIfLayoutMatches(
   core: Core,
   { range: name, layout }: CompareMerkle | ListBucket,

@@ -5,7 +5,6 @@ import type { KeyRange } from '../ring/ranges';
 import type { Ring } from '../ring/ring';
 import type { DifferingKey, MerkleNode } from './comparison';
 
-/** One range to be compared with one peer. */
 export interface RangePeerPair {
   readonly range: KeyRange;
   readonly peer: NodeId;
@@ -25,7 +24,6 @@ export interface Round extends RangePeerPair {
   pendingRequest: RoundRequest | undefined;
   /** How many times the pending request has been sent. */
   attempts: number;
-  /** The Merkle tree nodes being compared. */
   nodes: readonly MerkleNode[];
   /** Differing buckets whose keys remain to be listed. The first bucket has been listed up to the key `after`. */
   buckets: readonly number[];
@@ -46,7 +44,7 @@ export interface AntiEntropyState {
   round: Round | undefined;
   /** Rounds begun since this node started. */
   rounds: number;
-  /** The ring from which `ranges` was computed, so that they can be recomputed when it changes. */
+  /** The ring from which `ranges` was computed. A different ring triggers a recomputation. */
   ring: Ring | undefined;
   ranges: readonly KeyRange[];
   next: number;

@@ -19,10 +19,8 @@ import { sizeOfMessage } from './message-size';
 import type { AnswerBucket, AnswerMerkle, ReplicaEntry, ReturnCopies } from './repair-messages';
 import { readReplicaBatch, splitBatch } from './replica-batch';
 
-/** The maximum number of keys in one ListBucket message. */
 export const MAX_KEYS_PER_LISTING = 256;
 
-/** The maximum number of keys in one ExchangeCopies message. */
 const MAX_KEYS_PER_EXCHANGE = 32;
 
 /** How many times a request is sent before the round is abandoned. */

@@ -1,4 +1,4 @@
-// Types that describe differences between two replicas, in messages and trace events.
+// Differences between two replicas, as reported in messages and trace events.
 
 /** The hashes at one position in two Merkle trees: the first 16 hex digits, or `''` for an empty subtree. */
 export interface ComparedNode {
@@ -8,7 +8,6 @@ export interface ComparedNode {
   readonly theirs: string;
 }
 
-/** A key on which two replicas differ. */
 export interface DifferingKey {
   readonly key: string;
   /** `both` means that the two replicas hold different versions. */

@@ -9,7 +9,6 @@ import { MerkleTree, replicaDigest } from './merkle-tree';
 
 interface RangeTree {
   readonly tree: MerkleTree;
-  /** The total size of the keys and versions in the tree. */
   sizeBytes: number;
 }
 
@@ -34,9 +33,7 @@ export class MerkleIndex {
   readonly #n: number;
   readonly #buckets: number;
   readonly #entries = new Map<string, Entry>();
-  /**
-   * Changes not yet applied to the trees. Buffering avoids rehashing a key that is written many times between rounds.
-   */
+  /** Changes not yet applied to the trees. Buffering saves rehashing a key that is written often between rounds. */
   readonly #changed = new Map<string, PendingChange>();
   #changedBytes = 0;
   /** The ring for which the trees were built; undefined until the first tree is requested. */
@@ -56,7 +53,6 @@ export class MerkleIndex {
     if (this.#changedBytes > MAX_CHANGED_BYTES) this.#applyChanges();
   }
 
-  /** Removes a key that was deleted or is unreadable. */
   delete(key: string): void {
     this.#changedBytes -= this.#changed.get(key)?.sizeBytes ?? 0;
     this.#changed.delete(key);
@@ -67,9 +63,7 @@ export class MerkleIndex {
     return this.#changed.has(key) || this.#entries.has(key);
   }
 
-  /**
-   * Returns, in order, the keys after `after` whose storage key is at most `upTo` (if given). Scans the whole index.
-   */
+  /** Returns the sorted keys in (`after`, `upTo`]. `after` is a user key, but `upTo` is a storage key. Takes O(n). */
   keysBetween(after: string, upTo: string | undefined): readonly string[] {
     this.#applyChanges();
     const [start, end] = [utf8(dataKey(after)), upTo === undefined ? undefined : utf8(upTo)];

@@ -68,10 +68,7 @@ export class MerkleTree {
     return this.#keys;
   }
 
-  /**
-   * Adds or updates a key. The tree keeps a new key's `digest` array and overwrites it on later puts. REQUIRES: keys do
-   * not share an array.
-   */
+  /** Adds or updates a key. Later puts overwrite the key's first `digest` array, so keys must not share an array. */
   put(bucket: number, key: string, digest: Uint8Array): void {
     let at = this.#buckets.get(bucket);
     if (at === undefined) {
@@ -104,7 +101,7 @@ export class MerkleTree {
     return hash === EMPTY ? undefined : hash;
   }
 
-  /** A bucket's keys with their digests, in the order of the keys. */
+  /** Returns a bucket's keys and digests, sorted by key. */
   listBucket(bucket: number): readonly { readonly key: string; readonly digest: Uint8Array }[] {
     const digests = this.#buckets.get(bucket)?.digests ?? [];
     return [...digests]

@@ -1,4 +1,4 @@
-// Estimates the wire size of anti-entropy messages in the record encoding, for comparison with copying the whole range.
+// Estimates the wire size of anti-entropy messages, to compare their cost with that of copying the whole range.
 import { utf8 } from '../../base/bytes';
 import type { Message } from '../messages';
 import { encodeSet } from '../records';
@@ -30,7 +30,6 @@ export function sizeOfMessage(message: RoundMessage): number {
   }
 }
 
-/** Returns the encoded size of a key and its versions. */
 export const entryBytes = ({ key, set }: Extract<Message, { kind: 'ExchangeCopies' }>['entries'][number]): number =>
   keyBytes(key) + (set === undefined ? 0 : encodeSet(set).length);
 

@@ -5,8 +5,6 @@ import type { VersionSet } from '../versions/version-set';
 export interface PurgedKey {
   readonly tombstone: VersionSet;
   readonly at: LabTime;
-  /**
-   * The number of ring changes completed before the purge. It is not stored, so after a restart it is an upper bound.
-   */
+  /** The number of ring changes completed before the purge. Not persisted, so after a restart it is an upper bound. */
   readonly changes: number;
 }

@@ -41,8 +41,8 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
 }
 
 /**
- * Returns the index of the first unexpired removal before the purge, or -1. That removed node may still return with the
- * deleted value.
+ * Returns the index of the first ring change before the purge that removed a node and has not expired, or -1. That node
+ * may still return with the deleted value.
  */
 function firstUnexpiredRemoval({ settings, ringState }: Core, purge: PurgedKey): number {
   const { changes, expired = 0 } = ringState.configuration;
@@ -51,8 +51,8 @@ function firstUnexpiredRemoval({ settings, ringState }: Core, purge: PurgedKey):
 }
 
 /**
- * If purging is blocked because the list of purged keys is full and a removed node still needs its oldest entry,
- * returns the value that the ring's `expired` count must reach to unblock it.
+ * Purging is blocked if the list of purged keys is full and its oldest entry guards against a removed node. Returns the
+ * ring's `expired` count that would unblock it, or undefined if it is not blocked.
  */
 export function expiryNeededToPurge(core: Core): number | undefined {
   if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
@@ -60,10 +60,7 @@ export function expiryNeededToPurge(core: Core): number | undefined {
   return oldest !== undefined && firstUnexpiredRemoval(core, oldest) !== -1 ? oldest.changes : undefined;
 }
 
-/**
- * Returns the purge records to send to new owners: those for which the pending ring change would leave no owner that
- * saw the purge.
- */
+/** Returns the purged keys to send to new owners, because after the ring change no owner would know of the purge. */
 export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
   const { settings, ringState, nextRing } = core;
   const { changes } = ringState.configuration;
@@ -112,16 +109,13 @@ export function isPurged(core: Core, key: string, { siblings }: VersionSet): boo
   return tombstone !== undefined && siblings.every((one) => isDeletedBy(core, tombstone, one));
 }
 
-/**
- * Returns the purged tombstone that suppresses old versions of the key. Undefined if there is none, or with
- * `grace-only`.
- */
+/** Returns the key's purged tombstone, which hides older versions. Always undefined with `grace-only` purging. */
 export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): VersionSet | undefined =>
   preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined;
 
 /**
- * Removes from `set` the versions that a purged tombstone had deleted, and merges in the tombstone's clock. If nothing
- * remains, the result is the tombstone itself, unless the replica already holds newer versions (`existing`).
+ * Removes the versions that a purged tombstone had deleted from `set`, and merges in the tombstone's clock. If no
+ * version remains and the replica has none either (`existing`), the result holds the tombstone itself.
  */
 export function withoutDeletedSiblings(
   core: Core,

@@ -8,10 +8,7 @@ import { sameSets, type VersionSet } from '../versions/version-set';
 
 const stalenessOf = (found: VersionSet | undefined) => (found === undefined ? 'nothing' : 'older');
 
-/**
- * Sends `merged` to the stale replicas. Its clock is sent untruncated; each replica truncates it when storing (rule
- * 14).
- */
+/** Sends `merged` to the stale replicas with its clock untruncated. Each replica truncates it itself (rule 14). */
 export function repairReplicas(core: Core, request: CoordinatedRequest, merged: VersionSet): void {
   if (merged.clock.length === 0 || isPastTimeout(core, request)) return;
   const { set: stored } = core.versioning.truncate(merged);

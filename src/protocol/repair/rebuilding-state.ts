@@ -9,7 +9,6 @@ export interface RebuildStream {
   after: string;
   /** When the pending batch was requested; undefined if none is pending. */
   requestedAt: number | undefined;
-  /** True while a batch is being stored. */
   storing: boolean;
   ended: boolean;
   /** True if the source has also lost data. */
@@ -22,15 +21,12 @@ export interface RebuildState {
   readonly name: string;
   /** The earliest time at which data may be requested. */
   startsAt: number;
-  /**
-   * A fingerprint of the node's ranges and their owners. A new ring restarts the rebuild only if this fingerprint
-   * changes.
-   */
+  /** A fingerprint of the node's ranges and their owners. A new ring restarts the rebuild only if this changes. */
   readonly ranges: string;
   readonly streams: ReadonlyMap<NodeId, RebuildStream>;
   keys: number;
   /** True once all ranges of the current ring are rebuilt. Ranges from a pending change may still be missing. */
   hasOwned: boolean;
-  /** True while the completion is being persisted. */
+  /** True while the node deletes the record that marks the rebuild on disk. */
   ending: boolean;
 }

@@ -109,9 +109,9 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
 function mayHaveOutdatedRing({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
   if (isOlderThanOutline(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
-  // This node may have forgotten that the change completed, and that it acknowledged writes under the new ring alone. A
-  // previous owner has those writes too, unless a range has enough new owners to form a quorum. In that case, wait for
-  // the new ring and rebuild for it.
+  // This node may have forgotten that the ring change completed and that it then acknowledged writes. A previous owner
+  // also has those writes, unless the new owners of a range can form a quorum alone. If they can, the node must wait
+  // for the new ring and rebuild its ranges in that ring.
   const hasAllSources = [...rangeTransfer.streams.values()].every(({ state }) => state === 'complete');
   return !hasAllSources || movesBetween(ring, nextRing, settings.n).maxNewOwners >= Math.min(settings.r, settings.w);
 }
@@ -131,10 +131,7 @@ function hasEnoughSources(
   return ended.length === others.length || intact.length >= n - Math.min(r, w) + 1;
 }
 
-/**
- * Sends a rebuilding node its next batch of keys, if both nodes' rings have the same members. The sender keeps no
- * state.
- */
+/** Sends a rebuilding node its next batch of keys, if both rings have the same members. The sender is stateless. */
 export function onStreamCopies(core: Core, from: NodeId, { rebuilding, ring, changes, after }: StreamCopies): void {
   const hasSameRing = (): boolean => changes === core.ringState.configuration.changes.length;
   if (!hasSameRing()) {

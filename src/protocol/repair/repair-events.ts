@@ -3,7 +3,6 @@ import type { NodeId } from '../../base/ids';
 import type { Dot } from '../versions/clock';
 import type { ComparedNode, DifferingKey } from './comparison';
 
-/** Events for anti-entropy (rule 30), emitted by the node that starts the round, and for tombstones (rule 28). */
 export type RepairEvent =
   | {
       readonly kind: 'AntiEntropyStarted';
@@ -39,9 +38,7 @@ export type RepairEvent =
       readonly round: string;
       readonly peer: NodeId;
       readonly range: string;
-      /**
-       * `agreed`: the roots matched. `silent`: the peer did not respond. `other-ring`: the ring differs or has changed.
-       */
+      /** `agreed`: the roots matched. `silent`: the peer timed out. `other-ring`: the ring differs or has changed. */
       readonly outcome: 'agreed' | 'exchanged' | 'silent' | 'other-ring';
       readonly repairedHere: number;
       readonly repairedThere: number;

@@ -81,10 +81,7 @@ export interface ReplicaEntry {
   readonly set: VersionSet | undefined;
 }
 
-/**
- * The reply to ExchangeCopies: the responder's stored versions, for each key on which they differ from what the
- * initiator sent.
- */
+/** The response to ExchangeCopies: the responder's versions of each key on which the initiator's versions differ. */
 export interface ReturnCopies extends RoundStep {
   readonly kind: 'ReturnCopies';
   readonly entries: readonly ReplicaEntry[];
@@ -118,10 +115,7 @@ export interface SendCopies {
   readonly counterFloor: number;
 }
 
-/**
- * Phase 1 of a purge (rule 28): asks whether the receiver holds exactly this tombstone and no hint. A home replica that
- * lacks it stores it.
- */
+/** Phase 1 of a purge (rule 28): asks whether the receiver has exactly this tombstone and no hint for the key. */
 export interface ConfirmTombstone {
   readonly kind: 'ConfirmTombstone';
   readonly key: string;
@@ -137,8 +131,7 @@ export interface AnswerTombstone {
   readonly key: string;
   readonly number: number;
   /**
-   * For a home replica: true if it has held exactly this tombstone long enough. For other nodes: true if they lack the
-   * key.
+   * True if the sender has no hint and has held this tombstone long enough or, if not a home replica, lacks the key.
    */
   readonly ready: boolean;
 }
@@ -156,6 +149,6 @@ export interface AcknowledgeReap {
   readonly kind: 'AcknowledgeReap';
   readonly key: string;
   readonly number: number;
-  /** False if the replica was kept, for example because the key was written again. */
+  /** False if the sender kept the key, for example because it was written again. */
   readonly gone: boolean;
 }

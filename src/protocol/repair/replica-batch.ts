@@ -8,7 +8,7 @@ import { treatUnreadableAsAbsent } from './unreadable-records';
 /** The size limit of a batch. A single key may exceed it. */
 const MAX_BYTES = 256 * 1024;
 
-/** Reads each key separately. Keys that are skipped, missing or unreadable get an undefined `set`. */
+/** Reads each key separately. An entry has no `set` if its `read` is false or its key is missing or unreadable. */
 export function readReplicaBatch(
   core: Core,
   wanted: readonly { readonly key: string; readonly read: boolean }[],

@@ -17,9 +17,7 @@ const byTime = (a: ScheduledPurge, b: ScheduledPurge): number => a.at - b.at || 
 
 export class TombstoneIndex {
   readonly #waiting = new Map<string, TombstoneEntry>();
-  /**
-   * The scheduled attempts, earliest first. An entry that `#waiting` no longer refers to is outdated and is skipped.
-   */
+  /** The scheduled purge attempts, earliest first. An attempt is skipped if `#waiting` no longer refers to it. */
   #queue = new TinyQueue<ScheduledPurge>([], byTime);
   #notBefore = 0;
 

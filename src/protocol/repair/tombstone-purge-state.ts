@@ -15,6 +15,5 @@ export interface Purge {
 
 export interface PurgeState {
   readonly inProgress: Map<string, Purge>;
-  /** The number of purges since the node started. */
   begun: number;
 }

@@ -56,8 +56,8 @@ export function purgeTombstones(core: Core): void {
   }
 }
 
-// Purges a tombstone without asking other replicas (`grace-only`). The purge is postponed while the key is moving to a
-// new owner, or while a ring change is suspended, because the new owner may have missed the delete.
+// Purges a tombstone without asking other replicas (`grace-only`). Waits while the key is moving to a new owner or a
+// ring change is suspended, because the new owner may have missed the delete.
 function purgeWithoutConfirmation(core: Core, key: string): void {
   if (mustHandOff(core, key) || core.ringState.configuration.hasSuspended) {
     probe('purge-awaits-handoff');
@@ -98,8 +98,8 @@ function tryConfirmedPurge(core: Core, key: string): void {
   });
 }
 
-// Returns the nodes that must confirm: the other home replicas, or all other members if they may hold hints or data
-// from before a ring change.
+// Returns the nodes that must confirm a purge. With hinted handoff or after a ring change, any member may hold the key,
+// so all must confirm. Otherwise only the other home replicas must.
 const purgeParticipants = (core: Core, homeReplicas: readonly NodeId[]): readonly NodeId[] =>
   isSloppy(core.settings) || core.ringState.configuration.changes.length > 0
     ? core.members.others()
@@ -137,10 +137,7 @@ export function onPurgeTimeout(core: Core, key: string, number: number, phase: P
   else core.purges.inProgress.delete(key);
 }
 
-/**
- * Stores the tombstone if it is missing, and responds whether this node has held exactly this tombstone for long
- * enough.
- */
+/** Stores the tombstone if it is missing. Responds whether this node has held exactly this one for long enough. */
 export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layout, set }: ConfirmTombstone): void {
   const respond = (ready: boolean): void => send(core, from, { kind: 'AnswerTombstone', key, number, ready });
   if (!hasSameRangeLayout(core, key, layout) || isDiskFull(core)) {
@@ -164,9 +161,8 @@ export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layo
 const holdsHintFor = ({ hints }: Core, key: string): boolean => hints.ownersOf(key).length > 0;
 
 /**
- * Returns a fingerprint of the key's range and of the membership; all nodes in a purge must have the same one. It
- * includes the `expired` count, so that no purge record is evicted until every member rejects data from the expired
- * nodes.
+ * Returns a fingerprint of the key's range and the membership, on which all nodes in a purge must agree. It includes
+ * the `expired` count, so that every member rejects expired nodes before any member forgets a purged key.
  */
 function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string {
   const { changes, expired = 0 } = ringState.configuration;
@@ -203,10 +199,7 @@ function recordResponseAndCheckAll(purge: Purge, from: NodeId): boolean {
   return purge.awaiting.size === 0;
 }
 
-/**
- * Purges the tombstone at the leader's request. One that is already gone counts as purged. REQUIRES: the sender has
- * confirmations from all home replicas.
- */
+/** Purges the tombstone, or succeeds if it is already gone. REQUIRES: all home replicas have confirmed the purge. */
 export function onReapTombstone(core: Core, from: NodeId, { key, number, layout, set }: ReapTombstone): void {
   const respond = (gone: boolean): void => send(core, from, { kind: 'AcknowledgeReap', key, number, gone });
   if (!isDiskFull(core) && hasSameRangeLayout(core, key, layout) && isHomeReplica(core, key))
@@ -225,10 +218,7 @@ function finishPurge(core: Core, { key, set }: Purge): void {
   purgeLocally(core, key, set, 'confirmed', () => core.purges.inProgress.delete(key));
 }
 
-/**
- * Deletes the local replica if it is the `expected` tombstone (any tombstone if undefined). `then` receives whether the
- * key is gone.
- */
+/** Deletes the key if it holds the `expected` tombstone, or any tombstone if `expected` is undefined. */
 function purgeLocally(
   core: Core,
   key: string,

@@ -6,14 +6,11 @@ import type { VersionSet } from '../versions/version-set';
 export const isTombstone = ({ siblings }: VersionSet): boolean =>
   siblings.length > 0 && siblings.every(({ value }) => value === undefined);
 
-/**
- * How long a request's data can stay in flight: the request timeout plus its final messages and hints. Links slower
- * than the timeouts can exceed this.
- */
+/** How long a request's data can stay in flight, including its last messages and hints. Slow links can exceed it. */
 export const maxRequestLifetimeUs = ({ requestTimeoutMs, replicaTimeoutMs }: Core['settings']): number =>
   usFromMs(requestTimeoutMs + 2 * replicaTimeoutMs);
 
-/** Returns the earliest purge time of a tombstone that is stored or recovered now. */
+/** Returns the earliest time at which a tombstone may be purged, if this node stores it or reads it at start-up now. */
 export function earliestPurgeTime(core: Core, { clock, siblings }: VersionSet): number {
   const actors = new Set(siblings.map(({ dot }) => dot.actor));
   const deletedMs = clock.reduce(

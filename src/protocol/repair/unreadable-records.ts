@@ -20,12 +20,11 @@ import { beginRebuilding, rebuildsAfterDataLoss } from './amnesia';
 /** The maximum number of reported disk errors to remember. At the limit all are forgotten and may be reported again. */
 const MAX_KNOWN_DAMAGE = 256;
 
-/** The maximum size of `core.unreadableKeys`. The oldest key is evicted first. */
 const MAX_UNREADABLE_KEYS = 4096;
 
 /**
- * Reports an unreadable record and takes a new actor ID. REQUIRES: except in `cp` mode, the caller then rewrites the
- * record, so that the same damage does not change the ID again.
+ * Reports an unreadable record and gives the node a new actor ID. REQUIRES: except in `cp` mode, the caller then
+ * rewrites the record, so that the same damage does not change the actor ID again.
  */
 export function discardUnreadable(
   lock: LockedKey,
@@ -54,7 +53,8 @@ export function treatUnreadableAsAbsent(core: Core, key: string, result: Storage
     lock.read([dataKey(key)], (again) => {
       if (again.kind !== 'Read') discardUnreadable(lock, 'copy', again);
     });
-  withKeyLock(core, key, discardIfStillUnreadable, () => {}); // if the queue is full, its work hits the same error
+  // Safe to skip if the lock queue is full: the queued operations will find the same unreadable record.
+  withKeyLock(core, key, discardIfStillUnreadable, () => {});
 }
 
 type Scanned = Extract<StorageResult, { readonly kind: 'Scanned' }>;
@@ -85,8 +85,8 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
   }
 }
 
-// Remembers newly found damage. In `cp` mode it also starts a full rebuild, because the damaged block may have held
-// acknowledged writes, and returns the record that marks the rebuild on disk.
+// Remembers newly found disk damage. In `cp` mode the damaged block may have held acknowledged writes, so this also
+// starts a rebuild and returns the record that marks the rebuild on disk.
 function recordDataLoss(core: Core, damage: readonly Reason[]): readonly WriteEntry[] {
   const { knownDamage, settings } = core;
   const found = damage.map(hashedText).filter((name) => !knownDamage.has(name));

@@ -1,5 +1,4 @@
-// Truncates a version set's clock before it is stored (rule 14), and traces truncations and writes discarded by
-// last-write-wins.
+// Truncates a vector clock before it is stored (rule 14). Traces truncations and losses to last-write-wins.
 import { type Core, trace } from '../core';
 import type { TimedDot } from '../versions/version-events';
 import type { OverruledWrites, Sibling, VersionSet } from '../versions/version-set';

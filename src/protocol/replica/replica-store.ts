@@ -1,4 +1,4 @@
-// All writes to a node's local replicas go through here, which keeps the in-memory indexes consistent with the disk.
+// Writes a node's local replicas and keeps the in-memory indexes consistent. All replica writes must use this module.
 import type { Core } from '../core';
 import type { LockedKey } from '../key-lock';
 import type { WriteEntry } from '../outputs';
@@ -33,7 +33,7 @@ export function writeReplica(
   });
 }
 
-/** Schedules a purge if the key holds only tombstones, and cancels it otherwise. */
+/** Schedules a purge if the key holds only tombstones. Otherwise cancels any scheduled purge. */
 export function indexTombstone(core: Core, key: string, set: VersionSet | undefined): void {
   if (set !== undefined && isTombstone(set)) core.tombstones.put(key, earliestPurgeTime(core, set));
   else core.tombstones.delete(key);

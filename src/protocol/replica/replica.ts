@@ -126,7 +126,6 @@ export function mergeIntoReplica(
   withKeyLock(core, key, mergeUnderLock, () => onNotStored?.(undefined));
 }
 
-/** Stores versions as a hint for `owner`, unless the hint limit is reached. */
 export function mergeIntoHint(
   core: Core,
   owner: NodeId,
@@ -166,9 +165,7 @@ export function mergeIntoHint(
   withKeyLock(core, key, mergeUnderLock, refused);
 }
 
-/**
- * Reads the local replica and all hints for a key, and passes their merge to `then`, or undefined if there are none.
- */
+/** Calls `then` with the merge of the key's local replica and hints, or with undefined if there are none. */
 export function readReplicaAndHints(core: Core, key: string, then: (set: VersionSet | undefined) => void): void {
   const keys = [dataKey(key)];
   for (const owner of core.hints.ownersOf(key)) keys.push(hintKey(owner, key));

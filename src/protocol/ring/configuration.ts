@@ -23,7 +23,7 @@ export interface RingVersion {
   readonly epoch: number;
 }
 
-/** A change in progress. `since` is the ring version at which it began, and ties range transfers to this change. */
+/** A ring change in progress. `since` is the ring version at which it began; range transfers use it as an ID. */
 export interface JointChange {
   readonly change: RingChange;
   readonly since: string;
@@ -37,26 +37,20 @@ export interface RingConfiguration extends RingVersion {
   readonly joint: JointChange | undefined;
   /** Accepted changes that have not started yet. */
   readonly queue: readonly RingChange[];
-  /** Nodes that became owners while they were down, and so lack data (blocked-change.ts). All are being removed. */
+  /** Nodes that became owners while down, and so lack data (blocked-change.ts). Each is queued for removal. */
   readonly unfilled?: readonly NodeId[];
   /** Nodes whose data the user has accepted as lost, so that no transfer or rebuild waits for them. */
   readonly abandoned?: readonly NodeId[];
-  /**
-   * The number of oldest changes that count as expired: data from the nodes that they removed is no longer accepted
-   * (purged-keys.ts).
-   */
+  /** How many of the oldest `changes` have expired. Data from the nodes they removed is rejected (purged-keys.ts). */
   readonly expired?: number;
   /**
-   * Set when a change is suspended, and cleared once the queue is empty. Meanwhile, nodes may hold data that they
-   * streamed for that change but do not own.
+   * True from the suspension of a ring change (blocked-change.ts) until the queue is empty. Meanwhile, nodes may hold
+   * data that they streamed for the suspended change but do not own.
    */
   readonly hasSuspended?: true | undefined;
 }
 
-/**
- * A ring member. Its tokens are hashed from `tokenSeed`, which is its own name or is inherited from the node it
- * replaced.
- */
+/** A ring member. Its tokens are hashed from `tokenSeed`: its own name, or the seed of the node that it replaced. */
 export interface RingMember extends NodeSettings {
   readonly tokenSeed: NodeId;
 }
@@ -93,7 +87,7 @@ export const supersedesRequestRing = (configuration: RingConfiguration, ring: Re
 
 /** A summary of the newest ring, which the lab passes to a starting node. */
 export interface RingOutline extends RingVersion {
-  /** The number of completed changes. */
+  /** The number of completed ring changes. */
   readonly changes: number;
   readonly isChanging: boolean;
 }
@@ -139,7 +133,6 @@ export function membersAfter(nodes: readonly NodeSettings[], changes: readonly R
   return members;
 }
 
-/** Returns all completed, running and queued changes. */
 export const knownChanges = ({ changes, joint, queue }: RingConfiguration): readonly RingChange[] => [
   ...changes,
   ...(joint === undefined ? [] : [joint.change]),
@@ -147,7 +140,7 @@ export const knownChanges = ({ changes, joint, queue }: RingConfiguration): read
 ];
 
 /**
- * True if the change has completed. That is never undone: a change completes only after a majority has stored it as in
+ * True if the ring change has completed. Completion is permanent: a majority must first store the change as in
  * progress, so every later configuration includes it.
  */
 export const isChangeComplete = ({ changes }: RingConfiguration, change: RingChange): boolean =>
@@ -218,10 +211,7 @@ const usedNodeNames = (settings: Settings, known: readonly RingChange[]): readon
 
 export const queueIsFull = (ring: RingConfiguration): boolean => ring.queue.length >= MAX_QUEUED_CHANGES;
 
-/**
- * The maximum total capacity (one slot per unit) of a `modulo` ring after a change. With more slots, computing the data
- * movement is too expensive.
- */
+/** Limits a `modulo` ring's slots (its total node capacity) after a change. More make computing the moves too slow. */
 const MAX_MODULO_SLOTS = 1024;
 
 function placementError(settings: Settings, members: readonly RingMember[]): Reason | undefined {
