@@ -3,7 +3,6 @@
 export interface WallClock {
   /** Monotonic time in milliseconds, from an arbitrary origin. */
   nowMs(): number;
-  /** Milliseconds since 1970. */
   epochMs(): number;
   /** Calls `run` once after the delay. Returns a function that cancels the timer. */
   after(delayMs: number, run: () => void): () => void;

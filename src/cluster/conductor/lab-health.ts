@@ -14,7 +14,7 @@ export interface HealthPorts {
 export class LabHealth {
   readonly #ports: HealthPorts;
   phase: ConductorState['phase'] = 'open';
-  /** The error message with advice, when the phase is not `open`. */
+  /** The error message for the user while the lab is `stalled` or `failed`. */
   problem: string | undefined;
   /** The error with which calls are rejected after the lab has failed or closed. */
   endError: LabError | undefined;

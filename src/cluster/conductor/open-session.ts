@@ -25,7 +25,7 @@ export interface SessionSetup {
   readonly executor: Executor;
 }
 
-/** The journal's disk, and access to the nodes' disks. */
+/** The journal's open disk, and a factory for the executor that owns the nodes' disks. */
 interface JournalStorage {
   readonly disk: Disk;
   readonly session: DiskSession;
@@ -73,7 +73,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
   try {
     return await disk?.open();
   } catch {
-    return undefined; // ignored here; reported later if a worker-based cluster needs the journal
+    return undefined; // the error surfaces later if a worker-based cluster needs the journal
   }
 }
 
@@ -142,13 +142,13 @@ async function resumeCluster(
   return continueCluster(storage, recovered);
 }
 
-/** Disks are copied into the log only if free space is this many times their size, to leave room for the nodes. */
+/** The disks are copied into the replay log only if this multiple of their size is free, so the nodes keep room. */
 const FREE_SPACE_FACTOR = 10;
 
 interface RecoveredState {
   readonly first: ClusterPage;
   readonly now: JournalHead;
-  /** Whether the log can reproduce the disks' current contents. */
+  /** Whether replaying the command log reproduces the disks' current contents. */
   readonly hasLog: boolean;
   readonly standing: ClusterSnapshot;
   readonly disks: readonly DiskSummary[];
@@ -175,11 +175,11 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
 interface LogStart {
   readonly now: JournalHead;
   readonly disks: readonly InitialDisk[];
-  /** The reason why no log could be started, if none was. */
+  /** If the command log could not be started: the reason. */
   readonly refusal: LabError | undefined;
 }
 
-// Starts a new log from copies of the disks, taken before the nodes start changing them.
+// Starts a new command log. It begins with copies of the disks, taken before the nodes change them.
 async function startLogFromDiskCopies(
   storage: JournalStorage,
   { now, standing, disks, executor }: RecoveredState,

@@ -11,7 +11,6 @@ interface PendingRequest {
 
 export class NodeWorker {
   readonly #worker: Worker;
-  /** The request that is awaiting a response. */
   #waiting: PendingRequest | undefined;
   /** Set once the worker has failed or been terminated. */
   #endError: LabError | undefined;

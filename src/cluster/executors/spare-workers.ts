@@ -1,5 +1,4 @@
-// Starts workers early for the nodes that will probably run, so that their script loads while the journal is being
-// read.
+// Starts node workers early, so that their script loads while the journal is being read.
 
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -19,7 +18,6 @@ export class SpareWorkers {
     return worker;
   }
 
-  /** Terminates the workers that were not taken. */
   terminateUnused(): void {
     for (const worker of this.#workers.values())
       worker.terminate(new LabError('closed', 'The spare worker was not needed.'));

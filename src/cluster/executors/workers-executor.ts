@@ -22,10 +22,7 @@ import { channelsOf, isHello, nodeResourceName } from '../wire/worker-messages';
 import { NodeWorker } from './node-worker';
 import type { SpareWorkers } from './spare-workers';
 
-/**
- * Timeout for a worker to start and announce itself. It only guards against a browser that loses messages; a busy
- * machine can take half a minute.
- */
+/** Detects a browser that loses messages. It is long because a busy machine can take 30 s to start a worker. */
 const LISTEN_TIMEOUT_MINUTES = 5;
 
 export interface WorkersOptions {
@@ -77,7 +74,7 @@ export class WorkersExecutor implements Executor {
 
   async wipe(node: NodeId): Promise<void> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is wiped`);
-    await this.#diskAt(this.#quarantineName(node)).destroy(); // first, so a failure leaves the node's own disk intact
+    await this.#diskAt(this.#quarantineName(node)).destroy(); // first, so a failure spares the main disk
     await this.#diskOf(node).destroy();
   }
 
@@ -99,7 +96,7 @@ export class WorkersExecutor implements Executor {
         ? await exportFiles(this.#diskOf(node))
         : (await worker.request({ kind: 'Export' }, 'Exported')).files;
     const name = this.#quarantineName(node);
-    // Check that the quarantine database exists, because opening it would otherwise create it.
+    // Opening a missing database would create it, so check first.
     const exists = (await listDatabases(name)).length > 0;
     return runSteps(withQuarantinedFiles(files, exists ? this.#diskAt(name) : undefined));
   }
@@ -109,7 +106,7 @@ export class WorkersExecutor implements Executor {
     if (worker !== undefined)
       return (await worker.request({ kind: 'Inspect', query }, 'Inspected')).result as NodeResultOf<Q>;
     const { inspectStoppedNode } = await import('../node/inspect-node');
-    // Use an empty memory disk if the node has no database, because opening one would create it.
+    // Opening a missing database would create it, so use an empty memory disk instead.
     const name = nodeResourceName(this.#options.lab, node);
     const disk = (await listDatabases(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
     return runSteps(inspectStoppedNode(node, settings, disk, query));
@@ -135,8 +132,7 @@ export class WorkersExecutor implements Executor {
     return this.#diskAt(nodeResourceName(this.#options.lab, node));
   }
 
-  // Lists the nodes that have a database. The lab's other databases have names that start with a dot, which is not
-  // allowed in node names.
+  // Skips the lab's other databases. Their names start with a dot, which node names cannot.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
     const prefix = nodeResourceName(this.#options.lab, '');
     const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
@@ -151,8 +147,7 @@ export class WorkersExecutor implements Executor {
     return indexedDbDisk({ name, startTimer: this.#options.clock.after, onError: () => {} });
   }
 
-  // Starts the node's worker and waits until it listens on its channel. Resolves to undefined on success, or to the
-  // error.
+  // Starts the node's worker and waits until it listens on its channel. Returns the error if that fails.
   async #startListening({ node, settings }: StartSpec): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} must not be running already`);
     const initialNodes = settings.nodes.map(({ id }) => id);
@@ -182,8 +177,7 @@ export class WorkersExecutor implements Executor {
     }
   }
 
-  // Waits for the worker's Hello message. A new BroadcastChannel may not be connected yet, and only a received message
-  // proves that it is.
+  // Waits for the worker's Hello. Only a received message proves that a new BroadcastChannel is connected.
   #awaitHello(channelName: string): { heard: Promise<void>; end: () => void } {
     const channel = new BroadcastChannel(channelName);
     let cancel = (): void => {};

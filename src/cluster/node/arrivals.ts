@@ -1,10 +1,9 @@
-// Counts the messages that a node has received, by the simulation window in which they were sent. A node may run only
-// after all messages from earlier windows have arrived. A fast sender's message from the current window must not count
-// towards that total.
+// Counts a node's received messages by the simulation window in which they were sent. A node may run only after all
+// messages from earlier windows have arrived, so messages from the current window are counted separately.
 
 export class Arrivals {
   #settled = 0;
-  /** Counts by window that have not been added to the total yet. */
+  /** Counts by window that have not been added to `#settled` yet. */
   readonly #recent = new Map<number, number>();
 
   recordArrival(window: number, messages: number): void {

@@ -12,10 +12,7 @@ import type { ClientTurn } from './load-clients';
 
 interface Order {
   readonly at: LabTime;
-  /**
-   * Breaks ties between events at the same instant: the conductor's commands come first, then the node's own timers and
-   * storage, then messages by sender number.
-   */
+  /** Breaks ties at the same instant: conductor commands, then own timers and storage, then messages by sender. */
   readonly source: number;
   /** Sequence number within one source. */
   readonly order: number;
@@ -26,7 +23,6 @@ export type QueuedEvent = Order &
     | { readonly kind: 'Client'; readonly request: ClientRequest }
     | { readonly kind: 'ChangeRing'; readonly change: RingChange }
     | { readonly kind: 'Timer'; readonly timer: Timer }
-    /** `untraced` marks an operation caused by an untraced request. */
     | { readonly kind: 'Storage'; readonly command: StorageCommand; readonly untraced: boolean }
     /** A load client is due to send a request. */
     | { readonly kind: 'Turn'; readonly turn: ClientTurn }
@@ -44,14 +40,14 @@ const MAX_QUEUED_EVENTS = 1_000_000;
 
 export class EventQueue {
   #queue = new TinyQueue<QueuedEvent>([], compareEvents);
-  /** FIFO queues ("lanes") for events that are pushed in time order, which is cheaper than using the heap. */
+  /** FIFO queues ("lanes") for events that are pushed in time order. They are cheaper than the heap. */
   readonly #lanes = new Map<string | number, Lane<QueuedEvent>>();
   #length = 0;
   readonly #limit: number;
   readonly #isObsolete: (event: QueuedEvent) => boolean;
   #overloaded = false;
 
-  /** `isObsolete` identifies events that would have no effect. Lanes may discard these early. */
+  /** `isObsolete` identifies events that would have no effect, which the queue may discard early. */
   constructor(limit = MAX_QUEUED_EVENTS, isObsolete: (event: QueuedEvent) => boolean = () => false) {
     this.#limit = limit;
     this.#isObsolete = isObsolete;
@@ -82,7 +78,6 @@ export class EventQueue {
     throw new LabError('overload', reasonFor('event-queue-full', this.#limit));
   }
 
-  /** Takes the next event if it happens before `until`. */
   popBefore(until: number): QueuedEvent | undefined {
     let next = this.#queue.peek();
     let from: Lane<QueuedEvent> | undefined;
@@ -99,7 +94,6 @@ export class EventQueue {
     return next;
   }
 
-  /** Removes and returns a queued message; undefined if it is not queued. */
   takeMessage(id: MessageId): Extract<QueuedEvent, { kind: 'Message' }> | undefined {
     const waiting = this.#queue.data;
     const place = waiting.findIndex((event) => event.kind === 'Message' && event.id === id);
@@ -130,12 +124,12 @@ export class EventQueue {
 const compareEvents = (a: QueuedEvent, b: QueuedEvent): number =>
   a.at - b.at || a.source - b.source || a.order - b.order;
 
-/** The array is not compacted until this many leading slots have been consumed. */
+/** A lane's array is not compacted until this many events have been removed from its front. */
 const MAX_CONSUMED_SLOTS = 1024;
 /** Shorter lanes are not swept for obsolete events. */
 const MIN_SWEEP_LENGTH = 256;
 
-/** A FIFO queue for events with non-decreasing times, which avoids the cost of the heap. */
+/** A FIFO queue with amortised O(1) `shift`. */
 class Lane<T> {
   #events: (T | undefined)[] = [];
   #head = 0;

@@ -29,7 +29,7 @@ import {
 import { openNodeEngine } from './node-engine';
 
 const MAX_LISTED_SIBLINGS = 4;
-/** The most data that is read to build Merkle trees. */
+/** The limit on data read to build Merkle trees that are not in memory. */
 const MAX_SCANNED_MIB = 16;
 const SCAN_BATCH = 64;
 
@@ -45,10 +45,7 @@ export interface InspectedNode {
 export const inspectNode = <Q extends NodeQuery>(node: InspectedNode, query: Q): Steps<NodeResultOf<Q>> =>
   runNodeQuery(node, query) as Steps<NodeResultOf<Q>>;
 
-/**
- * Answers a query from a stopped node's disk. Recovery runs in memory only, so the disk is unchanged. REQUIRES: the
- * node is stopped.
- */
+/** Recovers the engine in memory only, so the disk is unchanged. REQUIRES: the node is stopped. */
 export function inspectStoppedNode<Q extends NodeQuery>(
   node: NodeId,
   settings: Settings,
@@ -101,8 +98,7 @@ function* replicaOf(engine: Engine, key: string): Steps<VersionSet | undefined> 
   return record && decodeSet(record);
 }
 
-// Returns the node's hints for `key`. Hint records are sorted by owner, so this does one lookup per owner instead of
-// scanning them all.
+// Hint records are sorted by owner, so this does one lookup per owner instead of scanning them all.
 function* hintsOf(engine: Engine, key: string): Steps<NodeRecords['hints']> {
   const hints: NodeRecords['hints'][number][] = [];
   const all = prefixBounds(utf8('h/'));
@@ -159,10 +155,6 @@ function describeTree(tree: MerkleTree): NodeTree {
   return { hashes, keys: tree.keys, buckets };
 }
 
-/**
- * Inspects a node's engine and decodes the records that it lists. `key` is a record key such as `d/cart`, or empty for
- * the first entries.
- */
 const inspectStorage = (state: Parameters<typeof readContents>[0], key: string): Steps<StorageContents> =>
   readContents(state, { key: utf8(key), describe });
 
@@ -175,8 +167,7 @@ function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
   };
 }
 
-// Decodes the siblings of a data or hint record. Returns none if the record is corrupt; the node reports the corruption
-// on its next read (rule 37).
+// Decodes a data or hint record. A corrupt one has no siblings; the node reports it on its next read (rule 37).
 function siblingsOf(prefix: string, value: Uint8Array): readonly Sibling[] {
   if (prefix !== 'd/' && prefix !== 'h/') return [];
   return tryIgnoringLabError(() => (prefix === 'd/' ? decodeSet(value) : decodeHint(value).set))?.siblings ?? [];

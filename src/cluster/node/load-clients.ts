@@ -1,5 +1,4 @@
-// The load generator's clients on one node. Generates each request from the seed and the client's last response, and
-// tallies the results.
+// The load generator's clients on one node: generates their requests from the seed, and tallies the responses.
 
 import { countUpTo } from '../../base/collections';
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../base/ids';
@@ -12,10 +11,7 @@ import type { Clock } from '../../protocol/versions/clock';
 import { type HostLoad, type LoadPlan, type LoadTally, reportingIntervalOf } from '../wire/load';
 
 const STEPS = 2 ** 30;
-/**
- * Delay after a failed request. A rejection takes no lab time, so without the delay a client would retry in a tight
- * loop.
- */
+/** A rejection takes no lab time, so without this delay a client would retry in a tight loop. */
 const FAILURE_BACKOFF_US = 10_000;
 
 interface RunningLoad {
@@ -31,7 +27,7 @@ interface RunningLoad {
 /** A client's next action. */
 export interface ClientTurn {
   readonly load: RunningLoad;
-  /** In an open-loop load, the next operation arrives regardless of this one's response. */
+  /** If true, operations are sent at random times, without waiting for earlier responses. */
   readonly isOpenLoop: boolean;
   /** Set between the two steps of a read-modify-write: the key and context that the read returned. */
   readonly read: { readonly key: string; readonly context: Clock } | undefined;
@@ -50,7 +46,6 @@ export interface LoadPorts {
   /** The cluster's session number, and how many times the node has started in that session. */
   readonly session: number;
   readonly start: number;
-  /** Schedules a client's turn at the given time. */
   readonly schedule: (turn: ClientTurn, at: LabTime) => void;
 }
 
@@ -81,15 +76,13 @@ export class LoadClients {
     if (gapUs !== undefined) this.#scheduleArrival(load, gapUs, at);
   }
 
-  /** Stops a load's clients from sending further requests. */
   stop(name: RequestId): void {
     const load = this.#running.get(name);
     if (load !== undefined) load.stopped = true;
   }
 
   /**
-   * Generates a client's next request, or returns undefined if the load has ended. `due` is the scheduled time, which
-   * is before `now` if the node was paused.
+   * Returns undefined if the load has ended. `due` is the scheduled time, earlier than `now` if the node was paused.
    */
   nextRequest(turn: ClientTurn, due: LabTime, now: LabTime): ClientRequest | undefined {
     const { load, isOpenLoop, read } = turn;
@@ -176,10 +169,7 @@ export class LoadClients {
 /** Uniform in [0, 1). */
 const uniformFraction = (random: RandomStream): number => random.integer(0, STEPS - 1) / STEPS;
 
-/**
- * The last result of `harmonicSums`, shared by all nodes in this thread. One entry is enough, because concurrent loads
- * usually have the same key count.
- */
+/** Caches one `harmonicSums` result for all nodes in this thread. Concurrent loads usually share a key count. */
 let sums: Float64Array = new Float64Array(0);
 
 /** The harmonic numbers: running sums of 1/1, 1/2, 1/3, … */

@@ -17,11 +17,10 @@ export interface NetworkOptions {
   readonly defaults: LinkSettings;
   /** Links to or from this node that differ from `defaults`. */
   readonly links: readonly LinkChange[];
-  /** The last message number used for each destination. */
+  /** The sequence number of the last message sent to each destination. */
   readonly lastNumbers: readonly (readonly [NodeId, number])[];
 }
 
-/** The placeholder ID that all untraced messages share. */
 const UNTRACED_ID = messageId('');
 
 const envelopeOf = (id: MessageId, order: number, due: LabTime, message: Message, untraced: boolean): Envelope =>
@@ -30,7 +29,6 @@ const envelopeOf = (id: MessageId, order: number, due: LabTime, message: Message
 interface OutgoingLink {
   state: LinkState;
   lastNumber: number;
-  /** Prefix of this link's message IDs. */
   readonly prefix: string;
   readonly random: RandomStream;
 }
@@ -65,10 +63,7 @@ export class NetworkModel {
     return this.#linkTo(to).lastNumber;
   }
 
-  /**
-   * Traces the message unless it is `untraced`, and appends it to `outbox` zero, one or two times, depending on loss
-   * and duplication.
-   */
+  /** Appends the message to `outbox` once, twice (duplicated) or not at all (lost). Traces it unless `untraced`. */
   send(to: NodeId, message: Message, now: LabTime, outbox: Envelope[], untraced = false): void {
     assert(to !== this.#options.self, 'a node must not send a message to itself');
     const link = this.#linkTo(to);

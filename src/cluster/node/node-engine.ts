@@ -1,4 +1,4 @@
-// Opens a node's engine with the cluster's storage settings. Shared by both executors.
+// Opens a node's storage engine with the cluster's storage settings.
 import type { MaybePromise } from '../../base/maybe-promise';
 import type { Settings } from '../../protocol/settings';
 import type { Disk } from '../../storage/disk/disk';
@@ -6,8 +6,8 @@ import { type Engine, openEngine } from '../../storage/engine/engine';
 import type { StorageEvent } from '../../storage/storage-event';
 
 /**
- * Opens the engine without committing its recovery. Committing would erase the evidence of a truncated log, so the
- * caller commits the recovery together with the node's first writes, which record the data loss (rule 15).
+ * Opens the engine without committing its recovery, because that would hide that the log was truncated. The caller
+ * commits the recovery together with the node's first writes, which record the data loss (rule 15).
  */
 export const openNodeEngine = (
   disk: Disk,

@@ -1,5 +1,6 @@
 // Hosts one node: its protocol state machine, storage, network model and event queue. Handles events in order, up to
-// the lab time that the conductor grants. No message, reply or event leaves the host before its writes are durable.
+// the lab time that the conductor grants. Messages, replies and events are released only after the preceding writes are
+// durable.
 
 import { assert, assertUnreachable } from '../../base/assert';
 import { addTime, type LabTime, type MessageId, type NodeId } from '../../base/ids';
@@ -69,15 +70,12 @@ export class NodeHost {
   #clock: NodeClock;
   /** Number of events handled at `#now`. */
   #handled = 0;
-  /**
-   * The start time of the current simulation window, and the number of logged commands applied by then. Both go into
-   * the disk's watermark.
-   */
+  /** The current window's start time and the number of commands applied so far, for the disk's watermark. */
   #window: Pick<Watermark, 'from' | 'commands'>;
-  /** The sequence counter that orders queued commands and the node's own events. */
+  /** The next `order` value, which breaks ties between queued events. */
   #nextOrder = 0;
   readonly #arrivals = new Arrivals();
-  /** A fatal error that occurred while the node was between two windows. */
+  /** A fatal error that occurred between two simulation windows. */
   #pendingError: LabError | undefined;
   #events: LabEvent[] = [];
   #replies: TimedReply[] = [];
@@ -241,7 +239,7 @@ export class NodeHost {
     this.#handled = 0;
   }
 
-  /** Encodes the watermark stored with each commit, which records how far the node had run when it committed. */
+  /** Encodes how far the node has run. Each commit stores this watermark. */
   #watermark(): Uint8Array {
     const { session, start } = this.#spec;
     return encodeWatermark({ ...this.#window, session, start, until: this.#now, events: this.#handled });
@@ -413,7 +411,7 @@ export class NodeHost {
     this.#events.push(stampEvent(event, this.#now, this.#spec.node, this.#nextSeq++));
   }
 
-  // Drops the output of a window whose commit failed, so that nothing else observes it.
+  // Drops the output of a simulation window whose commit failed, so that it is never observed.
   #discardWindow(firstSeq: number): void {
     probe('window-forgotten');
     this.#events = [];
@@ -439,7 +437,6 @@ export class NodeHost {
   }
 }
 
-/** Whether the event was caused by an untraced request. */
 function isFromUntracedRequest(event: QueuedEvent): boolean {
   switch (event.kind) {
     case 'Storage':

@@ -20,12 +20,9 @@ import {
 import { openNodeEngine } from './node-engine';
 import { NodeHost } from './node-host';
 
-/**
- * Timeout for sent messages to arrive. It only guards against a browser that loses them; a busy machine can take half a
- * minute.
- */
+/** Detects a browser that loses messages. It is long because a busy machine can take 30 s to deliver one. */
 const ARRIVAL_TIMEOUT_MINUTES = 5;
-/** Maximum number of batches buffered before the node starts. */
+/** Maximum number of message batches buffered before the node starts. */
 const MAX_EARLY_BATCHES = 10_000;
 
 interface RunningNode {
@@ -39,7 +36,6 @@ export class NodeService {
   #channels: NodeChannels | undefined;
   #running: RunningNode | undefined;
   #early: Batch[] = [];
-  /** Called whenever a batch arrives. */
   #onArrival: () => void = () => {};
 
   constructor(clock: WallClock, openChannel: OpenChannel) {
@@ -76,7 +72,7 @@ export class NodeService {
       durability: spec.settings.durability,
       startTimer: this.#clock.after,
       onError: (error) => {
-        if (error.code !== 'disk-blocked') host.crashOnNextRun(error); // a blocked open keeps waiting and reports its own timeout
+        if (error.code !== 'disk-blocked') host.crashOnNextRun(error); // a blocked open has its own timeout
       },
     });
     const host = new NodeHost(spec, {
@@ -164,15 +160,14 @@ class NodeChannels {
     };
     this.#open = open;
     this.#pairs = new Map([...pairs].map(([other, name]) => [other, listenOn(name)]));
-    this.#own = listenOn(own); // opened last, so hearing Hello proves that all channels are connected
+    this.#own = listenOn(own); // last, so Hello proves that all channels are connected
     const hello: Hello = { hello: own };
     this.#own.postMessage(hello);
   }
 
   /**
-   * Sends a batch on the channel shared with its destination. If there is none, opens the destination's own channel and
-   * closes it again, because leaving it open would also receive that node's other messages. Shared channels stay open,
-   * because opening costs more than posting.
+   * Sends a batch on the channel shared with its destination, which stays open because opening is costly. Without a
+   * shared channel, opens the destination's own and closes it at once, to avoid receiving that node's other messages.
    */
   post(lab: string, batch: Batch): void {
     const pair = this.#pairs.get(batch.to);
@@ -194,9 +189,6 @@ class NodeChannels {
   }
 }
 
-/**
- * True if a batch is addressed to this node and its sender is a cluster member: either a configured node, or one added
- * later (which has a higher `source` number).
- */
+/** A sender is a member if it is among the configured `nodes`, or was added later and so has a higher `source`. */
 const isFromMemberToNode = (batch: Batch, to: NodeId, nodes: readonly { readonly id: NodeId }[]): boolean =>
   batch.to === to && (batch.source >= FIRST_SENDER + nodes.length || nodes.some(({ id }) => id === batch.from));

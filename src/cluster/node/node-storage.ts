@@ -19,10 +19,7 @@ import { prefixBounds } from '../../storage/format/key-range';
 import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { StorageEvent } from '../../storage/storage-event';
 
-/**
- * Opens the node's storage engine. The engine calls `tracesReads` to decide whether to emit a ReadServed event for a
- * read.
- */
+/** Opens the node's storage engine. A read emits a ReadServed event only if `tracesReads` returns true. */
 export type OpenEngine = (onEvent: (event: StorageEvent) => void, tracesReads: () => boolean) => MaybePromise<Engine>;
 
 export interface StoredRecord {
@@ -45,13 +42,10 @@ export class NodeStorage {
   #lastCompletion: LabTime;
   /** Whether the last commit failed on a full disk. */
   #isFull = false;
-  /**
-   * After a crash on a full disk, the size of the failed commit. The disk counts as full until that much space is free.
-   */
+  /** The size of a commit that crashed the node on a full disk. The disk counts as full until that much is free. */
   #neededBytes = 0;
   /** True if the disk accepts small commits but has less than `#neededBytes` free. */
   #isNearlyFull = false;
-  /** True if there are uncommitted appends. */
   #uncommitted = false;
   /**
    * The error of an append that failed partway. No more commits are allowed after it, because they could make a write
@@ -68,13 +62,13 @@ export class NodeStorage {
     this.#lastCompletion = now;
   }
 
-  /** Applies to operations issued from now on. */
+  /** Sets the latency of operations issued from now on. */
   setLatency({ minMs, maxMs }: DiskLatency): void {
     this.#minUs = Math.max(1, usFromMs(minMs));
     this.#maxUs = Math.max(this.#minUs, usFromMs(maxMs));
   }
 
-  /** When an operation issued now completes. */
+  /** Draws the completion time of an operation that is issued at `now`. */
   completionTime(now: LabTime): LabTime {
     const at = labTime(now + this.#random.integer(this.#minUs, this.#maxUs));
     if (at > this.#lastCompletion) this.#lastCompletion = at;
@@ -97,10 +91,7 @@ export class NodeStorage {
     return entries.map(([key, value]) => ({ key: textOf(key), value }));
   }
 
-  /**
-   * Corruption is returned as a result for the protocol to handle (rule 37). Any other error is thrown and crashes the
-   * node.
-   */
+  /** Returns corruption as a `Failed` result (rule 37). Any other error is thrown and crashes the node. */
   execute(command: StorageCommand): MaybePromise<StorageResult> {
     switch (command.kind) {
       case 'Write': {
@@ -117,8 +108,7 @@ export class NodeStorage {
     }
   }
 
-  // Reads the keys synchronously where possible. Nearly every read is served from a memtable, so a generator is created
-  // only when a read must wait.
+  // Nearly every read is served from a memtable, so this stays synchronous until a read has to wait for the disk.
   #read(keys: readonly string[]): MaybePromise<StorageResult> {
     const values: (Uint8Array | undefined)[] = [];
     try {
@@ -197,13 +187,12 @@ export class NodeStorage {
   }
 
   /**
-   * Appends and commits a batch immediately. If the disk is full, returns a failure; the batch stays readable and
-   * becomes durable with the next successful commit. Until then, every write goes through this method. REQUIRES: no
-   * other writes are uncommitted.
+   * Appends and commits a batch immediately. If the disk is full, returns `Failed`, but the batch stays readable and
+   * becomes durable with the next successful commit. REQUIRES: no other writes are uncommitted.
    */
   *tryCommit(batch: readonly WriteEntry[]): Steps<StorageResult> {
     try {
-      if (this.#isNearlyFull) yield* this.#checkSpace(); // first, so retries do not use up the space
+      if (this.#isNearlyFull) yield* this.#checkSpace(); // check first, so that retries do not use up the space
       if (this.#isFull) yield* wait(this.#engine.commit(this.#mark())); // retry the previous failed commit
       yield* wait(this.append(batch));
       yield* wait(this.#engine.commit(this.#mark())); // also commits the changes made by recovery
@@ -220,10 +209,7 @@ export class NodeStorage {
     }
   }
 
-  /**
-   * Makes the first commit after a start. The disk counts as full, for this and later commits, until it also has
-   * `neededBytes` free.
-   */
+  /** Makes the first commit after a start. From then on, commits fail as disk-full until `neededBytes` are free. */
   tryFirstCommit(batch: readonly WriteEntry[], neededBytes = 0): Steps<StorageResult> {
     this.#neededBytes = neededBytes;
     return this.tryCommit(batch);

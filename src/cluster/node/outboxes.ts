@@ -12,10 +12,7 @@ export class Outboxes {
     return getOrInsert(this.#byDestination, node, () => []);
   }
 
-  /**
-   * Posts all batches and returns the counts per destination. `lastNumberTo` returns the last message number used for a
-   * node, including lost messages.
-   */
+  /** Posts all batches and returns the counts per destination. `lastNumberTo` includes lost messages. */
   postAll(
     { session, window, from, source }: Omit<Batch, 'to' | 'envelopes'>,
     lastNumberTo: (to: NodeId) => number,
@@ -27,7 +24,7 @@ export class Outboxes {
       let earliestDue = Number.POSITIVE_INFINITY;
       for (const { due } of envelopes) if (due < earliestDue) earliestDue = due;
       sent.push({ to, count: envelopes.length, earliestDue, lastNumber: lastNumberTo(to) });
-      if (envelopes.length > 0) post({ session, window, from, to, source, envelopes }); // empty if every message was lost
+      if (envelopes.length > 0) post({ session, window, from, to, source, envelopes }); // empty if all were lost
     }
     this.clear();
     return sent;

@@ -1,5 +1,4 @@
-// Keeps the requests of a metrics-only load out of the trace, along with their messages and their effects on replicas
-// and disks. Everything else is still traced.
+// Keeps untraced load requests out of the trace, with their messages and their effects on replicas and disks.
 import type { RequestId } from '../../base/ids';
 import { isMetricsOnly } from '../../base/load-request-ids';
 import type { Message } from '../../protocol/messages';
@@ -19,9 +18,8 @@ const REQUEST_SIDE_EFFECTS: ReadonlySet<EventBody['kind']> = new Set([
 const MEMTABLE_PARTS = 16;
 
 export class TraceFilter {
-  /** Whether any untraced request has been handled. */
   #hasSeenUntraced = false;
-  /** Whether the input being handled was caused by an untraced request. */
+  /** Whether the event that the node is handling was caused by an untraced request. */
   #inUntracedRequest = false;
   #lastTracedPart = 0;
 
@@ -35,8 +33,8 @@ export class TraceFilter {
   }
 
   /**
-   * True if the message belongs to an untraced request. A `request`-class message without a request ID is attributed to
-   * the request being handled. Hint deliveries are always traced, because a hint may come from any client's write.
+   * True if the message belongs to an untraced request. Client traffic without a request ID belongs to the request
+   * being handled. Hint deliveries are always traced, because a hint may come from any client's write.
    */
   hidesMessage(message: Message): boolean {
     if (!this.#hasSeenUntraced || message.kind === 'DeliverHint' || message.kind === 'AcknowledgeHint') return false;

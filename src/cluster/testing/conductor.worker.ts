@@ -1,4 +1,4 @@
-// A conductor in a worker, as the page runs it: the nodes' workers are nested in it.
+// Runs a conductor in a Web Worker with nested node workers, as the page does.
 import { expose } from 'comlink';
 import { Conductor } from '../conductor/conductor';
 import { WorkersExecutor } from '../executors/workers-executor';

@@ -23,10 +23,9 @@ export class FakeClock implements WallClock {
     };
   };
 
-  /** Yields to the real event loop, so that pending promises can continue. */
   yieldToEventLoop = (): Promise<void> => realClock.yieldToEventLoop();
 
-  /** Advances `ms` in 1 ms steps, yielding to the event loop whenever a timer fires. */
+  /** Advances the clock by `ms` in 1 ms steps, yielding to the event loop whenever a timer fires. */
   async pass(ms: number): Promise<void> {
     await this.yieldToEventLoop();
     const endMs = this.#nowMs + ms;

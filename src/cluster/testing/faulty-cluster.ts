@@ -39,10 +39,7 @@ export function faultyCluster(config: SettingsInput = {}, createInnerDisk: () =>
   };
 }
 
-/**
- * Corrupts a block of the node's first SSTable, then restarts the node so that its cache is empty. The node's metadata
- * is at the end of the table and stays intact.
- */
+/** Corrupts a block of the first SSTable, sparing the node's metadata. Restarts the node to empty its cache. */
 export function damageTable({ submit, inject }: FaultyCluster, node: string): void {
   submit(kill(node));
   inject(node, { kind: 'Damage', store: 'sst', how: 'flipped', chunk: 0, offset: 0.4 });

@@ -21,10 +21,7 @@ export function openRun(options = runOptions(), log: readonly LoggedCommand[] = 
   return run;
 }
 
-/**
- * Returns a boot function for nodes that run the real protocol but throw after a random number of steps, up to 2 ×
- * `steps`.
- */
+/** Returns a boot function whose nodes run the real protocol but throw after a random 1 to 2 × `steps` steps. */
 export const crashingBoot =
   (steps: number): typeof prepareBoot =>
   (spec) => {
@@ -37,7 +34,6 @@ export const crashingBoot =
     return { writes, freshDisk, node: { ...node, incarnation: node.incarnation, step } };
   };
 
-/** Unwraps a result that must be synchronous. */
 export function expectSync<T>(result: T | PromiseLike<T>): T {
   if (isPromise(result)) throw new Error('broken test: this answer should be immediate');
   return result as T;
@@ -92,7 +88,6 @@ export const setDisk = (node: string, minMs: number, maxMs: number): Command => 
   node: nodeId(node),
   latency: { minMs, maxMs },
 });
-/** Returns a short `Load` command with random settings. */
 const load = (number: number, random: RandomStream): Command => ({
   kind: 'Load',
   plan: {
@@ -173,13 +168,13 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
       return get(number, key, via);
     default: {
       const command = put(number, key, `v${number}`, via);
-      // Send every other put as the client `phone`, which does not wait for its earlier responses.
+      // Send odd-numbered puts from the client `phone`, without waiting for its earlier responses.
       return number % 2 === 0 ? command : { ...by('phone', command), meanwhile: true };
     }
   }
 }
 
-/** Describes the first difference between two traces, for readable failures. */
+/** Describes the first difference between two traces. Empty if they are equal. */
 export function firstDifference(a: readonly LabEvent[], b: readonly LabEvent[]): string {
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     const [left, right] = [JSON.stringify(a[i]), JSON.stringify(b[i])];

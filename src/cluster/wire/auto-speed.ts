@@ -3,17 +3,15 @@
 
 /** A summary of the cluster's current activity, from which the playback speed is chosen. */
 export interface Scene {
-  /**
-   * The lowest mean latency (ms) among links with a request or suspicion message in flight; undefined if there is none.
-   */
+  /** The lowest mean latency among links that carry a request or suspicion message now; undefined if none does. */
   readonly followedMs: number | undefined;
   /** Whether other work is pending: a request waiting for a disk or timeout, anti-entropy, or a range transfer. */
   readonly busy: boolean;
-  /** True if a fault is active. Playback then runs faster, because the effects take seconds of lab time to appear. */
+  /** True if a link is cut or a node is unavailable. Playback speeds up, because the effects take seconds to appear. */
   readonly unsettled: boolean;
 }
 
-/** Default wall-clock seconds for which a message is shown. */
+/** By default, a message's journey lasts this many wall-clock seconds on screen. */
 export const MESSAGE_SECONDS = 1.5;
 
 const BUSY_PACE = 0.1;

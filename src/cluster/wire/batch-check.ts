@@ -30,8 +30,7 @@ const BATCH: Readonly<Record<string, Check>> = {
 };
 
 /**
- * Returns the batch, or the reason why it is invalid. Checks only the batch's structure and message kinds; a
- * well-formed batch is assumed to come from a node.
+ * Returns the batch, or the reason why it is invalid. Checks only its structure and message kinds, not the payloads.
  */
 export function parseBatch(data: unknown): Batch | string {
   const wrong = findInvalidField(data, BATCH);

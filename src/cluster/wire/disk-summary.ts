@@ -10,13 +10,9 @@ export interface DiskSummary {
   /** The node's ring; undefined for the initial one. */
   readonly ring: RingConfiguration | undefined;
   /**
-   * Ring changes, including the node's own join, that it has not yet delivered to the claimant (the member that
-   * coordinates them).
+   * Ring changes (including its own join) that the node has not yet delivered to the claimant, who coordinates them.
    */
   readonly proposals: readonly RingChange[];
-  /**
-   * The disk's watermark, which records how far the node had run at its last commit. Undefined on disks from older
-   * releases.
-   */
+  /** How far the node had run at its last commit. Undefined on disks from older releases. */
   readonly reach: Watermark | undefined;
 }

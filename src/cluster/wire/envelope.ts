@@ -10,7 +10,7 @@ export interface Envelope {
   readonly order: number;
   readonly due: LabTime;
   readonly message: Message;
-  /** Marks an untraced message of a metrics-only load. */
+  /** Set if the message belongs to a load request that is left out of the trace. */
   readonly untraced?: true;
 }
 
@@ -83,7 +83,6 @@ export const isWorkMessage = (type: MessageKind): boolean =>
 export const slowsPlayback = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'question';
 
-/** Returns the key that a message concerns, if any, for display. */
 export const keyOf = (message: Message): string | undefined => ('key' in message ? message.key : undefined);
 export const requestOf = (message: Message): RequestId | undefined =>
   'request' in message ? message.request : undefined;

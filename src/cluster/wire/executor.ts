@@ -1,4 +1,5 @@
-// The interface through which the conductor runs nodes. Every implementation must pass executor-contract.ts.
+// The interface through which the conductor runs nodes. Every implementation must pass executor-contract.ts. A disk
+// operation that fails rejects with a LabError.
 
 import type { NodeId } from '../../base/ids';
 import type { MaybePromise } from '../../base/maybe-promise';
@@ -16,10 +17,7 @@ export type ExecutorName = 'workers' | 'in-process';
 export interface Executor {
   /** Summarises the existing disks. REQUIRES: no node is running. */
   disks(): MaybePromise<readonly DiskSummary[]>;
-  /**
-   * Deletes all disks, including those of earlier clusters. REQUIRES: no node is running. Rejects with a LabError on
-   * failure.
-   */
+  /** Deletes all disks, even of earlier clusters. REQUIRES: no node is running. */
   wipeAll(): MaybePromise<void>;
   /**
    * Starts stopped nodes together, so that all are listening before any sends a message. A node that cannot start has a
@@ -33,16 +31,12 @@ export interface Executor {
   run(node: NodeId, grant: Grant): MaybePromise<HostReport>;
   /** Stops the node immediately, losing all data that is not durable. Does nothing if it is not running. */
   kill(node: NodeId): MaybePromise<void>;
-  /** Deletes a stopped node's disk and any quarantined one. Rejects with a LabError on failure. */
+  /** Deletes a stopped node's disk and its quarantined disk, if any. */
   wipe(node: NodeId): MaybePromise<void>;
-  /**
-   * Flips one bit in the newest file of `store` on a stopped node's disk; `number` determines which bit. Returns the
-   * file name, or undefined if there is no file. Rejects with a LabError on failure.
-   */
+  /** Flips the bit chosen by `number` in the newest `store` file of a stopped node. Returns the file's name, if any. */
   flipBit(node: NodeId, store: FileStore, number: number): MaybePromise<string | undefined>;
   /**
-   * Quarantines a stopped node's corrupt disk and returns its files; the next start finds an empty disk. On failure,
-   * rejects with a LabError and changes nothing.
+   * Sets a stopped node's corrupt disk aside, leaving an empty one, and returns its files. A failure changes nothing.
    */
   quarantine(node: NodeId): MaybePromise<readonly ExportedFile[]>;
   /**
@@ -50,17 +44,11 @@ export interface Executor {
    * REQUIRES: the node is not processing a window.
    */
   exportDisk(node: NodeId): MaybePromise<readonly ExportedFile[]>;
-  /**
-   * Returns an exact copy of a stopped node's disk, or undefined if it exceeds `maxBytes`. Rejects with a LabError if
-   * it cannot be read.
-   */
+  /** Returns an exact copy of a stopped node's disk, or undefined if it exceeds `maxBytes`. */
   copyDisk(node: NodeId, maxBytes: number): MaybePromise<DiskCopy | undefined>;
-  /**
-   * Reads a running or stopped node without changing it. Rejects with a LabError if it cannot be read. REQUIRES: the
-   * node is not processing a window.
-   */
+  /** Reads a running or stopped node without changing it. REQUIRES: the node is not processing a window. */
   inspect<Q extends NodeQuery>(node: NodeId, settings: Settings, query: Q): MaybePromise<NodeResultOf<Q>>;
-  /** Atomically replaces a stopped node's disk. Rejects with a LabError on failure. */
+  /** Atomically replaces a stopped node's disk. */
   importDisk(node: NodeId, files: readonly ExportedFile[]): MaybePromise<void>;
   /** Stops every node. Pending `run` calls are rejected with LabError `closed`. */
   close(): MaybePromise<void>;

@@ -26,9 +26,7 @@ export interface StartSpec extends RingBootSpec {
   readonly at: LabTime;
   /** Number of commands applied in this session, including the one that starts the node. */
   readonly logged: number;
-  /**
-   * The current simulation window. Message batches from earlier windows were sent before this start and are dropped.
-   */
+  /** The current simulation window. The node drops message batches from earlier windows, which predate this start. */
   readonly window: number;
   /** Sequence number of the node's next event. */
   readonly firstSeq: number;
@@ -56,8 +54,7 @@ export interface Grant {
   /** How many commands of this session have taken effect. */
   readonly logged: number;
   /**
-   * Total number of messages sent to the node in earlier windows since it started. It must receive them all before it
-   * runs.
+   * How many messages the node must have received before it runs: all sent to it in earlier windows since its start.
    */
   readonly expect: number;
   /**
@@ -96,7 +93,6 @@ export interface HostReport {
   readonly events: readonly LabEvent[];
   readonly replies: readonly TimedReply[];
   readonly loads: readonly LoadTally[];
-  /** One entry per destination. */
   readonly sent: readonly SentCount[];
   /** Time of the node's next event, excluding messages that it has not received yet. */
   readonly nextAt: LabTime | undefined;

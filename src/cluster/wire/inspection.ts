@@ -6,7 +6,6 @@ import type { Clock } from '../../protocol/versions/clock';
 import type { SiblingSummary, VersionSet } from '../../protocol/versions/version-set';
 import type { EngineContents } from '../../storage/storage-contents';
 
-/** One inspection asks at most this many nodes. */
 export const MAX_INSPECTED_NODES = 64;
 /**
  * A range with more keys than this is compared by hash only, without listing its keys. This also limits the keys read
@@ -14,17 +13,13 @@ export const MAX_INSPECTED_NODES = 64;
  */
 export const MAX_INSPECTED_KEYS = 20_000;
 
-/** The queries that a cluster answers, by kind. */
 interface Queries {
   /** Everything that the nodes store for one key, with full values. */
   Records: {
     query: { readonly key: string; readonly nodes: readonly NodeId[] };
     result: { readonly nodes: readonly NodeRecords[] };
   };
-  /**
-   * The contents of a node's storage engine, listed around `key` (such as `d/cart`), or from the start if `key` is
-   * empty.
-   */
+  /** A node's storage engine contents around `key` (such as `d/cart`), or from the start if `key` is empty. */
   Engine: { query: { readonly node: NodeId; readonly key: string }; result: StorageContents };
   Merkle: { query: MerkleQuery; result: MerkleSurvey };
 }
@@ -70,20 +65,14 @@ export interface ReplicaSummary {
 }
 
 export interface NodeTree {
-  /**
-   * The tree's hashes in binary heap order: the root is at index 1, and node i has children 2i and 2i+1. `''` marks an
-   * empty subtree.
-   */
+  /** Hashes in heap order: the root is at index 1, and i has children 2i and 2i+1. `''` marks an empty subtree. */
   readonly hashes: readonly string[];
   readonly keys: number;
   /** Each bucket's keys with their digests; undefined above MAX_INSPECTED_KEYS. */
   readonly buckets: readonly (readonly (readonly [key: string, digest: string])[])[] | undefined;
 }
 
-/**
- * Selects the two replicas to compare. If `range` or `pair` is omitted or invalid on this ring, replicas that differ
- * are preferred.
- */
+/** Selects two replicas to compare. Without a valid `range` and `pair`, replicas that differ are preferred. */
 export interface MerkleQuery {
   /** The completed ring changes, which determine the ranges. */
   readonly changes: readonly RingChange[];
@@ -91,7 +80,7 @@ export interface MerkleQuery {
   readonly nodes: readonly NodeId[];
   readonly range?: string | undefined;
   readonly pair?: readonly [NodeId, NodeId] | undefined;
-  /** Breaks ties between pairs of replicas: prefers pairs that include this node, and this key's range. */
+  /** `node` and `key` break ties: a pair that includes `node`, and the range that holds `key`, are preferred. */
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
   /** A Merkle bucket whose keys are listed even if both replicas agree on them. */
@@ -109,26 +98,20 @@ export interface MerkleSurvey {
   /** The first few replica pairs whose root hashes differ. `differingCount` counts all of them. */
   readonly differing: readonly ReplicaPair[];
   readonly differingCount: number;
-  /** Why some nodes were left out. */
+  /** Messages that explain why some nodes were not compared. */
   readonly problems: readonly string[];
   /** Undefined if no readable pair of replicas holds a key. */
   readonly comparison: MerkleComparison | undefined;
 }
 
 export interface MerkleComparison extends ReplicaPair {
-  /** Each replica's hashes, as in NodeTree. */
+  /** Each replica's Merkle tree hashes, in heap order (see `NodeTree`). */
   readonly hashes: readonly [readonly string[], readonly string[]];
-  /**
-   * The number of distinct keys in the two replicas. If `counts` is undefined, the key count of the larger replica
-   * instead.
-   */
+  /** The number of distinct keys in the two replicas, or of keys in the larger one if `counts` is undefined. */
   readonly keys: number;
   /** The number of keys and of differing keys in each bucket; undefined above MAX_INSPECTED_KEYS. */
   readonly counts: { readonly keys: readonly number[]; readonly differing: readonly number[] } | undefined;
-  /**
-   * The buckets whose keys are listed: the requested one, then the first few that differ. Within a bucket, differing
-   * keys come first.
-   */
+  /** The keys of the requested bucket and of the first few differing buckets. Differing keys come first. */
   readonly listed: readonly { readonly bucket: number; readonly keys: readonly ComparedKey[] }[];
 }
 
@@ -147,5 +130,4 @@ export interface RecordSummary {
   readonly siblings: readonly SiblingSummary[];
 }
 
-/** What a node reports about the contents of its storage engine. */
 export type StorageContents = EngineContents<RecordSummary>;

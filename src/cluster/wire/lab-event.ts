@@ -1,5 +1,4 @@
-// The type of all trace events: protocol, storage, network, load and conductor events, each with a time, node and
-// sequence number.
+// The types of all trace events: protocol, storage, network, load and conductor events.
 
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Histogram } from '../../base/latency-histogram';
@@ -100,7 +99,6 @@ export type NetworkEvent =
       readonly detail: string;
     };
 
-/** Metrics of one node's load clients. */
 export interface LoadCount {
   readonly node: NodeId;
   readonly asked: number;
@@ -111,12 +109,10 @@ export interface LoadCount {
   readonly lost: number;
   /** Reads that returned siblings. */
   readonly siblings: number;
-  /** Response times. */
   readonly latencies: Histogram;
 }
 
 export type LoadEvent =
-  /** Load clients started sending requests. */
   | ({ readonly kind: 'LoadStarted' } & LoadPlan)
   /** Load metrics since `from`. Not emitted for an interval without activity. */
   | {
@@ -157,8 +153,8 @@ export type ConductorEvent =
   /** The user corrupted the node's disk. */
   | { readonly kind: 'BitFlipped'; readonly subject: NodeId; readonly file: string }
   /**
-   * The node stays down and keeps its corrupt disk, which may hold the only replica of some data: other nodes have lost
-   * data (data-loss-tracker.ts), or writes need only one replica.
+   * The node stays down and keeps its corrupt disk, which may hold the only replica of some data. This happens when
+   * other nodes have lost data too (data-loss-tracker.ts), or when writes need only one replica.
    */
   | {
       readonly kind: 'DiskKept';
@@ -178,10 +174,7 @@ export type ConductorEvent =
       readonly files: number;
       readonly bytes: number;
     }
-  /**
-   * After losing data, the node has compared all its ranges with every other replica. In `cp` mode, CopiesRebuilt is
-   * emitted instead.
-   */
+  /** The node has restored its lost data by anti-entropy with every other replica. `cp` mode emits CopiesRebuilt. */
   | { readonly kind: 'DiskRebuilt'; readonly subject: NodeId }
   /** The node's disk was replaced with an imported LevelDB directory, without its node-specific records. */
   | {
@@ -191,10 +184,7 @@ export type ConductorEvent =
       readonly bytes: number;
       readonly records: number;
     }
-  /**
-   * The user added a node that joins through `seed`, replacing `replaces` if that is set. Emitted again when the
-   * cluster is resumed.
-   */
+  /** The user added a node, which joins through the node `seed`. Emitted again when the cluster is resumed. */
   | {
       readonly kind: 'NodeAdded';
       readonly subject: NodeId;
@@ -204,15 +194,12 @@ export type ConductorEvent =
       readonly seed: NodeId;
       readonly replaces: NodeId | undefined;
     }
-  /**
-   * The node has left the ring, handed off its data and stopped permanently. For configured nodes, emitted again in
-   * later sessions.
-   */
+  /** The node has handed off its data and stopped permanently. Later sessions repeat this for configured nodes. */
   | { readonly kind: 'NodeLeft'; readonly subject: NodeId }
   | { readonly kind: 'NodePaused'; readonly subject: NodeId }
   | { readonly kind: 'NodeResumed'; readonly subject: NodeId }
   | { readonly kind: 'DiskChanged'; readonly subject: NodeId; readonly latency: DiskLatency }
-  /** The clock's offset and drift from now on, including a value that was left unchanged. */
+  /** The node's clock offset and drift from now on. Both are given even if only one changed. */
   | {
       readonly kind: 'NodeClockSet';
       readonly subject: NodeId;

@@ -9,10 +9,7 @@ export type LoadTrace = 'all' | 'counts' | number;
 export interface LoadPlan {
   /** The load's ID: `load1`, `load2`, … */
   readonly load: RequestId;
-  /**
-   * Number of closed-loop clients, each waiting for a response before its next request. Undefined if `perSecond` is
-   * set.
-   */
+  /** Number of closed-loop clients, which wait for each response. Undefined if `perSecond` is set. */
   readonly clients: number | undefined;
   /** Mean open-loop rate in operations per second of lab time, regardless of response times. */
   readonly perSecond: number | undefined;
@@ -39,7 +36,6 @@ export interface HostLoad {
   readonly plan: LoadPlan;
   readonly until: LabTime;
   readonly clients: number;
-  /** Mean time between open-loop operations; undefined for closed-loop clients. */
   readonly gapUs: number | undefined;
 }
 

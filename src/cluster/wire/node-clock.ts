@@ -1,7 +1,6 @@
 // Models the skew of a node's time-of-day clock. It affects timestamps, never timers.
 import { type LabTime, labTime } from '../../base/ids';
 
-/** A node's clock, described by its offset from lab time and its drift. Both are 0 for an accurate clock. */
 export interface NodeClock {
   /** Offset from lab time at `setAt`; negative means behind. */
   readonly offsetMs: number;
@@ -18,7 +17,7 @@ export interface ClockChange {
 
 export const ACCURATE_CLOCK: NodeClock = { offsetMs: 0, driftPpm: 0, setAt: labTime(0) };
 
-/** How far ahead of lab time the clock is, in ms. */
+/** How far the clock is ahead of lab time, in ms. */
 export const offsetAt = ({ offsetMs, driftPpm, setAt }: NodeClock, now: LabTime): number =>
   offsetMs + ((now - setAt) * driftPpm) / 1e9;
 

@@ -1,5 +1,4 @@
-// The order of a node's inputs at one instant: the conductor's commands, its own timers and storage, then senders by
-// node number.
+// Inputs at the same instant run in this order: conductor commands, own timers and storage, messages by sender number.
 
 export const FROM_CONDUCTOR = 0;
 export const FROM_SELF = 1;

@@ -8,14 +8,10 @@ export interface Watermark {
   readonly session: number;
   /** How many times the node had started in that session. */
   readonly start: number;
-  /**
-   * The start and end of the last simulation window with a write. All of the node's writes before `until` are on disk.
-   */
+  /** The last simulation window with a write. All of the node's writes before `until` are on disk. */
   readonly from: LabTime;
   readonly until: LabTime;
-  /**
-   * How many events at exactly `until` also have their writes on disk. Non-zero only when the user is single-stepping.
-   */
+  /** How many events at exactly `until` have their writes on disk. Non-zero only during single-stepping. */
   readonly events: number;
   /** Number of commands applied in the session. */
   readonly commands: number;

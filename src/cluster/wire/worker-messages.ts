@@ -6,9 +6,9 @@ import type { Grant, HostReport, StartReport, StartSpec } from './grant';
 import type { NodeQuery, NodeResultOf } from './inspection';
 
 export interface ChannelNames {
-  /** The node's own channel, to which any peer can post. */
+  /** The name of the node's own channel, to which any peer can post. */
   readonly channel: string;
-  /** The pairwise channel shared with each peer. */
+  /** By peer: the name of the channel that only this node and that peer share. */
   readonly pairs: ReadonlyMap<string, string>;
 }
 
@@ -45,7 +45,7 @@ export function channelsOf(lab: string, node: string, initialNodes: readonly str
   };
 }
 
-/** The name of the journal's database, which cannot collide with a node's. */
+/** Node names cannot start with a dot, so this name cannot collide with a node's database. */
 export const journalDatabaseName = (lab: string): string => nodeResourceName(lab, '.logbook');
 
 /** Posted on a node's channel once it is listening, to show the executor that the channel works. */

@@ -1,4 +1,4 @@
-// The assignment file and link (docs/formats.md), and the task that each student gets from them.
+// Defines an assignment's file and link formats (docs/formats.md), and derives each student's tasks.
 
 import { z } from 'zod';
 import { hexOf, utf8 } from '../../base/bytes';
@@ -50,7 +50,7 @@ export const assignmentSchema = exactObject('field', {
 
 export type Assignment = z.output<typeof assignmentSchema>;
 export type Item = Assignment['items'][number];
-/** An item that the student solves with commands. */
+/** An item that the student solves by sending commands to a cluster. */
 export type TaskItem = Extract<Item, { kind: 'exercise' | 'custom' }>;
 
 type Entries = readonly { readonly name: string; readonly title: string }[];
@@ -69,10 +69,7 @@ export const emptyAssignment = (id: string): Assignment => ({
   items: [],
 });
 
-/**
- * Identifies an item in submissions and grade sheets. A renamed lesson keeps the name that the assignment lists, so
- * that older versions of the grader still find it.
- */
+/** Identifies an item in submissions and grade sheets. Ignores lesson renames, so that older graders still match. */
 export const itemKey = ({ kind, name }: Pick<Item, 'kind' | 'name'>): string => `${kind}/${name}`;
 
 /** Returns the item's current name. It differs from `name` if the assignment lists a lesson that was later renamed. */
@@ -99,7 +96,7 @@ export const roundPoints = (points: number): number => Math.round(points * 100) 
 export const sumPoints = (items: readonly { readonly points: number }[]): number =>
   roundPoints(items.reduce((sum, { points }) => sum + points, 0));
 
-/** Parses an assignment file. Throws LabError `bad-assignment`. */
+/** Throws LabError `bad-assignment` if the file is invalid. */
 export function parseAssignment(text: string): Assignment {
   const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
   const keys = assignment.items.map(currentItemKey);
@@ -127,7 +124,7 @@ export function assignmentLink(assignment: Assignment): string {
   }
 }
 
-/** Parses an assignment link. Throws LabError `bad-link` or `bad-assignment`. */
+/** Throws LabError `bad-link` or `bad-assignment` if the link is invalid. */
 export const parseAssignmentLink = (link: string): Assignment =>
   parseAssignment(decodeLinkParameter('assignment', link) ?? '');
 
@@ -138,7 +135,7 @@ export const normalizeStudentId = (id: string): string =>
     .replace(/[\s\p{Cf}]/gu, '')
     .toLowerCase();
 
-/** Returns the URL parameter that hides hints as the assignment's hint policy requires. */
+/** Returns the URL parameter that enforces the assignment's hint policy. */
 export const hintParameter = ({ hints }: Assignment): string =>
   ({ all: '', 'all-but-last': '&hide=last-hint', none: '&hide=hints' })[hints];
 

@@ -6,10 +6,7 @@ import { countMoves } from '../exercises/allowed-actions';
 import type { CustomExercise } from '../grading/custom-exercise';
 
 const LEAD_US = usFromMs(1000);
-/**
- * Caps the time recorded after the last command, because the cluster keeps running while the teacher fills in the
- * custom exercise form.
- */
+/** Caps the time recorded after the last command, because the cluster runs on while the teacher fills in the form. */
 const MAX_WAIT_US = usFromMs(60_000);
 
 /** Commands before `startsAt` become the setup, and the rest the solution. Initial idle time is dropped. */

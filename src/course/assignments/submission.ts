@@ -1,4 +1,4 @@
-// The one file that a student hands in (docs/formats.md). It also restores the work in another browser.
+// The submission file that a student hands in (docs/formats.md). It can also restore their work in another browser.
 
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
@@ -53,7 +53,7 @@ export function submissionText(assignment: Assignment, student: Student, work: W
   return `${JSON.stringify(file, undefined, 1)}\n`;
 }
 
-/** Parses a submission file. Throws LabError `bad-result`. */
+/** Throws LabError `bad-result` if the file is invalid. */
 export const parseSubmission = (text: string): AssignmentSubmission =>
   parseFile(text, submissionSchema, 'bad-result', 'Invalid submission');
 

@@ -26,8 +26,8 @@ export function solutionFor(assignment: Assignment, item: TaskItem, studentId: s
 }
 
 /**
- * Rejects with LabError `bad-assignment` if an exercise is not solvable. Unmodified built-in exercises are skipped,
- * because the test suite covers them.
+ * Rejects with LabError `bad-assignment` if an exercise is unsolvable. Skips unmodified built-in exercises, which the
+ * test suite covers.
  */
 export async function verifyAssignment(assignment: Assignment): Promise<void> {
   for (const item of assignment.items) {

@@ -69,7 +69,7 @@ export interface CodeGrade {
   /** The number of examples and fault runs that passed before the first failure. */
   readonly passed: number;
   readonly total: number;
-  /** Empty if the code passed. */
+  /** Describes the first failure. Empty if the code passed. */
   readonly feedback: string;
 }
 

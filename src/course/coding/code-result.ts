@@ -25,7 +25,7 @@ const schema = exactObject('field', {
 export const codeResultText = (result: CodeResult): string =>
   `${JSON.stringify({ format: CODE_RESULT_FORMAT, version: VERSION, ...result }, undefined, 2)}\n`;
 
-/** Throws LabError `bad-result` with the location and cause. */
+/** Throws LabError `bad-result` if the file is invalid. */
 export function parseCodeResult(text: string): CodeResult {
   return parseFile(text, schema, 'bad-result', 'Invalid result file');
 }

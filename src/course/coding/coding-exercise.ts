@@ -22,7 +22,7 @@ export interface CodingExercise<Name extends CustomFunctionName = CustomFunction
   readonly comment: readonly string[];
   readonly examples: readonly { readonly title: string; readonly args: Arguments[Name]; readonly expected: Json }[];
   readonly hints: readonly [string, string, string];
-  /** Shown once the exercise is solved. */
+  /** Shown to the student once the exercise is solved. */
   readonly explanation: string;
   /** The source of the reference solution, with which every call of the student's function is compared. */
   readonly solution: string;

@@ -2,7 +2,7 @@
 import type { LabTime } from '../../base/ids';
 import type { LabEvent, SiblingSummary } from '../../trace/events/event';
 
-/** Most serious first. */
+/** The possible effects of a wrong function, most serious first. */
 export const CONSEQUENCES = [
   'Lost write',
   'Misplaced replica',

@@ -25,10 +25,7 @@ const COMMON_SETTINGS: SettingsInput = {
 
 export type FaultRun = Run & { readonly until: LabTime };
 
-/**
- * Returns a run in which every node calls the function in `source`. The commands are generated from `seed`, unless they
- * are passed as `given`.
- */
+/** Returns a run whose nodes call the function in `source`. Its commands are `given`, or generated from `seed`. */
 export function buildCodingRun(
   exercise: CodingExercise,
   source: string,

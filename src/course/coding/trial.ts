@@ -20,9 +20,7 @@ export interface CheckedCall extends CallResult {
   readonly isCorrect: boolean;
 }
 
-/**
- * A failing run and the first wrong call of the student's function. `run.shown` is the position just after that call.
- */
+/** A failing run and its first wrong call. `run.shown` is the trace position just after that call. */
 export interface Failure {
   readonly run: FaultRun;
   readonly node: string;

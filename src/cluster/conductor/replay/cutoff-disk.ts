@@ -1,5 +1,6 @@
-// A node's disk for replaying a session that was cut short when the page closed. The real disk's watermark marks the
-// last write that it stored. This disk accepts later writes too, but keeps a copy of its contents as of that watermark.
+// A node's disk for replaying a session that ended when the page closed. The real disk's watermark (a record of how far
+// the node had run) identifies its last stored write. This disk also accepts later writes, but keeps a copy without
+// them.
 import type { Disk, DiskSession } from '../../../storage/disk/disk';
 import type { CopyableDisk } from '../../../storage/disk/memory-disk';
 import { MARK } from '../../../storage/format/integrity-records';
@@ -10,18 +11,15 @@ export class CutoffDisk implements Disk {
   readonly #session: number;
   readonly #realWatermark: Watermark | undefined;
   /**
-   * A copy of this disk after the last write that also reached the real disk. Undefined until watermark checks begin,
-   * because all writes before that are known to be durable.
+   * A copy of this disk after the last write that the real disk also stored. Undefined until `startCheckingWatermark`
+   * is called, because all earlier writes are known to be durable.
    */
   #lastDurable: { readonly disk: CopyableDisk; readonly reach: Watermark | undefined } | undefined;
   readonly #position: () => number;
   /** Trace position of the first write that never reached the real disk, or Infinity if all did. */
   firstLostPosition = Number.POSITIVE_INFINITY;
 
-  /**
-   * `found` is the real disk's watermark after the session, if it had one. `position` returns the current trace
-   * position.
-   */
+  /** `found` is the real disk's watermark at the end of the session. `position` returns the current trace position. */
   constructor(disk: CopyableDisk, session: number, found: Watermark | undefined, position: () => number) {
     this.#disk = disk;
     this.#session = session;
@@ -29,20 +27,17 @@ export class CutoffDisk implements Disk {
     this.#position = position;
   }
 
-  /** Starts checking each write against the watermark, because later writes may not have reached the real disk. */
+  /** From now on, checks whether the real disk also stored each write. */
   startCheckingWatermark(): void {
     this.#lastDurable = copyWithWatermark(this.#disk);
   }
 
-  /** The disk as the session left it. */
+  /** The disk's contents at the end of the session. */
   get finalDisk(): CopyableDisk {
     return this.#lastDurable?.disk ?? this.#disk;
   }
 
-  /**
-   * True if the replay must run more events at the session's last instant: several events shared that instant, and the
-   * real disk has writes from some that have not been replayed yet.
-   */
+  /** True if the real disk has writes from the session's last instant that the replay has not made yet. */
   get isBehind(): boolean {
     const { session, until, events } = this.#realWatermark ?? { session: 0, until: 0, events: 0 };
     if (session !== this.#session || events === 0 || this.firstLostPosition < Number.POSITIVE_INFINITY) return false;

@@ -17,7 +17,6 @@ import { CutoffDisk } from './cutoff-disk';
 
 export type ReplayDisk = Pick<InitialDisk, 'node' | 'reach' | 'copy'>;
 
-/** A session as stored in the journal (journal-pages.ts). */
 export interface ReplaySession {
   readonly session: number;
   readonly standing: ClusterSnapshot | undefined;
@@ -51,7 +50,7 @@ export function* replayEarlierSessions(
   return disks;
 }
 
-/** Restores the disks of a run that started with existing data. */
+/** Restores the disks from the copies stored with the first session, if there are any. */
 function initialDisks(first: ReplaySession | undefined): ReadonlyMap<NodeId, CopyableDisk> {
   const disks = new Map<NodeId, CopyableDisk>();
   for (const { node, copy } of first?.disks ?? []) {
@@ -64,8 +63,7 @@ function initialDisks(first: ReplaySession | undefined): ReadonlyMap<NodeId, Cop
 }
 
 /**
- * Returns a session's first events on these disks. Comparing them with the real trace verifies the replay of earlier
- * sessions.
+ * Returns a session's start-up events on these disks. They match the real trace if the disks were replayed correctly.
  */
 export function* openingEvents(
   { settings, seed }: { readonly settings: Settings; readonly seed: number },
@@ -79,10 +77,7 @@ export function* openingEvents(
   return run.takeEvents();
 }
 
-/**
- * Finds the point at which an earlier session ended, from the disk watermarks and lab time recorded at the start of the
- * next session.
- */
+/** Finds where a session ended, from the disk watermarks and the lab time that the next session recorded. */
 class SessionCutoff {
   /** All writes before this time are durable on every disk. */
   readonly durableUntil: number;
@@ -118,7 +113,7 @@ class SessionCutoff {
     return new Map(Array.from(this.#disks, ([node, disk]) => [node, disk.finalDisk]));
   }
 
-  /** Number of trace events that really happened before the page closed. */
+  /** Number of trace events before the first write that was lost when the page closed. */
   get durableEvents(): number {
     return Math.min(...Array.from(this.#disks.values(), ({ firstLostPosition }) => firstLostPosition));
   }
@@ -141,9 +136,9 @@ class SessionCutoff {
   }
 }
 
-// Replays one session to its end. A window starts only after the previous one is durable on all disks, so earlier
-// windows run whole. From the last window with a write, the replay steps event by event and checks whether each write
-// reached the real disk.
+// Replays one session to its end. A simulation window starts only after the previous one is durable on all disks, so
+// only the last window with a write can be incomplete. From that window on, the replay runs one event at a time and
+// checks whether each write reached the real disk.
 function* replaySessionToCutoff(
   run: ClusterRun,
   cutoff: SessionCutoff,

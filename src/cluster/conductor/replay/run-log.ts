@@ -1,5 +1,5 @@
-// Replays a command log at full speed, without the `Driver` loop. Used for replays, for grading over many seeds and in
-// tests. Synchronous with the in-process executor on memory disks.
+// Replays a command log at full speed, for replays, grading and tests. It is synchronous if the executor is in-process
+// and uses memory disks.
 import type { LabTime } from '../../../base/ids';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import type { Executor } from '../../wire/executor';

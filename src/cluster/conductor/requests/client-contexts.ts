@@ -1,5 +1,4 @@
-// The causal contexts that clients have received, by client and by response. The command log refers to these instead of
-// storing literal clocks.
+// The causal contexts that clients have received. The command log refers to them instead of storing vector clocks.
 import { dropOldest } from '../../../base/collections';
 import type { RequestId } from '../../../base/ids';
 import type { ClientRequest } from '../../../protocol/inputs';
@@ -9,10 +8,7 @@ import type { GivenContext } from '../commands/command';
 
 /** Maximum number of responses whose contexts are kept. A put that refers to an evicted one becomes a blind write. */
 const MAX_RESPONSES = 10_000;
-/**
- * Maximum number of remembered contexts, one per client and key. Beyond it the oldest is evicted, so that client's next
- * put of the key is a blind write.
- */
+/** One context is kept per client and key, up to this many. A put whose context was evicted becomes a blind write. */
 const MAX_KNOWN = 100_000;
 
 export class ClientContexts {
@@ -22,7 +18,7 @@ export class ClientContexts {
   /** The last context that each client received for each key. */
   readonly #known = new Map<string, Clock>();
 
-  /** Records the context of a response. Failed responses carry none. */
+  /** Records the causal context of a response. Failed responses carry none. */
   recordReply({ request, key, client }: ClientRequest<unknown>, { siblings, context }: ClientReply): void {
     if (siblings === undefined) return;
     this.#responses.set(request, { key, context });
@@ -54,7 +50,7 @@ const isClock = (given: Exclude<GivenContext, undefined>): given is Clock => Arr
 const contextKey = (key: string, context: Clock): string =>
   `${context.map(({ actor, counter, timeMs }) => `${actor}:${counter}:${timeMs}`).join(' ')} ${key}`;
 
-/** Unambiguous, because client names cannot contain line breaks. */
+/** Client names cannot contain line breaks, so these map keys cannot collide. */
 const clientKey = (client: string, key: string): string => `${client}\n${key}`;
 
 function setWithEviction<V>(memory: Map<string, V>, name: string, value: V, limit: number): void {

@@ -17,10 +17,10 @@ interface DueRequest {
 }
 
 export class ClientOrder {
-  /** Unanswered requests of each named client, including held ones. */
+  /** Unanswered requests by client name, including those not sent yet. */
   readonly #unanswered = new Map<string, Set<RequestId>>();
   readonly #held = new Map<RequestId, HeldRequest>();
-  /** Requests that are no longer held and are scheduled to be sent, in time order. */
+  /** Requests whose dependencies have been answered, in order of their scheduled send time. */
   readonly #due: DueRequest[] = [];
 
   /** Number of requests that are logged but not sent yet. */
@@ -32,20 +32,16 @@ export class ClientOrder {
     return this.#held.has(request) || this.#due.some(({ command }) => command.request.request === request);
   }
 
-  /** Whether a named client is waiting for a response. */
   isAwaitingResponse(client: string | undefined): boolean {
     return client !== undefined && this.#unanswered.has(client);
   }
 
-  /** When the next released request is due to be sent. */
+  /** The earliest send time in `#due`, or Infinity. */
   get nextAt(): number {
     return this.#due[0]?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  /**
-   * Holds the request if it depends on a pending response; returns false if it can be sent now. `isOpen` identifies
-   * unanswered requests.
-   */
+  /** Returns true, and holds the request back, if it depends on an unanswered request (according to `isOpen`). */
   holdIfDependent(command: RequestCommand, isOpen: (request: RequestId) => boolean): boolean {
     const { request, meanwhile } = command;
     const before = new Set(meanwhile === true ? [] : this.#unanswered.get(request.client ?? ''));
@@ -68,7 +64,6 @@ export class ClientOrder {
     }
   }
 
-  /** Removes and returns the next request due at `at`. */
   takeNext(at: number): RequestCommand | undefined {
     return this.nextAt === at ? this.#due.shift()?.command : undefined;
   }

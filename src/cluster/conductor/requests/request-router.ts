@@ -22,13 +22,9 @@ import type { TraceRecorder } from '../state/trace-recorder';
 import { ClientContexts } from './client-contexts';
 import { ClientOrder } from './client-order';
 
-/** Requests that clients may have open at once, in the whole cluster. */
 export const MAX_OPEN_REQUESTS = 100_000;
 
-/**
- * Placeholder value for a put from the load generator. The node has already traced the real value, and the router never
- * reads it.
- */
+/** Stands in for the value of a load generator's put. The router never reads it. */
 const PLACEHOLDER_VALUE: Value = { type: 'string', text: '' };
 
 type RequestEvent = Extract<LabEvent, { readonly kind: 'RequestReceived' | 'RequestAnswered' | 'RequestClosed' }>;
@@ -36,7 +32,7 @@ type RequestEvent = Extract<LabEvent, { readonly kind: 'RequestReceived' | 'Requ
 interface OpenRequest {
   readonly request: ClientRequest;
   readonly via: NodeId;
-  /** Whether RequestReceived has been traced. A crashing node may lose its last events. */
+  /** Whether RequestReceived has been traced. A node that crashes may lose that event. */
   received: boolean;
   /** The first reply, if any. The request stays open until its final reply. */
   answer: ClientReply | undefined;
@@ -67,12 +63,10 @@ export class RequestRouter {
     return this.#open.size + this.#order.waiting;
   }
 
-  /** Total number of closed requests. */
   get closedCount(): number {
     return this.#closed;
   }
 
-  /** True if a request is open at a node for which `isAwake` holds. */
   hasOpenRequestAt(isAwake: (node: NodeId) => boolean): boolean {
     for (const { via } of this.#open.values()) if (isAwake(via)) return true;
     return false;
@@ -92,12 +86,11 @@ export class RequestRouter {
     return open === undefined ? !this.#order.isWaiting(request) : open.answer !== undefined;
   }
 
-  /** When the next held request is due to be sent. */
+  /** When the next request that waited for an earlier response will be sent. */
   get nextAt(): number {
     return this.#order.nextAt;
   }
 
-  /** The paused node, if any, that blocks a request. */
   blockingPausedNode(request: RequestId): NodeId | undefined {
     const via = this.#open.get(request)?.via;
     return via !== undefined && this.#roster.isPaused(via) ? via : undefined;
@@ -107,10 +100,7 @@ export class RequestRouter {
     return this.#replies.splice(0);
   }
 
-  /**
-   * Converts a request command to the form stored in the log. That form records which responses the request depends on,
-   * so it stays valid in a replay with different timing.
-   */
+  /** Returns the command as it is logged: with its dependencies on earlier responses, so replay timing may differ. */
   toLoggedForm(command: RequestCommand): RequestCommand {
     const { request } = command;
     const busy = this.#order.isAwaitingResponse(request.client) ? ({ meanwhile: true } as const) : undefined;
@@ -125,7 +115,7 @@ export class RequestRouter {
     if (!this.#order.holdIfDependent(command, (request) => !this.isAnswered(request))) this.#send(command, at);
   }
 
-  /** Sends the next held request due at `at`. */
+  /** Sends the next request that waited for an earlier response, if it is due at `at`. */
   sendNext(at: LabTime): void {
     const command = this.#order.takeNext(at);
     if (command !== undefined) this.#send(command, at);
@@ -146,8 +136,7 @@ export class RequestRouter {
   }
 
   /**
-   * Updates a request's state from a trace event. The router learns of load generator requests only through these
-   * events.
+   * Updates a request from a trace event. These events are the only way the router learns of load generator requests.
    */
   observe(event: RequestEvent): void {
     const open = this.#open.get(event.request);
@@ -165,7 +154,6 @@ export class RequestRouter {
     } else this.#removeOpenRequest(event.request);
   }
 
-  /** Passes a node's reply on to the client. */
   forwardReply(timed: TimedReply): void {
     const open = this.#open.get(timed.reply.request);
     if (open === undefined) return;
@@ -175,9 +163,7 @@ export class RequestRouter {
     this.#replies.push(timed);
   }
 
-  /**
-   * Answers and closes the open requests of a node that went down. `undelivered` lists those that had not reached it.
-   */
+  /** Answers and closes the node's open requests. `undelivered` lists the requests that had not reached the node. */
   closeRequestsOfDownNode(node: NodeId, undelivered: ReadonlySet<RequestId>, at: LabTime): void {
     for (const { request, via, received, answer } of this.#open.values()) {
       if (via !== node) continue;
@@ -221,8 +207,8 @@ export class RequestRouter {
     });
   }
 
-  // Requests that wait for this response are sent one minimum link latency after it. The simulation window that
-  // contains the response has ended by then, so the send time does not depend on window boundaries.
+  // Schedules the requests that depend on this response for one minimum link latency later. By then the response's
+  // simulation window has ended, so the send time does not depend on window boundaries.
   #recordResponse(request: ClientRequest, reply: ClientReply, at: LabTime): void {
     this.#contexts.recordReply(request, reply);
     this.#order.markAnswered(request, addTime(at, this.#links.lookaheadUs));

@@ -240,7 +240,7 @@ function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate
   if (arrives) redirectMessage(state, message, arrivals);
 }
 
-/** Traces the fault and returns the deliveries that replace the original one. */
+/** Traces the fault. Returns the deliveries that result: none (drop), one (retimed) or two (duplicate). */
 function traceFaultAndGetArrivals(
   state: ClusterState,
   message: InFlightMessage,

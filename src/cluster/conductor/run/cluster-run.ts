@@ -33,15 +33,14 @@ import { runWindow, windowEnd } from './window';
 /** When choosing the `auto` playback speed, consider at most this many in-flight messages. */
 const MAX_FOLLOWED_MESSAGES = 16;
 
-/** The activity reported while the load generator runs, so that playback does not slow down for individual messages. */
+/** The scene while the load generator runs. It keeps playback from slowing down for individual messages. */
 const LOAD_SCENE: Scene = { followedMs: undefined, busy: false, unsettled: true };
 
-/** Commands that modify a node's disk immediately. */
 const DISK_CHANGING_COMMANDS: ReadonlySet<Command['kind']> = new Set(['Wipe', 'FlipBit', 'ImportDisk']);
 
 /**
- * True for a failure that no command caused, which a replay would not reproduce. The code `crash` is excluded: it means
- * that the node's own code threw, which also happens in a replay.
+ * True for a failure that a replay would not reproduce, such as a full disk, or corruption without a `FlipBit` command.
+ * The code `crash` means that the node's own code threw, which a replay does reproduce.
  */
 function isExternalFailure(event: LabEvent, flips: number): boolean {
   if (event.kind !== 'NodeCrashed') return event.kind === 'DiskFull';
@@ -80,9 +79,7 @@ export class ClusterRun {
     return this.#awaited;
   }
 
-  /**
-   * Whether a request, message, storage access, hint delivery or automatic restart is pending. Gossip does not count.
-   */
+  /** Whether a load, request, non-gossip message, storage access, hint delivery or automatic restart is pending. */
   get working(): boolean {
     return hasPendingWork(this.#state);
   }
@@ -92,7 +89,6 @@ export class ClusterRun {
     return isIdle(this.#state);
   }
 
-  /** Describes the pending work that keeps the run from being idle. */
   pendingWork(): readonly string[] {
     return describePendingWork(this.#state);
   }
@@ -103,10 +99,7 @@ export class ClusterRun {
     return router.openCount > 0 || inFlight.work > 0;
   }
 
-  /**
-   * The current activity, for choosing the playback speed. Excludes work blocked on a paused node, which may never
-   * finish.
-   */
+  /** The current activity, which sets the playback speed. Omits work for paused nodes, because it may never finish. */
   get scene(): Scene {
     const { roster, inFlight, router, links, loads } = this.#state;
     if (!loads.isEmpty) return LOAD_SCENE;
@@ -121,7 +114,6 @@ export class ClusterRun {
     };
   }
 
-  /** Total number of closed requests. */
   get closedRequests(): number {
     return this.#state.router.closedCount;
   }
@@ -146,7 +138,7 @@ export class ClusterRun {
     return this.#state.recorder.hash();
   }
 
-  /** Resolves once the journal has saved all state that the trace so far depends on. */
+  /** Resolves once the journal has saved the cluster state and all commands so far. */
   flushJournal(): MaybePromise<void> {
     return this.#state.flushJournal(this.#now);
   }
@@ -166,10 +158,7 @@ export class ClusterRun {
     return journal !== undefined && journal.logBytes <= maxBytes ? journal.read(readLog) : undefined;
   }
 
-  /**
-   * Closes the journal. A healthy lab saves its state first; otherwise the next session resumes from the last saved
-   * state.
-   */
+  /** Saves the state first if `isHealthy`. Otherwise the next session resumes from the last saved state. */
   closeJournal(isHealthy: boolean): MaybePromise<void> {
     if (isHealthy) void this.#state.saveSnapshot(this.#now);
     return this.#state.options.journal?.close();
@@ -197,13 +186,11 @@ export class ClusterRun {
     return runSteps(inspectCluster(this.#state.executor, this.#state.options.settings, query));
   }
 
-  /** Throws a LabError unless the cluster has this node. */
   checkNode(node: NodeId): void {
     if (!this.#state.roster.has(node))
       throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
   }
 
-  /** Throws a LabError if any of the commands would be rejected now. */
   checkCanApply(commands: readonly Command[]): MaybePromise<void> {
     this.#log.checkCommandLimit(commands.length);
     return runSteps(checkCommands(this.#state, commands));
@@ -235,7 +222,7 @@ export class ClusterRun {
     const stateOf = new Map(standing?.hosts.map(({ node, state }) => [node, state]));
     const isUp = (state: HostSnapshot['state'] = 'up'): boolean => state === 'up' || state === 'paused';
     const paused = roster.records.filter(({ node }) => stateOf.get(node) === 'paused');
-    for (const record of paused) roster.markPaused(record); // before starting, so that the saved snapshot has the pause
+    for (const record of paused) roster.markPaused(record); // before the start, which saves a snapshot
     yield* startNodes(
       this.#state,
       roster.records.filter(({ node }) => isUp(stateOf.get(node))),
@@ -258,7 +245,7 @@ export class ClusterRun {
       logged.push(one);
       this.#state.logged++;
       this.#state.options.journal?.logCommand(one);
-      // Make the command durable first, so that the journal explains every change to a disk.
+      // Make the command durable first, so that a crash cannot leave a disk change that the journal lacks.
       if (DISK_CHANGING_COMMANDS.has(command.kind)) yield* wait(this.#state.options.journal?.flush());
       yield* applyCommand(this.#state, command, this.#now);
     }
@@ -320,10 +307,7 @@ export class ClusterRun {
     return this.#log.nextAt === at || this.#restartAt === at || this.#state.router.nextAt === at;
   }
 
-  /**
-   * Runs the next action due at `at` that is not a node's event. In order of priority: a replayed command, an automatic
-   * restart, a held request.
-   */
+  /** Runs one action that is due at `at`: a replayed command, else an automatic restart, else a held request. */
   *#runConductorAction(at: number): Steps<true> {
     if (this.#log.nextAt === at) yield* this.#replayNext();
     else if (this.#restartAt === at) yield* this.#runNextRestart();
@@ -365,10 +349,7 @@ export class ClusterRun {
   }
 }
 
-/**
- * Emits events that describe a resumed cluster before its nodes start: its membership, and every link, disk and clock
- * that differs from the settings.
- */
+/** Emits a resumed cluster's membership, and each link, disk and clock that differs from the settings. */
 function emitSnapshot(state: ClusterState, { hosts, links, ring }: ClusterSnapshot, at: LabTime): void {
   const emit = (event: EventBody): void => state.recorder.recordLabEvent(at, event);
   for (const { joining } of hosts) if (joining !== undefined) emitNodeAdded(state, joining, at);

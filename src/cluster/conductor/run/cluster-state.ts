@@ -29,13 +29,12 @@ export interface RunOptions {
   readonly standing: ClusterSnapshot | undefined;
   /** Persists the run's state and commands; undefined for a run that will not be resumed. */
   readonly journal?: Journal;
-  /** False skips computing the trace hash. */
+  /** Whether to compute the trace hash. */
   readonly hashing: boolean;
   /** See `OpenOptions.traceBacklog`. */
   readonly traceBacklog?: number | undefined;
 }
 
-/** The options of a new cluster, whose disks are empty. */
 export const newClusterOptions = (settings: Settings, seed: number, hashing: boolean): RunOptions => ({
   settings,
   seed,
@@ -43,7 +42,7 @@ export const newClusterOptions = (settings: Settings, seed: number, hashing: boo
   hashing,
 });
 
-/** A node crash that has not been traced yet. It is traced 1 µs after the node's last event. */
+/** A node crash that has not been traced yet. `at` is 1 µs after the node's last event. */
 export interface Crash {
   readonly at: LabTime;
   readonly record: NodeRecord;
@@ -78,11 +77,11 @@ export class ClusterState {
   readonly loads = new LoadTracker();
   /** Crashes waiting to be traced, in trace order; at most one per node. */
   readonly crashes: Crash[] = [];
-  /** Pending read-only restarts of nodes that crashed on a full disk, in time order. */
+  /** Scheduled restarts of nodes that crashed on a full disk, in time order. They come back read-only. */
   readonly restarts: ScheduledRestart[] = [];
   /** Number of bit flips so far, so that the next `FlipBit` command corrupts a different bit. */
   flips: number;
-  /** Number of messages duplicated by the user, which gives each duplicate a unique ID. */
+  /** Number of messages that the user has duplicated. Each duplicate's ID includes this number. */
   manualDuplicates = 0;
   /** Number of commands that have taken effect in this session. */
   logged = 0;
@@ -122,12 +121,12 @@ export class ClusterState {
     return journal.flush();
   }
 
-  /** Resolves when all state that the trace depends on is durable. */
+  /** Resolves when the journal is durable. Saves a new snapshot first if the cluster state has changed. */
   flushJournal(at: LabTime): MaybePromise<void> {
     return this.#isDirty ? this.saveSnapshot(at) : this.options.journal?.flush();
   }
 
-  /** Records a node's event and updates the trackers, including the in-flight messages. */
+  /** Records a node's event and updates the trackers. */
   observe(event: LabEvent): void {
     this.recorder.record(event);
     this.ring.observe(event);
@@ -166,7 +165,6 @@ export class ClusterState {
     }
   }
 
-  /** Records that the node has written to its disk. */
   markHasStored(record: NodeRecord): void {
     if (record.hasStored) return;
     record.hasStored = true;
@@ -174,8 +172,8 @@ export class ClusterState {
   }
 
   /**
-   * Emits the due events that no node reports: load metrics and crashes up to `time`, and the loss of messages that
-   * reach a dead node before `undeliverableBefore`.
+   * Emits the events that no node reports: load metrics and crashes up to `time`, and MessageLost for messages that are
+   * due at a dead node before `undeliverableBefore`.
    */
   emitDueEvents(time: number, undeliverableBefore: number): void {
     for (;;) {
@@ -210,10 +208,7 @@ export class ClusterState {
     return lost !== undefined;
   }
 
-  /**
-   * Handles a node going down: drops in-flight messages to it and ends its open requests. REQUIRES: the kill or crash
-   * event has been recorded.
-   */
+  /** Drops messages to the node and closes its requests. REQUIRES: the kill or crash event has been recorded. */
   handleNodeDown(record: NodeRecord, at: LabTime): void {
     const undelivered = record.pending.flatMap((command) =>
       command.kind === 'Client' ? [command.request.request] : [],
@@ -247,10 +242,7 @@ export class ClusterState {
     this.announceRingRequests();
   }
 
-  /**
-   * Sends the list of unfinished ring changes to every node, so that a change is not lost if the node that first
-   * received it goes down.
-   */
+  /** Sends every node the unfinished ring changes, so that a change survives the failure of its first recipient. */
   announceRingRequests(): void {
     const { requests, finalMembers } = this.ring;
     for (const record of this.roster.records)
@@ -290,7 +282,6 @@ export class ClusterState {
   }
 }
 
-/** Captures a snapshot of a running cluster. */
 function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
   const { options, session, roster, links, ring, flips } = state;
   const named = new Set(options.settings.nodes.map(({ id }) => id));

@@ -105,16 +105,14 @@ function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaul
 }
 
 /**
- * Schedules one restart of a node that crashed on a full disk, as a supervisor would. The node loses its in-memory
- * state but can serve reads. The delay is the minimum link latency, which is the furthest that other nodes can have run
- * ahead.
+ * Schedules one restart of a node that crashed on a full disk, as a supervisor would, so that it can serve reads. The
+ * delay is the minimum link latency, because other nodes may already have run that far ahead.
  */
 export function scheduleRestart({ restarts, links }: ClusterState, { record, at: crashedAt, failure }: Crash): void {
   const at = addTime(crashedAt, links.lookaheadUs);
   insertByTime(restarts, { at, record, neededBytes: failure.neededBytes });
 }
 
-/** Performs the earliest scheduled restart. REQUIRES: a restart is due. */
 export function* runScheduledRestart(state: ClusterState): Steps<void> {
   const restart = state.restarts.shift();
   if (restart?.record.state === 'down') yield* startNodes(state, [restart.record], restart.at, restart.neededBytes);
@@ -146,9 +144,7 @@ export function* wipeNode(state: ClusterState, record: NodeRecord, at: LabTime):
   if (wasLive) yield* startNodes(state, [record], at);
 }
 
-/**
- * Corrupts one bit on the node's disk. A node that was running, or about to restart, is then restarted on that disk.
- */
+/** Flips one bit on the node's disk, then restarts the node if it was running or scheduled to restart. */
 export function* flipBit(state: ClusterState, record: NodeRecord, store: FileStore, at: LabTime): Steps<void> {
   if (record.state === 'left') return;
   const { node: subject } = record;
@@ -251,8 +247,7 @@ function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): S
   };
 }
 
-// Returns how an added node joins the ring. If its original seed node is down or has left, a live member is used
-// instead.
+// Returns an added node's join request. If its seed node is down or has left, a live member becomes the seed.
 function joinSpecOf({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
   if (joining === undefined || roster.isLive(joining.seed)) return joining;
   return { ...joining, seed: ring.ring.nodes.find((member) => roster.isLive(member)) ?? joining.seed };
@@ -263,8 +258,7 @@ function otherContactsOf({ roster }: ClusterState, record: NodeRecord): NodeId[]
   return roster.records.filter((other) => other !== record && other.state !== 'left').map(({ node }) => node);
 }
 
-// For a node that has been removed, returns a live member to contact. A node that was removed while it was down may not
-// know any current member.
+// Returns a live member for a removed node to contact. If it was removed while down, it may know no current member.
 function contactForRemovedNode({ ring, roster }: ClusterState, { node }: NodeRecord): NodeId | undefined {
   return ring.hasRemoved(node) ? ring.ring.nodes.find((member) => roster.isLive(member)) : undefined;
 }

@@ -1,5 +1,4 @@
-// Determines whether a run is idle. Gossip does not count as work, because it never ends. Nor do hints that a dead node
-// or a cut link makes undeliverable.
+// Determines whether a run is idle. Gossip is not work, because it never ends. Undeliverable hints are not work either.
 import type { NodeId } from '../../../base/ids';
 import type { HintCount } from '../state/held-hints';
 import type { ClusterState } from './cluster-state';

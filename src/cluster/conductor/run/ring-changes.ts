@@ -48,8 +48,8 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
 export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
   if (state.ring.isLeaving(node)) {
     state.ring.abandon(node);
-    // Also abandon dead nodes that were already removed: some members may not know of those removals and would keep
-    // waiting for them.
+    // Also abandon dead nodes that were removed earlier. Members that missed those removals would wait for them
+    // forever.
     for (const { node: other } of state.roster.records)
       if (state.ring.hasRemoved(other) && !state.roster.isLive(other)) state.ring.abandon(other);
     state.announceRingRequests();

@@ -89,7 +89,6 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
   if (failure.code === DISK_FULL) scheduleRestart(state, crash);
 }
 
-/** Returns the end of the window that begins at `from`. No message sent inside the window can arrive inside it. */
 export const windowEnd = (from: number, lookaheadUs: number, barrier: number): LabTime =>
   labTime(Math.min(from + lookaheadUs, barrier));
 
@@ -101,8 +100,8 @@ interface Timed {
 const MAX_LINEAR_SCAN_LISTS = 24;
 
 /**
- * Merges the output lists of nodes that ran in parallel and visits the items in time order. Ties go to the list with
- * the lower index. REQUIRES: each list is sorted by time.
+ * Visits the items of all lists in time order. On a tie, the list with the lower index goes first. REQUIRES: each list
+ * is sorted by time.
  */
 export function visitInOrder<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
   if (lists.length > MAX_LINEAR_SCAN_LISTS) mergeWithHeap(lists, visit);
@@ -136,7 +135,7 @@ function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (
   for (;;) {
     let first = -1;
     let firstAt = Number.POSITIVE_INFINITY;
-    // The time of the second-earliest list, and whether that list has a lower index and so wins a tie.
+    // The runner-up list: the time of its next item, and whether it wins a tie (it has a lower index).
     let nextAt = Number.POSITIVE_INFINITY;
     let nextIsEarlier = false;
     for (let list = 0; list < lists.length; list++) {
@@ -153,7 +152,7 @@ function mergeByScan<T extends Timed>(lists: readonly (readonly T[])[], visit: (
     }
     const earliestList = lists[first];
     if (earliestList === undefined) return;
-    // Consume this list until the next list is due, so that a node's simultaneous events stay together.
+    // Visit this list's items until the runner-up is due, so that a node's simultaneous events stay together.
     let cursor = cursors[first] ?? 0;
     for (let item = earliestList[cursor]; item !== undefined; item = earliestList[++cursor]) {
       if (nextIsEarlier ? item.at >= nextAt : item.at > nextAt) break;

@@ -3,7 +3,7 @@ import type { LabTime } from '../../../base/ids';
 
 export interface Goal {
   readonly limit: LabTime;
-  /** Whether this goal advances the clock at full speed. Otherwise it waits for something else to advance it. */
+  /** If true, lab time runs at full speed until this goal ends. If false, the goal only waits. */
   readonly drivesClock: () => boolean;
   readonly isMet: () => boolean;
   readonly end: (met: boolean) => void;
@@ -25,7 +25,6 @@ export class Goals {
     return this.#goals.some((goal) => now >= goal.limit || goal.isMet());
   }
 
-  /** Ends the goals that are met or have reached their limit. */
   resolveEndedGoals(now: LabTime): void {
     if (!this.someEnded(now)) return;
     for (const goal of this.#goals.splice(0)) {
@@ -35,7 +34,7 @@ export class Goals {
     }
   }
 
-  /** The earliest limit among the goals that advance the clock; undefined if there are none. */
+  /** The earliest `limit` among the goals for which `drivesClock` is true. */
   nearestClockLimit(): LabTime | undefined {
     let nearest: LabTime | undefined;
     for (const goal of this.#goals) {

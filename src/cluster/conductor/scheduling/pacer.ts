@@ -3,8 +3,8 @@
 import { autoPace, MESSAGE_SECONDS, type Scene } from '../../wire/auto-speed';
 
 /**
- * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity. `{
- * messageSeconds }` is like `auto`, but sets how long one message takes on screen. `max` runs as fast as possible.
+ * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity, and
+ * `max` runs as fast as possible. `{ messageSeconds }` is `auto` with a custom on-screen time per message.
  */
 export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number };
 
@@ -17,10 +17,7 @@ const MAX_DOUBLINGS = 10;
 /** `RepetitionSpeedup` never raises playback above this many lab seconds per wall-clock second. */
 const MAX_SPEEDUP_PACE = 0.5;
 
-/**
- * Speeds up playback when many requests finish within a few seconds, because the user is then no longer watching each
- * one.
- */
+/** Speeds up playback when many requests finish within a few seconds, because the user is not watching each one. */
 export class RepetitionSpeedup {
   #level = 0;
   #lastMs = 0;

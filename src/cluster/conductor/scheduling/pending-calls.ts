@@ -3,13 +3,10 @@
 import { LabError } from '../../../base/lab-error';
 import type { MaybePromise } from '../../../base/maybe-promise';
 
-/** Calls beyond this queue length are rejected. */
 const MAX_WAITING_CALLS = 10_000;
 
 interface Call {
-  /**
-   * Runs the call and returns a function that later settles the caller's promise. Rejects if the lab itself has failed.
-   */
+  /** Runs the call and returns a function that settles the caller's promise. Rejects if the whole lab has failed. */
   readonly run: () => Promise<() => void>;
   readonly reject: (reason: unknown) => void;
 }

@@ -1,8 +1,8 @@
-// Tracks nodes that have lost data. Writes they acknowledged may survive on only one other disk, which must not be
-// discarded.
+// Tracks nodes that have lost data. A write that they acknowledged may survive on only one other disk, so that disk
+// must not be discarded.
 //
-// The data counts as restored once all hints are delivered and each affected node has then run anti-entropy with every
-// other replica of its ranges. If hints were lost too, all nodes are affected, because hints hold other nodes' data.
+// The data is restored once all hints are delivered and each such node has then run anti-entropy with every other
+// replica of its ranges. If hints were lost, every node must do so, because hints hold other nodes' data.
 
 import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
@@ -19,18 +19,15 @@ export class DataLossTracker {
   readonly #lost = new Set<NodeId>();
   /** Nodes that lost data and have not yet run anti-entropy on all their ranges. */
   readonly #rebuilding = new Set<NodeId>();
-  /** Nodes with data loss in `cp` mode. These nodes report when their own rebuild is complete. */
+  /** Nodes that lost data in `cp` mode. Each emits CopiesRebuilt when it has recovered the data. */
   readonly #amnesiac = new Set<NodeId>();
-  /**
-   * Corrupt disk locations already seen, per node. Every read reports the corruption again, but it counts as one loss.
-   */
+  /** Corrupt disk locations by node. Every read reports a location again, but it counts as only one loss. */
   readonly #damage = new Map<NodeId, Set<string>>();
   readonly #hintsHeld = new Map<NodeId, number>();
   /** Whether a node that lost data was holding hints for others. */
   #hasLostHints = false;
   /**
-   * Anti-entropy progress since the last data loss or hint delivery: the IDs of rounds in progress, and (in
-   * `#compared`) the range and node pair of each completed round.
+   * Anti-entropy rounds since the last data loss or hint delivery: IDs of running ones, `pairKey`s of completed ones.
    */
   readonly #startedRounds = new Set<string>();
   readonly #compared = new Set<string>();
@@ -57,10 +54,7 @@ export class DataLossTracker {
     this.#hintsHeld.delete(node);
   }
 
-  /**
-   * Updates the tracker from a node's event; `ring` is the active ring. Returns the nodes that have just finished
-   * rebuilding their lost data through anti-entropy.
-   */
+  /** Returns the nodes that have just finished rebuilding their lost data. `ring` is the active ring. */
   observe(event: LabEvent, ring: Ring): readonly NodeId[] {
     const { node } = event;
     if (node === LAB) return NO_NODES;
@@ -141,7 +135,7 @@ export class DataLossTracker {
     return rebuildsAfterDataLoss(this.#settings) ? NO_NODES : rebuilt;
   }
 
-  /** Whether the node has compared each of its ranges with every other home replica. */
+  /** Whether the node has run anti-entropy on each of its ranges with every other home replica. */
   #hasComparedAllRanges(node: NodeId, ring: Ring): boolean {
     return rangesOf(ring, this.#settings.n)
       .ofNode(node)

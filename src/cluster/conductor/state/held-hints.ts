@@ -20,7 +20,6 @@ interface Holder {
 export class HeldHints {
   readonly #holders = new Map<NodeId, Holder>();
 
-  /** Clears a node's counts when it restarts. */
   forget(node: NodeId): void {
     this.#holders.delete(node);
   }

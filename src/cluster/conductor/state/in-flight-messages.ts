@@ -1,17 +1,16 @@
-// Tracks in-flight messages, so that the trace records each one's outcome even if its receiver is gone. Messages to a
-// node that goes down are lost immediately; messages sent to a dead node are lost when they are due.
+// Tracks in-flight messages, so that the trace records each one's outcome even if its receiver is down. When a node
+// goes down, messages in flight to it are lost at once. Messages sent to it afterwards are lost at their arrival time.
 import TinyQueue from 'tinyqueue';
 import type { MessageId, NodeId } from '../../../base/ids';
 import { isWorkMessage, slowsPlayback } from '../../wire/envelope';
 import type { LabEvent } from '../../wire/lab-event';
 
-/** A message, represented by its MessageSent event. */
 export type InFlightMessage = Extract<LabEvent, { readonly kind: 'MessageSent' }>;
 
 export class InFlightMessages {
   /** All in-flight messages, in sending order. One map for all nodes is faster than a map per node. */
   readonly #messages = new Map<MessageId, InFlightMessage>();
-  /** Number of non-gossip messages to each node. Zero counts are removed. */
+  /** `work` by destination node. Zero counts are removed. */
   readonly #workTo = new Map<NodeId, number>();
   /** Messages sent to a node that was down, ordered by arrival time. May include some that are no longer in flight. */
   readonly #undeliverable = new TinyQueue<{ readonly message: InFlightMessage; readonly order: number }>(
@@ -22,12 +21,12 @@ export class InFlightMessages {
   #work = 0;
   #followed = 0;
 
-  /** Number of in-flight messages other than gossip. */
+  /** Number of in-flight messages other than gossip and suspicion checks. */
   get work(): number {
     return this.#work;
   }
 
-  /** True if every in-flight message is either gossip or a Merkle hash comparison. */
+  /** True if Merkle hash comparisons are the only in-flight messages that count as `work`. */
   get hasOnlyMerkleWork(): boolean {
     return [...this.#messages.values()].every(
       ({ type }) => !isWorkMessage(type) || type === 'CompareMerkle' || type === 'AnswerMerkle',
@@ -40,7 +39,6 @@ export class InFlightMessages {
     if (!receiverLives) this.#undeliverable.push({ message, order: this.#nextOrder++ });
   }
 
-  /** Returns the message with this ID, or undefined if it is not in flight. */
   find(id: MessageId): InFlightMessage | undefined {
     return this.#messages.get(id);
   }
@@ -50,7 +48,6 @@ export class InFlightMessages {
     return this.#undeliverable.data.some((one) => one.message === message);
   }
 
-  /** Stops tracking a message, if it is still in flight. */
   stopTracking(id: MessageId): void {
     const message = this.#messages.get(id);
     if (message === undefined) return;
@@ -58,16 +55,12 @@ export class InFlightMessages {
     this.#adjustCounts(message, -1);
   }
 
-  /** Whether a non-gossip message is in flight to a node for which `isAwake` holds. */
   hasWorkFor(isAwake: (node: NodeId) => boolean): boolean {
     for (const node of this.#workTo.keys()) if (isAwake(node)) return true;
     return false;
   }
 
-  /**
-   * Returns up to `limit` in-flight messages of the types for which playback slows down. Skips messages to nodes that
-   * fail `isAwake`.
-   */
+  /** Returns up to `limit` messages that slow playback down, among those whose receiver satisfies `isAwake`. */
   messagesToFollow(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
     const found: InFlightMessage[] = [];
     if (this.#followed === 0) return found;
@@ -78,14 +71,14 @@ export class InFlightMessages {
     return found;
   }
 
-  /** Drops all in-flight messages to a node, in send order. */
+  /** Drops all in-flight messages to a node, and returns them in send order. */
   dropAllTo(to: NodeId): InFlightMessage[] {
     const messages = [...this.#messages.values()].filter((message) => message.to === to);
     for (const { id } of messages) this.stopTracking(id);
     return messages;
   }
 
-  /** When the next message to a dead node is due. */
+  /** The earliest arrival time of a message sent to a dead node, or Infinity. */
   get nextUndeliverableAt(): number {
     this.#pruneUndeliverable();
     return this.#undeliverable.peek()?.message.due ?? Number.POSITIVE_INFINITY;

@@ -48,7 +48,6 @@ export class LinkTable {
     return meanLatencyMs(this.#stateOf(from, to).settings);
   }
 
-  /** Whether messages in this direction can arrive. */
   canDeliver(from: NodeId, to: NodeId): boolean {
     const { cut, settings } = this.#stateOf(from, to);
     return !cut && settings.loss < 1;
@@ -64,17 +63,13 @@ export class LinkTable {
     return this.set(from, to, { settings, cut: this.#stateOf(from, to).cut });
   }
 
-  /** All links that differ from the defaults. */
   get changes(): readonly LinkChange[] {
     return [...this.#changed.values()].filter(
       ({ from, to, state }) => JSON.stringify(state) !== JSON.stringify(this.#defaultOf(from, to)),
     );
   }
 
-  /**
-   * Returns the node's links, in both directions, that do not use the plain `link` default: changed links and
-   * cross-datacenter links.
-   */
+  /** Returns the links to or from the node that have been changed or that cross datacenters. */
   nonDefaultLinksOf(node: NodeId): LinkChange[] {
     const crossing = [...this.#datacenters]
       .filter(([, dc]) => dc !== this.datacenterOf(node))
@@ -87,7 +82,6 @@ export class LinkTable {
     return [...crossing, ...[...this.#changed.values()].filter(({ from, to }) => from === node || to === node)];
   }
 
-  /** Removes the links of a node that has left. */
   removeLinksOf(node: NodeId): void {
     for (const { from, to, state } of this.nonDefaultLinksOf(node)) {
       this.#cuts -= Number(state.cut);

@@ -64,7 +64,6 @@ export class LoadTracker {
     return hosts;
   }
 
-  /** Records that the load's clients stop sending at `at`. */
   stop(load: RequestId, at: LabTime): void {
     const running = this.#running.get(load);
     if (running !== undefined && running.until > at) running.until = at;
@@ -99,10 +98,7 @@ export class LoadTracker {
     }
   }
 
-  /**
-   * Emits each load's metrics for the interval that ends at `nextAt`. REQUIRES: the nodes' tallies up to then have been
-   * added.
-   */
+  /** Emits each load's metrics for the interval that ends at `nextAt`. REQUIRES: its tallies have all been added. */
   emitCounts(recorder: TraceRecorder): void {
     const at = labTime(this.nextAt);
     const number = reportingIntervalOf(at) - 1;

@@ -1,12 +1,12 @@
-// Detects deleted values that reappear on a node after a restart (rule 28). With `grace-only`, the node cannot report
-// this itself, because it remembers purged tombstones only in memory.
+// Detects deleted values that reappear on a node after a restart (rule 28). With `tombstoneReap: 'grace-only'`, the
+// node cannot detect this itself, because it remembers purged tombstones only in memory.
 import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import type { Settings } from '../../../protocol/settings';
 import { type Clock, covers, type Dot, mergeClocks } from '../../../protocol/versions/clock';
 import type { EventBody, LabEvent } from '../../wire/lab-event';
 
-/** The size limit of each of the two maps below. The oldest entries are evicted. */
+/** The size limit of `#tombstones` and of `#purges`. The oldest entries are evicted. */
 const MAX_ENTRIES = 100_000;
 
 interface Purge {
@@ -17,8 +17,7 @@ interface Purge {
   readonly starts: number | undefined;
 }
 
-// Merges two purges of one key. Both clocks are needed: the first purge discarded its clock, so the later tombstone may
-// not cover the versions that the first one deleted.
+// Keeps both clocks: the node forgot the first tombstone, so the second may not cover the versions that it deleted.
 const mergePurges = (earlier: Purge, later: Purge): Purge => ({
   ...later,
   clock: mergeClocks(earlier.clock, later.clock),
@@ -32,8 +31,8 @@ export class ResurrectionTracker {
   /** The clocks of stored tombstones, by node and key. */
   readonly #tombstones = new Map<string, Clock>();
   /**
-   * Purged tombstones by node and key, merged into at most two entries: the latest purge together with those made since
-   * the same node start, and all earlier purges.
+   * Purges by node and key, merged into at most two entries. The newest purge shares an entry with those that have the
+   * same `starts`. The other entry holds the rest.
    */
   readonly #purges = new Map<string, readonly Purge[]>();
 

@@ -1,5 +1,4 @@
-// Tracks the newest ring that any node has adopted and all requested ring changes, and validates new changes against
-// them.
+// Tracks the newest ring that any node has adopted, and the requested ring changes. Rejects conflicting changes.
 
 import type { NodeId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
@@ -46,14 +45,10 @@ const isDead = (roster: Roster, node: NodeId): boolean => roster.has(node) && !r
 
 export class RingTracker {
   readonly #settings: Settings;
-  /** Requested changes that were not rejected, in order. */
   #requested: readonly RingChange[];
-  /**
-   * Nodes that the user has given up on by removing them a second time. Ring changes no longer wait for their data or
-   * votes.
-   */
+  /** Nodes that the user removed twice. Ring changes no longer wait for their data or votes. */
   readonly #abandoned = new Set<NodeId>();
-  /** The highest election term seen in this session. */
+  /** The highest term seen in this session's elections of a claimant (the coordinator of ring changes). */
   #highestTerm = 0;
   #newest: KnownRing;
   #ring: Ring;
@@ -83,11 +78,11 @@ export class RingTracker {
   }
 
   /**
-   * The unfinished ring changes to announce to every node: removals, and joins of nodes already asked to leave. Other
+   * The unfinished ring changes to announce to every node: removals, and joins of nodes that are also leaving. Other
    * joins are omitted, because the joining node proposes them itself. Empty while more than `MAX_PROPOSALS` changes
    * are unfinished, since a node might reject the excess.
    *
-   * While an abandoned node is leaving, all changes are listed, because it may be the only node that knows of some.
+   * While an abandoned node is leaving, returns every requested change, because only that node may know of some.
    */
   get requests(): readonly RingRequest[] {
     const incomplete = this.#incomplete;
@@ -126,12 +121,10 @@ export class RingTracker {
     return this.#abandoned.has(node);
   }
 
-  /** The active ring, according to the events seen so far. */
   get ring(): Ring {
     return this.#ring;
   }
 
-  /** Whether the node has been removed from the ring. */
   hasRemoved(node: NodeId): boolean {
     return this.#newest.changes.some((change) => leavingNodeOf(change) === node);
   }
@@ -144,7 +137,7 @@ export class RingTracker {
     !isNewerRing(ring, this.#newest) &&
     knownChanges(ring).every((change) => this.#requested.some((one) => sameChange(one, change)));
 
-  /** The last reported reason why the current or next change is blocked. */
+  /** Why the current or next ring change is blocked, as last reported by a node. */
   get blockedReason(): string | undefined {
     return this.#blockedReason;
   }
@@ -153,7 +146,6 @@ export class RingTracker {
     return this.#newest.claimant;
   }
 
-  /** Updates the tracker from a node's event. */
   observe(event: LabEvent): void {
     if (event.kind === 'RingAdopted' && isNewerRing(event, this.#newest)) {
       this.#newest = event;

@@ -20,9 +20,7 @@ export interface NodeRecord {
   starts: number;
   /** The highest incarnation issued to or reported by the node in any session; 0 before its first start. */
   incarnation: number;
-  /**
-   * Whether the node has ever written to its disk. Stays false if the disk has been full since the node's first start.
-   */
+  /** Whether the node has ever written to its disk. Stays false if the disk has been full from the start. */
   hasStored: boolean;
   nextSeq: number;
   /** Time of the node's next event, including incoming messages. Infinity if there is none or the node is down. */
@@ -33,7 +31,7 @@ export interface NodeRecord {
   pending: HostCommand[];
   busy: boolean;
   isOnlyComparingRoots?: boolean | undefined;
-  /** The last message number used for each destination. */
+  /** The sequence number of the last message sent to each destination. */
   readonly lastNumbers: Map<NodeId, number>;
 }
 
@@ -79,7 +77,7 @@ export class Roster {
 
   recordOf(node: NodeId): NodeRecord {
     const record = this.#byId.get(node);
-    assert(record !== undefined, 'the node must belong to this cluster'); // a constant message keeps this hot path fast
+    assert(record !== undefined, 'the node must belong to this cluster'); // no interpolation, as this is a hot path
     return record;
   }
 
@@ -119,7 +117,6 @@ export class Roster {
     return this.#records.filter((record) => !record.paused && record.nextAt < time);
   }
 
-  /** Whether any node has work in progress. */
   get busy(): boolean {
     return this.#records.some((record) => record.busy);
   }
@@ -154,10 +151,7 @@ export class Roster {
     record.nextAt = Math.max(record.nextAt, at);
   }
 
-  /**
-   * Updates a node's record from its report. REQUIRES: called for all of a window's reports before any sent messages
-   * are counted, because it overwrites `nextAt`.
-   */
+  /** REQUIRES: all reports of a window are applied before `expectSentMessages`, because this overwrites `nextAt`. */
   applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;

@@ -1,5 +1,4 @@
-// Records the trace: timestamps and numbers the conductor's own events, buffers all events until they are collected,
-// and maintains the running hash.
+// Records the trace: buffers events until they are collected, numbers the conductor's own, and computes the trace hash.
 
 import { assert } from '../../../base/assert';
 import { hashedText } from '../../../base/frozen-reasons';
@@ -10,7 +9,7 @@ import { type EventBody, LAB, type LabEvent, type NetworkEvent, stampEvent } fro
 /** Hashing a thousand lines at once takes half as long as hashing them one by one. */
 const HASH_BATCH = 1000;
 
-/** For each kind of event with a failure reason, the name of the field that holds the reason's user-facing text. */
+/** For each event kind that carries a reason, the field with the reason's user-facing text. */
 const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
   RequestAnswered: 'reason',
   RingChangeRefused: 'reason',
@@ -27,10 +26,7 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
   CustomFunctionCalled: 'error',
 };
 
-/**
- * Returns the event as it is hashed: the reason's user-facing text is replaced with a fixed one, so that rewording does
- * not change the hash.
- */
+/** Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash. */
 function hashedForm(event: LabEvent): object {
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
@@ -39,14 +35,13 @@ function hashedForm(event: LabEvent): object {
 }
 
 export class TraceRecorder {
-  /** Events that are recorded but not yet collected by `takeEvents`. */
   #buffered: LabEvent[] = [];
   /** Events that are recorded but not yet hashed; fewer than `maxUnhashed`. */
   #unhashed: LabEvent[] = [];
   #labSeq = 0;
   #foreignSeq = 0;
   #derivedSeq = 0;
-  /** The running hash; undefined if hashing is off. */
+  /** Undefined if hashing is off. */
   readonly #sha: TextHasher | undefined;
 
   constructor(
@@ -68,14 +63,12 @@ export class TraceRecorder {
     this.record(stampEvent(event, at, LAB, this.#labSeq++));
   }
 
-  /** Records an event from outside the simulation. It is numbered separately and excluded from the hash. */
+  /** Records that a message from outside the lab was ignored. The event is numbered separately and is not hashed. */
   recordForeignTraffic(at: LabTime, event: Extract<NetworkEvent, { kind: 'ForeignMessageIgnored' }>): void {
     this.record(stampEvent(event, at, LAB, --this.#foreignSeq));
   }
 
-  /**
-   * Records an event that the conductor inferred from `source`, attributed to the same node and time. It is not hashed.
-   */
+  /** Records an event inferred from `source`, with the same node and time. The event is not hashed. */
   recordDerivedEvent(source: LabEvent, event: EventBody): void {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }

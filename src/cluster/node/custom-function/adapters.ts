@@ -126,7 +126,7 @@ const ADAPTERS: { readonly [Name in CustomFunctionName]: (core: Core, decide: De
   }),
 };
 
-/** Calls the custom `merge` only if both replicas have the key. Otherwise there is no conflict to resolve. */
+/** Uses the custom `merge` only if both replicas have the key. Otherwise there is no conflict to resolve. */
 const withCustomMerge = (
   { versioning }: Core,
   merge: (a: VersionSet, b: VersionSet) => VersionSet | undefined,
@@ -154,8 +154,5 @@ const plainReplica = ({ clock, siblings }: VersionSet): PlainReplica => ({
   })),
 });
 
-/**
- * Converts a 64-bit token to a number for the user's function, because JSON has no 64-bit integers. Uses the upper 32
- * bits, shifted to start at 0.
- */
+/** JSON has no 64-bit integers, so user code gets a token's upper 32 bits, offset to start at 0. */
 const plainToken = (token: bigint): number => Number(token >> 32n) + 2 ** 31;

@@ -1,5 +1,4 @@
-// Lazily loads the sandbox code, which is needed only by clusters with a user-written merge function or custom
-// function.
+// Lazily loads the sandbox, which only clusters with user-written functions need.
 import { lazyLoad } from '../../../base/lazy-load';
 import type { Core } from '../../../protocol/core';
 import { sandbox } from '../../../sandbox/sandbox';

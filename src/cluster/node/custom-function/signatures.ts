@@ -44,7 +44,7 @@ export interface Decisions {
   mergeCarts: Readonly<Record<string, number>>;
 }
 
-/** Encodes a reason as the message of a zod issue. */
+/** Serialises a reason, so that it can travel as a zod error message. */
 const encodedReason = <Code extends ReasonCode>(code: Code, ...args: ReasonArgs<Code>): string =>
   JSON.stringify(reasonFor(code, ...args));
 
@@ -96,7 +96,6 @@ export interface Evaluation<Name extends CustomFunctionName = CustomFunctionName
   readonly decision?: Decisions[Name];
 }
 
-/** Returns a function that calls the user's code and validates its result. */
 export function compileValidatedFunction<Name extends CustomFunctionName>(
   run: Sandbox,
   name: Name,
