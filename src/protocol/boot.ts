@@ -51,15 +51,9 @@ import { versioningOf } from './versions/versioning';
 export interface BootSpec extends RingBootSpec {
   readonly settings: Settings;
   readonly self: NodeId;
-  /**
-   * The number of times the node has started, including now. On an empty disk it determines the actor ID and
-   * incarnation.
-   */
+  /** How often the node has started, including now. A higher count stored on disk takes precedence. */
   readonly incarnation: number;
-  /**
-   * True if an earlier start wrote to disk, so an empty disk now means data loss. A start on a full disk writes
-   * nothing.
-   */
+  /** True if an earlier start wrote to disk (a full disk prevents that), so an empty disk now means data loss. */
   readonly hasStored: boolean;
   /** Every record that the engine recovered; empty on a fresh disk. */
   readonly recovered: readonly { readonly key: string; readonly value: Uint8Array }[];
@@ -75,10 +69,7 @@ export interface BootSpec extends RingBootSpec {
 }
 
 export interface PreparedBoot {
-  /**
-   * Start-up writes that must be durable before the node starts. If the disk is full, the host passes the reason to
-   * `start` instead.
-   */
+  /** Writes that must be durable before the node starts. If the disk is too full, the host tells `start` instead. */
   readonly writes: readonly WriteEntry[];
   readonly node: ProtocolNode;
   readonly freshDisk: boolean;
@@ -147,11 +138,10 @@ interface RecoveredState {
   readonly events: Output[];
 }
 
-// Returns the node's actor ID. The stored ID stays valid as long as the disk has every counter issued under it (rule
-// 15). A crash is safe, because it loses only writes that no other node has seen. A truncated log may have lost
-// published counters or a newer ID, so the node then derives a new ID from its incarnation, which never repeats. So
-// does a node whose disk has no ID. Losing a single key changes the ID at run time (unreadable-records.ts,
-// ownership-handoff.ts).
+// Returns the node's actor ID for vector clocks. The stored ID stays valid while the disk has every counter issued
+// under it (rule 15). A crash is safe, because it loses only writes that no other node has seen. A truncated log may
+// have lost published counters or a newer ID, so the node derives a new ID from its incarnation, which never repeats.
+// Losing a single key changes the ID at run time (unreadable-records.ts, ownership-handoff.ts).
 function chooseActorId({ logWasCut, self }: BootSpec, incarnation: number, stored: string): string {
   if (!logWasCut) return stored;
   probe('identity-after-cut-log');

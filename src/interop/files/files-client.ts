@@ -1,4 +1,4 @@
-// Client for the file worker, which parses user files and stays alive while one is open.
+// Client for the worker that parses user files. The worker stays alive while a file is open.
 
 import type { Lab } from '../../lab/api/lab-api';
 import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
@@ -21,7 +21,7 @@ function getFileWorker(): WorkerClient<FilesService> {
   return reader;
 }
 
-/** Rejects with LabError `bad-encoding` or `bad-data`. The message is a clause, such as “it is empty”. */
+/** Rejects with LabError `bad-encoding` or `bad-data`, whose message is a sentence fragment such as “it is empty”. */
 export function openFileInWorker(name: string, content: FileContent, options: OpenOptions): Promise<OpenedFile> {
   // Restart the worker if it is still parsing a file: a ShiViz log's own regular expression may never finish.
   if (pendingOpens++ > 0) terminateFileWorker();
@@ -30,11 +30,11 @@ export function openFileInWorker(name: string, content: FileContent, options: Op
     .finally(() => pendingOpens--);
 }
 
-/** Checks the open history. Rejects with LabError `bad-data` if the initial value is not valid EDN. */
+/** Checks the most recently opened Jepsen history. Rejects with LabError `bad-data` if `initial` is not valid EDN. */
 export const checkHistoryInWorker = (initial: string | undefined): Promise<HistoryVerdict | undefined> =>
   getFileWorker().call('check', initial);
 
-/** Runs one minimisation step for the latest check. Resolves to undefined when there are no more. */
+/** Runs one step of shrinking the latest check's counterexample. Resolves to undefined when shrinking is done. */
 export const minimiseInWorker = (): Promise<Counterexample | undefined> => getFileWorker().call('minimise');
 
 /** REQUIRES: the most recently opened file is a data file. Rejects with LabError `bad-data`. */
@@ -45,7 +45,6 @@ export async function exportKeysInWorker(format: KeyExportFormat, lab: Lab): Pro
   return getFileWorker().call('keys', format, disks, lab.config);
 }
 
-/** Terminates the worker and discards the open file. */
 export function terminateFileWorker(): void {
   reader?.terminate();
 }

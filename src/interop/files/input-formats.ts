@@ -1,4 +1,4 @@
-// The formats that a user can choose instead of automatic detection, with their display names.
+// The file formats that a user can choose instead of automatic detection, with their display names.
 
 export const INPUT_FORMATS = {
   csv: 'CSV or TSV',
@@ -13,7 +13,6 @@ export const INPUT_FORMATS = {
 
 export type InputFormat = keyof typeof INPUT_FORMATS;
 
-/** User overrides for opening a file. */
 export interface OpenOptions {
   readonly encoding?: string | undefined;
   readonly format?: InputFormat | undefined;

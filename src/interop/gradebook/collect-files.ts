@@ -1,4 +1,4 @@
-// Unpacks downloads into a flat list that accounts for every file. Files are recognised by content, not by extension.
+// Unpacks downloaded student submissions into a flat list of files. Files are recognised by content, not by extension.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { formatOf } from '../../base/text/parse-file';
@@ -10,7 +10,7 @@ export const MAX_FILES = 20_000;
 const MAX_DOWNLOAD_MIB = 512;
 const MAX_TEXT_MIB = 8;
 const MAX_ZIP_DEPTH = 4;
-/** The limit per student, or per nested zip whose uploader is unknown. */
+/** The size limit for one student's upload. A nested zip with an unknown uploader counts as one upload. */
 const MAX_UPLOAD_MIB = 32;
 const MAX_UPLOAD_FILES = 2000;
 
@@ -22,7 +22,7 @@ const OTHER_ARCHIVE = /\.(7z|rar|tar|gz|tgz|bz2|xz)$/i;
 export interface CollectedFile {
   readonly path: string;
   readonly participant: Participant | undefined;
-  /** The text of a Ringside file, or why it has none. `isUnrelated`: the file does not look like student work. */
+  /** The file's text, or the reason it is unusable. `isUnrelated` means that it does not look like student work. */
   readonly text: string | { readonly problem: string; readonly isUnrelated?: boolean };
 }
 
@@ -35,12 +35,12 @@ interface Container {
   readonly prefix: string;
   readonly depth: number;
   readonly participant?: Participant | undefined;
-  /** The upload whose size and file limits this container's contents count towards. */
+  /** Identifies the upload that these files count towards when size and file limits are checked. */
   readonly owner?: string | undefined;
 }
 
 export interface CollectOptions {
-  /** The encoding of files that are not in UTF-8 or UTF-16. */
+  /** The fallback encoding for files that are not in UTF-8 or UTF-16. */
   readonly encoding?: string | undefined;
   /** Set if all entries are one student's upload. */
   readonly uploader?: Participant;
@@ -54,7 +54,7 @@ export async function collectFiles(
   const files: CollectedFile[] = [];
   const usages = new Map<string | undefined, Usage>();
   let unpackedBytes = 0;
-  // Treat top-level zips as whole downloads, even if a name such as hw_2026_10_01.zip looks like a Canvas upload.
+  // A top-level zip holds the whole class's uploads, even if its name (hw_2026_10_01.zip) looks like a single upload.
   const areDownloads = entries.every(({ path }) => /\.zip$/i.test(path) && participantOf(path)?.lms !== 'Moodle');
 
   const openEntry = async (

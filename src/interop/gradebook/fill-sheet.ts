@@ -1,4 +1,4 @@
-// Writes points into the teacher's grade sheet. No student text is written.
+// Writes points into the teacher's grade sheet. Text that students typed is never copied into the sheet.
 
 import { groupBy } from '../../base/collections';
 import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignments/assignment';
@@ -7,7 +7,7 @@ import { rowMatcher } from './match-rows';
 import { scoreText } from './reports';
 import { type Cell, type Row, replaceCells, type Sheet, sheetError } from './sheet';
 
-/** Marks the comments that regrading may replace. */
+/** Marks feedback comments as written by Ringside, so that regrading may replace them. */
 const FEEDBACK_PREFIX = 'Ringside: ';
 
 const ENCODING_NOTE =
@@ -17,7 +17,7 @@ export interface FilledSheet {
   readonly text: string;
   /** The number of rows that got a grade. */
   readonly filled: number;
-  /** Explains every row and submission that was left out, and grades that were scaled or replaced. */
+  /** Messages for the teacher about skipped rows, unused submissions, and scaled or replaced grades. */
   readonly notes: readonly string[];
 }
 
@@ -91,10 +91,7 @@ function gradeForCell(cell: Cell | undefined, [student, second]: readonly Studen
   return { student, points: student.points, cell };
 }
 
-/**
- * Returns the decimal mark that most of the sheet's numbers use. On a tie, a semicolon separator implies a comma, as in
- * Excel.
- */
+/** Returns the decimal mark that most numbers use. On a tie, assumes a comma if cells are separated by semicolons. */
 function decimalMarkOf({ rows, separator }: Sheet): string {
   const marks = rows.flat().map(({ value }) => /^\d+([.,])\d{1,2}$/.exec(value)?.[1]);
   const lead = marks.filter((mark) => mark === ',').length - marks.filter((mark) => mark === '.').length;
@@ -109,7 +106,7 @@ function maximumPointsText({ lms, rows, headings }: Sheet, row: Row, column: num
       ''
     );
   const named = headings.findIndex((heading) => /^Maximum Grade$/i.test(heading));
-  return row[named < 0 ? column + 1 : named]?.value ?? ''; // in other languages, find the column by position
+  return row[named < 0 ? column + 1 : named]?.value ?? ''; // translated sheets: use the column after the grade
 }
 
 const parseDecimal = (text: string): number => Number(text.replace(',', '.'));

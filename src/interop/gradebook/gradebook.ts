@@ -1,4 +1,4 @@
-// Grades a class: points, feedback and flags per student, under the rules of the teacher's assignment file.
+// Grades a class's submissions against the teacher's assignment file, giving each student points, feedback and flags.
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
@@ -36,10 +36,10 @@ export interface StudentGrade {
   readonly file: string;
   /** Undefined if the teacher must decide: the upload is unreadable, or an item could not be graded. */
   readonly points: number | undefined;
-  /** In the assignment's order; empty if the upload is unreadable. */
+  /** One grade per assignment item, in order; empty if the upload is unreadable. */
   readonly items: readonly ItemGrade[];
   readonly problem: string;
-  /** Evidence of copying or of a mistyped id. It never changes the points. */
+  /** Warnings about possible copying or a mistyped id. They never change the points. */
   readonly flags: readonly string[];
 }
 
@@ -56,7 +56,7 @@ export async function gradeClass(
   runJobs: JobRunner,
   allSeeds = false,
 ): Promise<Gradebook> {
-  // A mistake in the teacher's file must not be graded as every student's failure.
+  // Validate the assignment first, so that a mistake in the teacher's file does not fail every student.
   for (const item of assignment.items)
     if (item.kind === 'exercise' || item.kind === 'custom') requireTask(studentTaskLink(assignment, item, ''));
   const pending = roster.students.map((uploads) =>
@@ -66,8 +66,7 @@ export async function gradeClass(
     })),
   );
   const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
-  // A hash of all submissions decides which seeds are replayed, so the sample is reproducible but no student can
-  // predict it.
+  // Only a sample of seeds is replayed. A hash of all submissions picks it, so it is reproducible but unpredictable.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
   const isSampled = !allSeeds && roster.students.length > 1;
   const outcomes = await runJobs(
@@ -82,8 +81,8 @@ export async function gradeClass(
         items.map((item) => ({ ...item, ...byText.get(item.result) })),
       ),
     );
-    // Keep the best grade, not the latest: exercise variants depend on the student id, so a later upload with a
-    // mistyped id would fail. A grade without points might be the best, so it wins and the teacher reviews it.
+    // Keep the best grade, not the latest: a later upload with a mistyped id would fail, because exercise variants
+    // depend on the id. An upload that could not be graded ranks highest, so that the teacher reviews it.
     const best = grades.reduce((a, b) => ((b.points ?? Infinity) > (a.points ?? Infinity) ? b : a));
     const others = grades.filter((other) => other !== best);
     for (const { file } of others) replaced.set(file, best.file);

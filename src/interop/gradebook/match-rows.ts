@@ -16,11 +16,11 @@ interface Match {
   readonly problem?: string | undefined;
   /** Whether the problem suggests that the work is another student's. */
   readonly isSuspect?: boolean;
-  /** The interpretation of an ambiguous path that the sheet confirms. */
+  /** The uploader that the sheet confirms. A file path alone can be ambiguous. */
   readonly account?: Participant;
 }
 
-/** What the student typed, looked up in the sheet. */
+/** The name that the student typed, and the rows that match the typed id and name. */
 interface Typed {
   readonly name: string;
   readonly withId: Rows;
@@ -58,7 +58,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
     for (const account of accounts) {
       const members = byGroup(joinedName(account.name));
       if (members.length > 0) return matchGroup(account, members, typed);
-      // Older versions of Moodle repeat a group's files for each member, under `Group-Member`.
+      // Older versions of Moodle repeat a group's files for each member, in a folder named `<group>-<member>`.
       const [row] = byAccount(account.id);
       if (row?.group && joinedName(row.group + row.name) === joinedName(account.name))
         return { rows: [row], problem: conflictingStudentMatch(byGroup(joinedName(row.group)), typed)?.problem };
@@ -73,7 +73,7 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
   };
 }
 
-/** Returns a suspect match if the id or name typed in the file belongs to a student outside `rows`. */
+/** Returns a match marked `isSuspect` if the id or name typed in the file belongs to a student outside `rows`. */
 function conflictingStudentMatch(rows: Rows, { name, withId, withName }: Typed): Match | undefined {
   const [what, others] =
     withId.length > 0 ? ['id', withId] : ['name', withName.filter((row) => isSameName(row.name, name))];
@@ -123,9 +123,7 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
   return { rows: [only.row], account: only.account, ...conflictingStudentMatch([only.row], typed) };
 }
 
-/**
- * Matches a row by the id that the student typed. A mistyped id can be another student's, so the typed name must agree.
- */
+/** Matches a row by the id that the student typed. The name must match too, in case the id is mistyped. */
 function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
   if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
@@ -139,7 +137,9 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   return rows.length === 1 ? { rows } : { rows: named, problem: 'several rows have this id' };
 }
 
-/** Uses the sheet's group memberships and student ids to correct each submission's uploader and flags. */
+/**
+ * Uses the sheet to resolve ambiguous uploaders, flag suspect submissions, and unflag name mismatches within a group.
+ */
 export function reconcileWithSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
   const match = rowMatcher(sheet);
   const students = gradebook.students.map((student) => {

@@ -1,4 +1,4 @@
-// Reads who uploaded a file from the path that Canvas or Moodle gives it in a download, and compares names.
+// Identifies a file's uploader from its path in a Canvas or Moodle download. Also compares student names.
 
 export interface Participant {
   readonly lms: 'Canvas' | 'Moodle' | 'Gradescope';
@@ -8,8 +8,8 @@ export interface Participant {
   readonly name: string;
   readonly isLate: boolean;
   /**
-   * The interpretations of an ambiguous path; `id` then lists all their ids. `team_3_102_901_a.json` is from user 102
-   * of group `team_3`, or else from user 3, whose file is called `901_a.json`.
+   * The possible uploaders if the path is ambiguous; `id` then lists all their ids. `team_3_102_901_a.json` is from
+   * user 102 of group `team_3`, or else from user 3, whose file is called `901_a.json`.
    */
   readonly readings?: readonly Participant[];
 }
@@ -59,7 +59,7 @@ export const wordsOf = (name: string): readonly string[] =>
 /** Joins a name's words without separators, as Canvas does in file names. */
 export const joinedName = (name: string): string => wordsOf(name).join('');
 
-/** The ways to join a name, with or without the family name first. */
+/** Joins the name's words in every rotation, so that the family name may come first or last. */
 export function joinedNameVariants(name: string): readonly string[] {
   const words = wordsOf(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));

@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { itemKey, itemTitle, sumPoints } from '../../course/assignments/assignment';
 import type { Gradebook, ItemGrade, StudentGrade } from './gradebook';
 
-/** A spreadsheet would evaluate a cell that starts like this. */
+/** Matches cell text that a spreadsheet would evaluate as a formula. */
 const FORMULA = /^[\t\r]|^\s*[=+\-@＝＋－＠]/;
 
 /** Text is always quoted, so that a spreadsheet that expects another separator does not split it into new cells. */
@@ -52,7 +52,7 @@ export function gradesCsv({ assignment, students }: Gradebook, delimiter = ','):
 export const filesCsv = ({ files }: Gradebook, delimiter = ','): string =>
   toCsv([['file', 'status', 'note'], ...files.map(({ path, status, note }) => [path, status, note])], delimiter);
 
-/** Counts the outcomes of each item, with the most often missed first. An unreadable upload is not graded. */
+/** Counts the outcomes of each assignment item, least solved first. Unreadable uploads count as "not graded". */
 export const classSummary = ({ assignment, students }: Gradebook) =>
   assignment.items
     .map((item, i) => {

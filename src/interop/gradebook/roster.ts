@@ -20,8 +20,8 @@ export interface Upload {
 
 export interface Roster {
   /**
-   * The uploads to grade for each student: the newest submission under each id that the student typed, newest first, or
-   * else one file that shows what went wrong.
+   * The uploads to grade for each student: the newest submission per typed id, newest first. A student with no readable
+   * submission gets one unusable file, which explains the problem.
    */
   readonly students: readonly (readonly Upload[])[];
   readonly files: readonly Pick<Upload, 'path' | 'status' | 'note'>[];
@@ -42,7 +42,7 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
   const studentKey = ({ submission, participant }: Upload): string | undefined => {
     const account = participant && accountKey(participant);
     if (submission === undefined) return account === undefined || readable.has(account) ? undefined : account;
-    // Without an account, key by name too: two names under one id may be a correction or a copy, so grade both.
+    // If the uploader is unknown, group by name and id. Two names with the same id are then graded separately.
     return JSON.stringify([
       account ?? normalizeStudentId(submission.student.name),
       normalizeStudentId(submission.student.id),
@@ -62,8 +62,8 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
 }
 
 /**
- * The key that groups uploads by account. For an ambiguous path it uses only the first two interpretations: later ones
- * mostly come from digits in the file's own name, which differ between one group's files.
+ * The key that groups uploads by account. For an ambiguous path, only the first two possible uploaders count. The
+ * others usually come from digits in the file's own name, so they would split one group's files.
  */
 const accountKey = (participant: Participant): string =>
   (participant.readings?.slice(0, 2) ?? [participant]).map(participantKey).join();
@@ -75,8 +75,8 @@ export const supersededFile = (path: string, by: string): Roster['files'][number
 });
 
 /**
- * Returns a key that is the same for all of a student's uploads, whichever id they typed. Undefined if the file name
- * only resembles a Canvas upload (hw_3_1001_ann.json).
+ * Returns a key shared by all of a student's uploads, whichever id they typed. Undefined if the uploader is unknown or
+ * doubtful: a file named hw_3_1001_ann.json only looks like a Canvas upload.
  */
 function uploadOwnerKey({ participant, submission }: Upload): string | undefined {
   if (participant === undefined || submission === undefined) return undefined;
@@ -85,7 +85,7 @@ function uploadOwnerKey({ participant, submission }: Upload): string | undefined
   return `${participantKey(participant)} ${normalizeStudentId(name)}`;
 }
 
-/** Chooses the interpretation of an ambiguous path that a typed name or an unambiguous path confirms. */
+/** For each ambiguous path, picks the uploader that is confirmed by a typed name or by another file's path. */
 function resolveAmbiguousPaths(uploads: readonly Upload[]): readonly Upload[] {
   const keyOf = (account: Participant): string => `${participantKey(account)} ${account.name}`;
   const confirmed = new Set(

@@ -18,7 +18,7 @@ export type Row = readonly Cell[];
 
 export interface SheetStudent {
   readonly cells: Row;
-  /** The number that the LMS puts in download paths. Like `name` and `group`, it is '' if the sheet lacks it. */
+  /** The student's account number in Canvas or Moodle. Like `name` and `group`, it is '' if the sheet lacks it. */
   readonly account: string;
   readonly name: string;
   readonly group: string;
@@ -36,7 +36,7 @@ export interface Sheet {
   /** The rows below the header. */
   readonly rows: readonly Row[];
   readonly students: readonly SheetStudent[];
-  /** The LMS whose account ids are in the rows. Undefined for a Moodle gradebook export, which has no such ids. */
+  /** The system whose account ids are in the rows. Undefined for a Moodle gradebook export, which has no such ids. */
   readonly lms: Participant['lms'] | undefined;
 }
 
@@ -46,7 +46,7 @@ const STUDENT_ID_HEADING = /^(SIS (User|Login) ID|Integration ID|ID number|Email
 const NAME_HEADING = /^(Student|(Full|First|Last) ?name|Surname)$/i;
 /** Matches several languages, because Moodle translates the headings of a worksheet. */
 const GROUP_HEADING = /^(Group|Groupe|Groep|Grupp[eo]?|Grup[ao]|Ryhmä|Skupina|Группа|グループ|小组)$/i;
-/** `Participant 123`, in any language. */
+/** Matches Moodle's identifier `Participant 123` in any language. */
 const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 
 export const sheetError = (why: string): LabError =>
@@ -110,15 +110,11 @@ function studentOf(
   };
 }
 
-/** Throws LabError `bad-sheet` if the sheet is too large. */
 export function checkSheetSize(sizeBytes: number): void {
   if (sizeBytes > MAX_SHEET_MIB * 1024 * 1024) throw sheetError(`it is larger than ${MAX_SHEET_MIB} MiB`);
 }
 
-/**
- * Decodes the sheet. Keeps its byte-order mark, and adds one to Windows-1252 text so that Excel reads the UTF-8 output
- * correctly.
- */
+/** Keeps a byte-order mark if present. Adds one to Windows-1252 input, so that Excel reads the output as UTF-8. */
 function decodeSheet(bytes: Uint8Array, encoding: string | undefined): Pick<Sheet, 'text' | 'isEncodingAssumed'> {
   if (isZip(bytes)) throw sheetError('it is a workbook or a zip. Export it as CSV');
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb;
@@ -151,7 +147,6 @@ function splitRows(text: string, separator: string): readonly Row[] {
   }
 }
 
-/** Returns the sheet's text with these cells replaced. */
 export function replaceCells({ text, separator }: Sheet, values: ReadonlyMap<Cell, string>): string {
   let result = '';
   let at = 0;

@@ -20,7 +20,7 @@ const CENTRAL_HEADER = 0x02014b50;
 const OVERFLOW = 0xffffffff;
 const STORED = 0;
 const DEFLATE = 8;
-/** A chunk of this size inflates to at most 4 MiB. */
+/** Compressed data is fed in chunks of this size, because one chunk can inflate to at most 4 MiB. */
 const CHUNK_BYTES = 4096;
 
 export const isZip = ([first, second, third]: Uint8Array): boolean =>

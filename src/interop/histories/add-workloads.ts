@@ -46,17 +46,14 @@ export function checkSetOrCounterHistory(paired: readonly Call[]): WorkloadResul
 const elementListText = (elements: readonly string[]): string =>
   elements.slice(0, MAX_LISTED).join(', ') + (elements.length > MAX_LISTED ? ', …' : '');
 
-/**
- * Checks a grow-only set. An element is lost if the last read lacks it, although the read began after the element was
- * acknowledged or seen.
- */
+/** Checks a grow-only set. An element is lost if it was acknowledged or seen before the last read, which lacks it. */
 function checkSet(calls: readonly Call[]): WorkloadResult {
   const model = 'grow-only set, as in Jepsen’s set-full checker: stale reads are allowed';
   const adds = new Map(calls.filter(({ f }) => f === 'add').map((add) => [ednText(add.argument), add]));
   const reads = calls
     .filter(isRead)
     .map((call) => ({ call, elements: new Set([...(isCollection(call.result) ? call.result : [])].map(ednText)) }));
-  // The operation whose completion first showed that each element exists.
+  // Maps each element to the first completed operation that proves it is in the set.
   const known = new Map(
     calls.filter(({ f, outcome }) => f === 'add' && outcome === 'ok').map((add) => [ednText(add.argument), add]),
   );
@@ -98,10 +95,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   return { valid: true, message: `Valid set: ${counts}.`, model, evidence: [] };
 }
 
-/**
- * Checks a counter. Each read must lie between two bounds, computed from the adds that certainly preceded it and those
- * that may have.
- */
+/** Checks a counter. A read must include every add acknowledged before it began, and may include concurrent adds. */
 function checkCounter(calls: readonly Call[]): WorkloadResult {
   const adds = calls.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
   const reads = calls.filter(isRead);
@@ -155,7 +149,7 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
   return { valid: false, message, model, evidence: [first.read] };
 }
 
-/** Beyond this many separate ranges, only the lowest and the highest possible sum are checked. */
+/** If the possible sums form more ranges than this, they are merged into one range from the lowest to the highest. */
 const MAX_RANGES = 2000;
 
 /** Each final read must be the sum of the acknowledged adds and some of the indeterminate ones. */

@@ -2,7 +2,7 @@
 import type { JepsenEvent } from './jepsen-events';
 import type { Span } from './space-time';
 
-/** An invocation with its completion, after the key has been separated from the values. */
+/** An invocation paired with its completion. `f` is the operation's name, such as "read". */
 export interface Call extends Span {
   readonly process: string;
   readonly f: string | undefined;

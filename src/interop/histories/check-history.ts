@@ -1,5 +1,5 @@
-// Checks an imported history as registers, a set or a counter. The verdict comes first; minimising a counterexample is a
-// separate, interruptible step.
+// Checks an imported history against a register, set or counter model. The verdict is returned first; minimising a
+// counterexample is a separate, interruptible step.
 import { countOf } from '../../base/text/count-of';
 import { shrinkCounterexample } from '../../checks/linearization/counterexample';
 import type { Operation } from '../../checks/linearization/history';
@@ -19,7 +19,7 @@ export interface HistoryVerdict {
   /** Equals `valid` for registers. Sets and counters are checked against weaker models. */
   readonly linearizable: boolean | undefined;
   readonly message: string;
-  /** The model that the verdict depends on. */
+  /** Describes the model that the history was checked against. */
   readonly assumptions: readonly string[];
 }
 
@@ -95,10 +95,7 @@ function toHistoryCheck({ valid, message, model, evidence }: WorkloadResult): Hi
   };
 }
 
-/**
- * Checks each register for linearizability. A quick pass comes first, so that a hard register cannot delay finding an
- * obvious violation in another.
- */
+/** Checks each register for linearizability. A quick first pass finds obvious violations before any slow search. */
 function searchRegisters(registers: readonly (readonly Operation[])[]) {
   const violations: Violation[] = [];
   const checkRegister = (operations: readonly Operation[], steps: number): boolean => {
@@ -118,9 +115,7 @@ function searchRegisters(registers: readonly (readonly Operation[])[]) {
 
 const hasSiblings = ({ output }: Operation): boolean => output?.kind === 'found' && output.values.length > 1;
 
-/**
- * True if the offending operation (`blocked`) began before any other completed, so it may have read the initial value.
- */
+/** True if the offending operation (`blocked`) began before any other completed, so it may see the initial value. */
 const dependsOnInitialValue = ({ operations, blocked }: Violation): boolean =>
   !hasSiblings(blocked) &&
   operations.every(({ returnedAt }) => returnedAt === undefined || returnedAt > blocked.calledAt);

@@ -12,7 +12,7 @@ export function parseEdn(text: string): readonly unknown[] | undefined {
     (found, long) => (long === undefined ? found : `${long}N`),
   );
   try {
-    // The parser stops silently at a stray closing bracket. The marker shows whether it reached the end.
+    // The parser stops silently at a stray closing bracket. Append `:end` to detect whether it read everything.
     const values: unknown = parseEDNString(`[${exact}\n:end]`, {
       mapAs: 'map',
       listAs: 'array',
@@ -32,7 +32,7 @@ export function parseEdn(text: string): readonly unknown[] | undefined {
 export const withoutTag = (value: unknown): unknown =>
   typeof value === 'object' && value !== null && 'tag' in value && 'val' in value ? value.val : value;
 
-/** Equal values give equal text, regardless of the order of map entries and set elements. Also accepts parsed JSON. */
+/** Prints a parsed EDN or JSON value as canonical EDN, with map entries and set elements sorted. */
 export function ednText(value: unknown): string {
   if (value === null || value === undefined) return 'nil';
   if (typeof value === 'string') return JSON.stringify(value);

@@ -15,14 +15,16 @@ export interface HistorySource {
 export interface HistoryFile {
   /** Display name of the format. */
   readonly format: string;
-  /** A Jepsen history has exactly one. */
+  /** The separate runs recorded in the file. A Jepsen history has exactly one. */
   readonly executions: readonly Execution[];
   readonly notes: readonly string[];
 }
 
 export interface ParsedHistory {
   readonly file: HistoryFile;
-  /** Takes the registers' initial value in EDN. Absent for a ShiViz log, which has no operations to check. */
+  /**
+   * Checks the history, given the registers' initial value in EDN. Absent for ShiViz logs, which have no operations.
+   */
   readonly check?: (initial?: string) => HistoryCheck;
 }
 
@@ -31,7 +33,7 @@ export function detectHistoryFormat(text: string): HistorySource['format'] | und
   return isShiviz(text) ? 'shiviz' : undefined;
 }
 
-/** Parses a history or log in the given format. Throws LabError `bad-data`. */
+/** Throws LabError `bad-data` if the text is invalid. */
 export function parseHistory({ format, text }: HistorySource): ParsedHistory {
   if (format === 'shiviz') return { file: parseShiviz(text) };
   const { syntax, events, notes } = parseJepsen(text);
@@ -42,7 +44,6 @@ export function parseHistory({ format, text }: HistorySource): ParsedHistory {
   };
 }
 
-/** Builds the space-time diagram of a Jepsen history. */
 function jepsenDiagram(events: readonly JepsenEvent[]): SpaceTime {
   const rows = events.map(({ process, type, f, key, value }) => {
     const parts = [

@@ -13,9 +13,9 @@ export interface JepsenEvent {
   /** The operation's name. Transaction histories may omit it. */
   readonly f: string | undefined;
   readonly key?: unknown;
-  /** The operation's value; null stands for EDN's nil. */
+  /** Null stands for EDN's nil. */
   readonly value: unknown;
-  /** Maelstrom marks the reads that follow the recovery from all faults. */
+  /** True for a Maelstrom "final" read, which is made after all faults have healed. */
   readonly isFinal?: boolean;
 }
 
@@ -32,7 +32,7 @@ const TEXT_EVENT = new RegExp(String.raw`^[ \t]*${COLUMNS}`, 'm');
 const LOGGED_EVENT = new RegExp(
   String.raw`jepsen\.(?:util|print|generator\.interpreter)(?::| -)?[ \t]+(?:\[[\d ]+\] )?${COLUMNS}`,
 );
-/** Also matches the log of a test that failed during setup and has no operations. */
+/** Recognises a jepsen.log by its start-up lines, even if the test failed before any operation ran. */
 const LOG_START = /\bINFO\s.{0,100}\bjepsen\.(?:core|cli)\b/;
 
 function detectSyntax(text: string): JepsenEvents['syntax'] | undefined {
@@ -90,7 +90,7 @@ function parseMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEvent[]
   });
 }
 
-/** Some EDN-to-JSON converters keep a keyword's colon. */
+/** Strips the leading colon that some EDN-to-JSON converters leave on keywords. */
 const keywordName = (value: unknown): string => String(value).replace(/^:/, '');
 
 function fieldsOf(tagged: unknown): Readonly<Record<string, unknown>> {
@@ -100,7 +100,7 @@ function fieldsOf(tagged: unknown): Readonly<Record<string, unknown>> {
 }
 
 function parseLines(text: string, syntax: 'jepsen.log' | 'text'): Omit<JepsenEvents, 'syntax'> {
-  // In a log only prefixed lines count, because the final analysis may print operations again without the prefix.
+  // In jepsen.log, require the logger prefix, because the final analysis may repeat operations without it.
   const pattern = syntax === 'text' ? TEXT_EVENT : LOGGED_EVENT;
   const events: JepsenEvent[] = [];
   const ignored: number[] = [];

@@ -5,7 +5,7 @@ export interface Counterexample {
   /** Diagram rows of the operations, in ascending order. */
   readonly rows: readonly number[];
   readonly operations: number;
-  /** False while only the first invalid operation is known, and not yet the operations that it conflicts with. */
+  /** True once the conflicting operations are known. Until then, `rows` marks only the first invalid operation. */
   readonly isConflict: boolean;
 }
 

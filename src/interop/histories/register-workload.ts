@@ -14,8 +14,8 @@ export interface RegisterWorkload {
 const isCollection = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
 /**
- * Groups the calls by register. If the register model does not apply, returns the reason as a clause. `initial` is in
- * `ednText` form.
+ * Groups the calls by register. Returns a reason string if they are not a register workload. `initial` is the initial
+ * value as printed by `ednText`.
  */
 export function toRegisterWorkload(paired: readonly Call[], initial: string): RegisterWorkload | string {
   const hasKeyField = paired.some(({ key }) => key !== undefined);
@@ -39,10 +39,7 @@ export function toRegisterWorkload(paired: readonly Call[], initial: string): Re
   };
 }
 
-/**
- * Returns the value that a write or compare-and-set stores. Some clients choose it themselves and report it only on
- * completion.
- */
+/** Returns the value that a write or compare-and-set stores. Some clients report it only in the completion. */
 function writtenValue({ f, argument, result }: Call): unknown {
   if (f === 'write') return argument ?? result;
   return f === 'cas' && isPair(argument) ? argument[1] : undefined;
@@ -83,7 +80,7 @@ function describeUnsupportedValues(calls: readonly Call[], initial: string): str
 
 function toOperation(call: Call, initial: string, writesSets: boolean): Operation {
   const { process, f, key, argument, result, from, to } = call;
-  // The search represents the initial value as undefined.
+  // The linearizability search represents the initial value as undefined.
   const encode = (value: unknown): RegisterValue => (ednText(value) === initial ? undefined : ednText(value));
   const operationFields = (action: string) => ({
     key: ednText(key),

@@ -85,10 +85,7 @@ function compileEventPattern(source: string): RegExp {
   }
 }
 
-/**
- * Normalises whitespace if the pattern matches nothing, because trailing spaces can break a pattern that spans several
- * lines.
- */
+/** Trims line ends if the pattern matches nothing, because trailing spaces can break a multi-line pattern. */
 const normaliseSpacingIfUnmatched = (log: string, pattern: string): string =>
   compileEventPattern(pattern).test(log)
     ? log
@@ -135,7 +132,7 @@ function parseClock(text: string): ReadonlyMap<string, number> {
   return new Map(entries.every(([, count]) => Number.isInteger(count)) ? entries : []);
 }
 
-/** True if the line has a clock and also names one of its hosts, which sets it apart from other JSON. */
+/** True if the line contains a vector clock and, outside it, one of its host names. This rules out unrelated JSON. */
 function hasClock(line: string): boolean {
   const clock = CLOCK.exec(line)?.[0];
   if (clock === undefined) return false;
@@ -185,9 +182,7 @@ function inferEvents(log: string): readonly ClockedEvent[] {
   return events;
 }
 
-/**
- * Guesses which host logged an event: one whose clock counter advanced by one, preferably one that the line mentions.
- */
+/** Guesses which host logged an event: one whose counter grew by one, preferably a host named in the line. */
 function inferHost(text: string, clock: ReadonlyMap<string, number>, counts: ReadonlyMap<string, number>): string {
   const next = [...clock.keys()].filter((host) => clock.get(host) === (counts.get(host) ?? 0) + 1);
   return next.find((host) => text.includes(host)) ?? next[0] ?? clock.keys().next().value ?? '';
@@ -213,10 +208,7 @@ function inCausalOrder(events: readonly ClockedEvent[]): readonly ClockedEvent[]
   return events.toSorted((a, b) => (sums.get(a) ?? 0) - (sums.get(b) ?? 0));
 }
 
-/**
- * Builds a space-time diagram from events with vector clocks. A message is inferred wherever a host's clock advances
- * in another host's component.
- */
+/** Builds a space-time diagram. An event is taken to receive a message if its clock's entry for another host grew. */
 function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
   const events = inCausalOrder(logged);
   const rowOf = new Map<string, number>();
@@ -227,7 +219,7 @@ function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
     known.set(host, clock);
     const advanced = [...clock].filter(([other, count]) => other !== host && count > (before?.get(other) ?? 0));
     const from = advanced.flatMap(([other, count]) => rowOf.get(`${count} ${other}`) ?? []);
-    // If another candidate sender has already seen an event, that event is an indirect cause and gets no arrow.
+    // Draw no arrow from a send event that another sender had already seen: it is only an indirect cause.
     const isDirectCause = (row: number): boolean => {
       const { host: sender, clock: sent } = events[row] as ClockedEvent;
       return !from.some((other) => other !== row && (events[other]?.clock.get(sender) ?? 0) >= (sent.get(sender) ?? 0));

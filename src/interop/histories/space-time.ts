@@ -30,7 +30,6 @@ export interface Execution {
 
 export const MAX_EVENTS = 200_000;
 
-/** Throws LabError `bad-data` if there are too many events. */
 export function checkEventCount(count: number): void {
   if (count > MAX_EVENTS)
     rejectData(`it has more than ${MAX_EVENTS.toLocaleString('en')} events: record a shorter run`);

@@ -24,7 +24,7 @@ export function requireNode(nodes: readonly NodeId[], name: unknown): NodeId {
 
 const STORES: Readonly<Record<DamagedFile, FileStore>> = { log: 'wal', manifest: 'manifest', table: 'sst' };
 
-/** Maps a file kind (log, manifest or table) to its store. Throws LabError `bad-file`. */
+/** Converts an API file kind to the storage engine's name for it. Throws LabError `bad-file`. */
 export function parseFileStore(file: unknown): FileStore {
   const named = Object.entries(STORES).find(([name]) => name === file);
   if (named !== undefined) return named[1];
@@ -71,13 +71,11 @@ export function linksAcrossGroups(nodes: readonly NodeId[], groups: unknown): Li
   return selectLinks(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
 }
 
-/** Throws LabError `bad-seed` if the seed is invalid. */
 export function parseSeed(input: unknown): number {
   if (Number.isSafeInteger(input)) return input as number;
   throw new LabError('bad-seed', `The seed must be a whole number of at most 15 digits; got ${textOf(input)}.`);
 }
 
-/** Throws LabError `bad-executor` if the name is invalid. */
 export function parseExecutor(input: unknown): ExecutorName {
   if (input === 'workers' || input === 'in-process') return input;
   throw new LabError('bad-executor', `The executor must be 'workers' or 'in-process'; got ${textOf(input)}.`);
@@ -94,7 +92,6 @@ export function applyLinkPatch(current: LinkSettings, patch: unknown): LinkSetti
   );
 }
 
-/** Validates a disk latency option. Throws LabError `bad-disk`. */
 export function parseDiskPatch(patch: unknown): DiskLatency {
   const input = diskPatchSchema.safeParse(patch);
   const checked = input.success ? latencySchema.safeParse(latencyRangeOf(input.data.latency)) : input;
@@ -114,7 +111,6 @@ const MAX_OFFSET_MS = 365 * 86_400_000;
 /** The largest allowed clock drift, 10 %. */
 const MAX_DRIFT_PPM = 100_000;
 
-/** Validates a clock offset and drift. Throws LabError `bad-clock`. */
 export function parseClockPatch(patch: unknown): ClockChange {
   const input = clockPatchSchema.safeParse(patch);
   const { offsetMs, driftPpm } = input.data ?? {};
@@ -126,7 +122,6 @@ export function parseClockPatch(patch: unknown): ClockChange {
   );
 }
 
-/** Validates an action on an in-flight message. Throws LabError `bad-message`. */
 export function parseMessageFate(input: unknown): MessageFate {
   const fate = fateSchema.safeParse(input);
   if (fate.success) return fate.data;
@@ -184,7 +179,6 @@ const textOf = (input: unknown): string =>
 /** Size limit of an imported disk zip, equal to the limit on its unpacked size. */
 export const MAX_ZIP_BYTES = 64 * 1024 * 1024;
 
-/** Throws LabError `bad-import` unless the argument is a Uint8Array within the size limit. */
 export function requireZipBytes(input: unknown): Uint8Array {
   if (!(input instanceof Uint8Array))
     throw new LabError('bad-import', 'To import a disk, pass the bytes of a zip as a Uint8Array.');

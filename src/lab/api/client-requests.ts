@@ -1,5 +1,5 @@
-// Builds and validates client requests before they consume a request id (rule 1). A named client writes with its last
-// context for the key; an unnamed one uses only the context passed in.
+// Builds and validates client requests. An invalid request uses up no request id (rule 1). By default, a named client
+// (`lab.client(name)`) writes with its last context for the key. Other callers must pass a context explicitly.
 
 import type { RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -61,7 +61,6 @@ function contextFrom(key: string, { context, blind }: ClientPutOptions, client: 
 
 const MAX_NAME = 40;
 
-/** Validates a client name. Throws LabError `bad-client`. */
 export function parseClientName(name: unknown): string {
   // Control characters are rejected because they would be invisible in the UI.
   if (typeof name === 'string' && name.trim() === name && /^[^\p{C}]+$/u.test(name) && [...name].length <= MAX_NAME)

@@ -1,5 +1,5 @@
 // Encodes a causal context as an opaque, URL-safe token, and validates tokens that clients send back. A token includes
-// a digest of its key, because using it with another key would supersede versions that were never read.
+// a digest of its key, because a context from another key would supersede versions that were never read.
 
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';

@@ -38,9 +38,9 @@ export interface OperationResult {
   readonly outcome: Outcome;
   /** Explains an outcome other than `ok`. */
   readonly reason?: string;
-  /** A stable code for the reason; the reason's text may change between releases. */
+  /** A stable code for `reason`, whose text may change between releases. */
   readonly reasonCode?: string;
-  /** Set when a successful delete left values in place. */
+  /** An explanation, set when a delete succeeded but some values survived it. */
   readonly note?: string;
   /**
    * The concurrent values after the read or write, all covered by `context`. Empty if the key was not found; absent if
@@ -49,7 +49,7 @@ export interface OperationResult {
   readonly siblings?: readonly PlainValue[];
   /** Opaque causal context to pass to the next put or delete of the key. Absent if the key has no known versions. */
   readonly context?: string;
-  /** The coordinating node, or `lab` if no node could accept it. */
+  /** The coordinating node, or `lab` if no node could accept the request. */
   readonly coordinator: NodeId | 'lab';
   /** The state of each participating replica. A fallback also names the home replica it replaces. */
   readonly replicas: readonly ReplicaState[];
@@ -64,8 +64,8 @@ export interface OperationResult {
 export type Transport = 'on-demand' | 'paused' | 'playing';
 
 /**
- * Lab seconds per wall-clock second. `auto` shows each notable message for 1.5 s and speeds through background traffic;
- * `{messageSeconds}` sets another duration. `max` runs as fast as possible.
+ * Lab seconds per wall-clock second. `auto` slows down so that each important message is in flight for 1.5 s, and
+ * speeds through background traffic. `{messageSeconds}` replaces the 1.5 s. `max` runs as fast as possible.
  */
 export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number };
 
@@ -80,16 +80,14 @@ export interface LabStatus {
   /** Current lab time. All earlier events have been processed. */
   readonly now: LabTime;
   readonly executor: ExecutorName;
-  /**
-   * Set if the latest commands could not be journalled, so a reload would lose them. The nodes' disks are unaffected.
-   */
+  /** Set if saving the latest commands failed, so a reload would lose them. The nodes' disks are unaffected. */
   readonly unsaved: string | undefined;
 }
 
 export type { EventFilter };
 
 export interface LabListeners {
-  /** A non-fatal warning. Each is emitted once and also logged to the console. */
+  /** A non-fatal warning, which is also logged to the console. Warnings about API misuse are not repeated. */
   readonly warning: (message: string) => void;
   /** New events, in trace order. */
   readonly events: (events: readonly LabEvent[]) => void;
@@ -98,10 +96,7 @@ export interface LabListeners {
 
 export interface GetOptions extends ReadQuorum {
   readonly via?: string;
-  /**
-   * Queries every node that may hold the key and waits for all reachable ones, to find siblings that a quorum of R
-   * would miss.
-   */
+  /** Waits for every reachable node that may hold the key, to find siblings that a quorum of R would miss. */
   readonly all?: boolean;
 }
 
@@ -159,13 +154,9 @@ export interface Lab {
    */
   client(name: string): LabClient;
 
-  /**
-   * Runs a seeded workload of simulated clients and resolves after the last response. Rejects with LabError `bad-load`.
-   */
+  /** Runs a seeded workload of simulated clients and resolves when it ends. Rejects with LabError `bad-load`. */
   load(options?: LoadOptions): Promise<LoadResult>;
-  /**
-   * Starts a load and returns its name immediately. It runs as lab time advances; `view('loads')` shows its progress.
-   */
+  /** Starts a load and returns its name at once. It runs as lab time advances; `view('loads')` shows its progress. */
   startLoad(options?: LoadOptions): Promise<string>;
   /** Stops the named load from sending further requests, or all loads if no name is given. */
   stopLoad(name?: string): Promise<void>;
@@ -173,7 +164,10 @@ export interface Lab {
   kill(node: string): Promise<void>;
   start(node: string): Promise<void>;
   wipe(node: string): Promise<void>;
-  /** Flips one bit in the newest log, MANIFEST or table on a node's disk; a live node is killed first and started again. Nothing is flipped when there is no such file yet. */
+  /**
+   * Flips one bit in the newest log, MANIFEST or table file on a node's disk, if there is one. A live node is killed
+   * first and then restarted.
+   */
   flipBit(node: string, file: DamagedFile): Promise<void>;
   /** Returns the durable state of a live or stopped node as a zipped LevelDB directory. */
   exportDisk(node: string): Promise<Uint8Array>;
@@ -187,10 +181,7 @@ export interface Lab {
   resumeNode(node: string): Promise<void>;
   /** Sets the node's disk latency. */
   setDisk(node: string, disk: DiskPatch): Promise<void>;
-  /**
-   * Skews the node's wall clock. This affects write timestamps (last-write-wins) but not timers. Omitted fields keep
-   * their value.
-   */
+  /** Skews the node's wall clock, which affects write timestamps but not timers. Omitted fields keep their value. */
   setClock(node: string, clock: ClockPatch): Promise<void>;
   cut(a: string, b: string, options?: { readonly oneWay?: boolean }): Promise<void>;
   /** Heals both directions of a link, all links of `a` if `b` is omitted, or all links if both are omitted. */
@@ -218,9 +209,7 @@ export interface Lab {
    * waits for the range transfers.
    */
   addNode(options?: AddNodeOptions): Promise<NodeId>;
-  /**
-   * Removes a node: it streams out its ranges, leaves the ring and stops. Other replicas supply a dead node's ranges.
-   */
+  /** The node streams its ranges to others, leaves the ring and stops. If it is dead, other replicas stream them. */
   removeNode(node: string): Promise<void>;
   /** Replaces a live or dead member with a new node and returns the new name. */
   replaceNode(node: string, options?: AddNodeOptions): Promise<NodeId>;
@@ -241,12 +230,9 @@ export interface Lab {
   now(): LabTime;
   status(): LabStatus;
 
-  /**
-   * Returns the events since the last page reload. With `from`, also returns earlier events once their replay has
-   * finished.
-   */
+  /** Returns the events since the last page reload. `from` can select older events once they have been restored. */
   events(filter?: EventFilter): readonly LabEvent[];
-  /** Returns one view of the cluster, now or at an earlier lab time (µs). */
+  /** Returns one part of the cluster's state, such as `nodes` or `ring`, now or at an earlier lab time (µs). */
   view<Name extends ViewName>(name: Name, at?: number): ClusterView[Name];
   /** SHA-256 (hex) of the trace so far, excluding messages from outside the cluster. */
   traceHash(): Promise<string>;
@@ -256,12 +242,10 @@ export interface Lab {
   close(): Promise<void>;
 }
 
-/**
- * A lab with the trace that the UI renders. In a watching tab it mirrors another tab's trace and rejects all commands.
- */
+/** A lab that exposes its trace to the UI. In a read-only tab, it mirrors the owning tab and rejects commands. */
 export interface ObservableLab extends Lab {
   readonly trace: TraceLog;
-  /** Returns every journalled session, or undefined if the journal is incomplete or exceeds `maxBytes`. */
+  /** Returns the saved sessions (one per page load), or undefined if the journal is incomplete or over `maxBytes`. */
   sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined>;
   /** Queries the nodes' current state for data that the trace lacks, without changing the run. */
   inspect<Q extends Query>(query: Q): Promise<Inspected<Q>>;

@@ -11,7 +11,7 @@ import { quorumField } from '../../protocol/quorum-levels';
 import { checkKey, MAX_VALUE_BYTES } from '../../protocol/value';
 import { loadQuorumFields } from './quorum-schema';
 
-/** Half an hour, so that a load ends well before an awaited call times out after one hour of lab time. */
+/** Half an hour, to stay well below the timeout of an awaited call (one hour of lab time). */
 const MAX_DURATION_MS = 1_800_000;
 const MAX_KEYS = 1_000_000;
 

@@ -1,10 +1,10 @@
-// Looks up a view at the current or an earlier time. It throws rather than substitute a view from another time.
+// Looks up part of the cluster's state (a view) at the current or an earlier lab time.
 import { LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { ClusterView, ViewName } from '../../trace/views/views';
 
-/** Throws LabError `past-not-kept` for a time before the retained trace, or `no-such-view`. */
+/** Throws LabError `past-not-kept` if the trace no longer covers `at`, or `no-such-view` for an unknown name. */
 export function viewOf<Name extends ViewName>(trace: TraceLog, name: Name, at: number | undefined): ClusterView[Name] {
   const views = clusterViewAt(trace, at);
   if (Object.hasOwn(views, name)) return views[name];

@@ -21,7 +21,7 @@ const BATCH_SIZE = 500;
 const executorFor: SessionReplayPorts['executorFor'] = (diskOf) => new InProcessExecutor({ boot: prepareBoot, diskOf });
 
 const historyWorker = {
-  /** Streams the events of all but the last session to `take`, and returns the last session's opening events. */
+  /** Replays all sessions but the last, streaming their events to `take`. Returns the last one's start-up events. */
   async play(
     cluster: Cluster,
     sessions: readonly ReplaySession[],

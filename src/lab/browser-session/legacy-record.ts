@@ -1,5 +1,5 @@
-// Reads the cluster record that the first release saved periodically in localStorage. It is used once, when no journal
-// exists yet, and is then reconciled with the nodes' disks.
+// Parses the cluster record that the first release saved periodically in localStorage. The record is read only if no
+// journal exists yet, and is then reconciled with the nodes' disks.
 import { z } from 'zod';
 import { type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
 import type { LegacyCluster } from '../../cluster/conductor/conductor-api';

@@ -1,5 +1,5 @@
-// Manages the page's lab, one per cluster name and browser. Holds the tab lock, resumes the cluster after a reload,
-// relays events to watching tabs and sets `window.ringside`.
+// Manages the page's lab. Only one tab at a time may run a cluster, so this module holds a lock on it. It also resumes
+// the cluster after a reload, relays events to read-only tabs and sets `window.ringside`.
 
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
@@ -22,9 +22,7 @@ export type PageLab =
       readonly state: 'taken';
       watch(): Promise<ObservableLab>;
       takeOver(): Promise<ObservableLab>;
-      /**
-       * Resolves to true once no other tab holds the cluster and this tab is visible, or to false if `signal` aborts.
-       */
+      /** Resolves to true once the cluster is unlocked and this tab is visible, or to false if `signal` aborts. */
       freed(signal: AbortSignal): Promise<boolean>;
     }
   | { readonly state: 'refused'; readonly code: string; readonly message: string };
@@ -32,7 +30,7 @@ export type PageLab =
 const DEFAULT_NAME = 'demo';
 const WATCH_TIMEOUT_MS = 3000;
 const RELOAD_GRACE_MS = 1500;
-/** Delays the cleanup of orphaned run disks so that it does not slow start-up. */
+/** Delays deleting the disks left over from replayed runs, so that it does not slow start-up. */
 const CLEANUP_DELAY_MS = 1000;
 
 const INSECURE_NOTICE =
@@ -52,10 +50,7 @@ let displayedRun: ObservableLab | undefined;
 let lock: { readonly name: string; readonly lock: TabLock } | undefined;
 const replacedListeners = new Set<(lab: ObservableLab) => void>();
 
-/**
- * Notifies the listener whenever the page's lab is replaced, including from the console. Returns a function that
- * unsubscribes.
- */
+/** Calls the listener whenever the page's lab is replaced. Returns a function that unsubscribes. */
 export function onLabReplaced(listener: (lab: ObservableLab) => void): () => void {
   replacedListeners.add(listener);
   return () => replacedListeners.delete(listener);
@@ -73,10 +68,7 @@ function exposeGlobally(lab: ObservableLab | undefined): void {
   else window.ringside = Object.assign(lab, { create });
 }
 
-/**
- * Resumes the page's cluster or creates the default one, and starts playing. Calls `onOpening` once the conductor has
- * begun opening the cluster.
- */
+/** Resumes the page's cluster or creates the default one, and plays it. Calls `onOpening` once opening has begun. */
 export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () => void): Promise<PageLab> {
   try {
     if (!isSecureContext) {
@@ -119,7 +111,7 @@ async function cleanUpRunDisks(): Promise<void> {
   await place?.removeOrphanedRunDisks();
 }
 
-/** Serialises replacements, because two concurrent clusters would share disks. */
+/** Makes `createPageLab` calls run one at a time, because two concurrent clusters would share disks. */
 let replacing: Promise<unknown> = Promise.resolve();
 
 /**
@@ -172,8 +164,7 @@ async function takeLock(name: string, steal: boolean): Promise<boolean> {
   return true;
 }
 
-// Waits until no tab holds the cluster. After a release it pauses and checks again, because a reloading tab reclaims
-// its lock.
+// After the lock is released, waits briefly and checks again, because the owning tab may only be reloading.
 async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean> {
   for (;;) {
     if ((await whenLockReleased(name, signal)) === 'aborted') return false;
@@ -249,8 +240,8 @@ async function closeOwnedLab(problem: string): Promise<void> {
 }
 
 /**
- * Asks the browser not to evict the cluster's data. Some browsers prompt the user, so the request waits for the first
- * write. Returns a function that cancels it.
+ * Asks the browser not to evict the cluster's data. This may prompt the user, so it is deferred until the first write.
+ * Returns a function that cancels the deferred request.
  */
 function requestPersistence(lab: ObservableLab): () => void {
   if (lab.executor !== 'workers') return () => undefined;

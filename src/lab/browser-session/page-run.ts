@@ -34,17 +34,12 @@ export interface PageRun {
   close(): Promise<void>;
 }
 
-/**
- * Runs longer than this replay in process instead of on workers, which avoids disk I/O and is over ten times as fast.
- */
+/** Longer runs are replayed in process rather than on workers. That avoids disk I/O and is over ten times as fast. */
 const MAX_WORKER_REPLAY_US = 600_000_000;
 
 const endOf = ({ until, commands }: Run): LabTime => until ?? labTime((commands.at(-1)?.at ?? 0) + 1);
 
-/**
- * Replays a run at full speed without touching the user's own cluster. Rejects with a LabError, whose code is
- * `cancelled` if the signal aborted.
- */
+/** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
   run: Run,
   { executor = 'workers', onProgress, signal, refusalOf }: PageRunOptions = {},
@@ -85,8 +80,8 @@ async function openAtStart(run: Run, executor: ExecutorName): Promise<OpenedRun>
 }
 
 /**
- * Replays the run on workers. Returns undefined if it must replay in process instead: it has too many nodes, storage is
- * unavailable, it is long, or it spans reloads and so starts from in-memory disks.
+ * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is long,
+ * has too many nodes or spans page reloads, or storage is unavailable.
  */
 async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
   if (run.sessions !== undefined || endOf(run) > MAX_WORKER_REPLAY_US) return undefined;
@@ -96,7 +91,7 @@ async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
     const place = await allocateRunDisks();
     return await openLab(run, place.name, 'workers', place.leave);
   } catch {
-    return undefined; // the in-process fallback will hit and report any error in the run itself
+    return undefined; // the caller retries in process, which reports any error in the run itself
   }
 }
 

@@ -1,6 +1,5 @@
-// Restores the trace of earlier sessions after a reload. The cluster resumes immediately while a worker replays the
-// journal; the result is prepended if it is consistent with the current session. Otherwise the user is told why the trace
-// starts at the reload.
+// Restores the trace from before a page reload. The cluster resumes immediately while a worker replays the journal. The
+// replayed events are prepended if they agree with the current session. Otherwise the user gets a warning.
 
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
@@ -11,7 +10,7 @@ import { connectWorker, type WorkerClient } from '../workers/worker-rpc';
 import type { HistoryWorker } from './history.worker';
 
 const TIMEOUT_MS = 60_000;
-/** Limit on journalled commands, because they pass through the main thread. */
+/** Size limit for the journal's commands, because they pass through the main thread. */
 const MAX_JOURNAL_BYTES = 4 * 1024 * 1024;
 /** Pause between batches to keep the main thread responsive. */
 const PAUSE_MS = 6;
@@ -27,7 +26,7 @@ export function onHistoryFailure(listener: (message: string) => void): void {
   failureListeners.add(listener);
 }
 
-/** Returns a function that cancels the replay. A failure goes to the lab's warnings and to `onHistoryFailure`. */
+/** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
   // An unreadable journal is reported elsewhere, so it needs no warning here.
   if (lab.opened.session === 1 || lab.opened.unreadable !== undefined) return () => undefined;
@@ -55,9 +54,7 @@ export function restoreHistory(lab: RingLab): () => void {
   return client.terminate;
 }
 
-/**
- * Replays earlier sessions and prepends their events to the trace. Resolves to the cause if they cannot be restored.
- */
+/** Replays earlier sessions and prepends their events to the trace. On failure, resolves to an explanation. */
 async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker>): Promise<string | undefined> {
   const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;
@@ -68,7 +65,7 @@ async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker
     const before = restored;
     const log = before?.session === session ? before.log : new TraceLog(LIMITS);
     log.append(events);
-    log.latest(); // compute the views now rather than on first access
+    log.latest(); // compute the cluster state now rather than on first access
     if (log !== before?.log) {
       if (before !== undefined) log.prepend(before.log);
       restored = { session, log };

@@ -14,7 +14,7 @@ export interface RunDisks {
   leave(): Promise<void>;
 }
 
-/** Locks the first free name. Throws LabError `no-locks`. */
+/** Reserves the first unused cluster name for a run's disks. Throws LabError `no-locks`. */
 export async function allocateRunDisks(): Promise<RunDisks> {
   for (let number = 1; ; number++) {
     const name = `${PREFIX}${number}`;

@@ -1,6 +1,6 @@
-// The interface between the Lab façade and the conductor, which runs in the same thread or in a worker. The façade
-// calls methods by name and receives an ordered feed of events. The feed arrives in numbered parts; each result names
-// the last part that its call produced.
+// The interface between the Lab API implementation (the façade) and the conductor, which drives the nodes and lab time
+// from this thread or a worker. The façade calls methods by name and receives an ordered feed of events. The feed
+// arrives in numbered parts; each result names the last part that its call produced.
 
 import type { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorState, OpenedSession } from '../../cluster/conductor/conductor-api';
@@ -15,7 +15,7 @@ export interface Feed {
   readonly status: ConductorState;
 }
 
-/** Sequence number of the last feed part that a call produced. */
+/** The sequence number of a feed part. */
 export type FeedPosition = number;
 
 /** The conductor methods that the façade may call; see Conductor for their contracts. */

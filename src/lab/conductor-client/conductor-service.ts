@@ -1,5 +1,4 @@
-// Adapts a Conductor to ConductorPort: emits one ordered feed and resolves each call after all of its events were
-// emitted.
+// Adapts a Conductor to ConductorPort. Emits one ordered feed, and resolves a call only after emitting its events.
 
 import { append } from '../../base/collections';
 import { Conductor } from '../../cluster/conductor/conductor';
@@ -86,8 +85,7 @@ export class ConductorService implements ConductorPort {
   }
 
   /**
-   * Sends the buffered events as a new feed part, but waits only for earlier parts to be consumed. The run thus
-   * continues while the façade processes the new one.
+   * Sends the buffered events, but waits only until the previous part is consumed, so both threads can keep working.
    */
   private flushAndWait(): Promise<void> {
     const before = this.delivered;

@@ -1,6 +1,5 @@
-// The conductor's worker, which drives lab time off the main thread. It starts the node workers while its own code is
-// still loading. That code is imported dynamically because Chromium caches a worker's compiled code only for
-// `import()`.
+// The conductor's worker, which drives lab time off the main thread. It starts the node workers while the conductor's
+// code is still loading. That code is loaded with `import()`, the only form for which Chromium caches compiled code.
 
 import { LabError } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';

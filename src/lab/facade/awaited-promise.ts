@@ -1,4 +1,4 @@
-// A Promise that reports when it is awaited. An on-demand lab advances its clock only then.
+// A Promise that reports when it is awaited. In on-demand mode, awaiting a result is what advances lab time.
 import { LabError } from '../../base/lab-error';
 
 export class AwaitedPromise<T> extends Promise<T> {
@@ -14,8 +14,7 @@ export class AwaitedPromise<T> extends Promise<T> {
     const awaited = new AwaitedPromise<T>((resolve, reject) => {
       source.then(resolve, (reason: unknown) => {
         reject(reason);
-        // Closing the lab rejects calls that were never awaited. Mark them as handled so that they do not crash the
-        // process.
+        // Closing the lab also rejects calls that nobody awaits. Mark those as handled, so the process does not crash.
         if (reason instanceof LabError && reason.code === 'closed')
           Promise.prototype.then.call(awaited, undefined, () => {});
       });
@@ -34,10 +33,7 @@ export class AwaitedPromise<T> extends Promise<T> {
   }
 }
 
-/**
- * Turns a synchronous error into a rejection. It is not `async`, because that would await the result and so start an
- * on-demand lab's clock.
- */
+/** Turns a synchronous error into a rejection. Not `async`, because awaiting the result would advance lab time. */
 export function rejectOnThrow<T>(start: () => Promise<T>): Promise<T> {
   try {
     return start();

@@ -6,9 +6,9 @@
 // 4. In on-demand mode, lab time advances only while a result is awaited (awaited-promise.ts) or a client program waits.
 // 5. Responses are held while the clock runs, and delivered in trace order when it stops. A playing lab delivers them as
 //    they arrive.
-// 6. The clock stops wherever a client program waits, and continues when all are blocked again (client-programs.ts).
+// 6. The clock stops whenever a client program can resume, and continues once all are blocked (client-programs.ts).
 //
-// The conductor's own list of pending calls only prevents a call from running in the middle of a time window.
+// The conductor has its own call queue, but that one only stops a call from interrupting a batch of simulated events.
 
 import { type LabTime, labTime, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -24,10 +24,7 @@ const SECOND_US = 1_000_000;
 
 type Work = (port: ConductorPort) => Promise<CallResult<CallName>>;
 type RunName = 'runUntil' | 'runUntilDone' | 'runUntilIdle';
-/**
- * Advances the clock towards a target. The result is `false` if the clock stopped early at one of `moments`, to let a
- * client program resume.
- */
+/** Advances the clock towards a target. Its result is `false` if it stopped early to resume a client program. */
 type Run<Name extends RunName> = (
   port: ConductorPort,
   moments: WakeConditions | undefined,
@@ -35,7 +32,7 @@ type Run<Name extends RunName> = (
 type RunResult<Name extends RunName> = Exclude<CallResult<Name>['value'], false>;
 
 export interface CallQueuePorts {
-  /** Throws LabError `closed` after the lab is closed. */
+  /** Returns the connection to the conductor. Throws LabError `closed` after the lab is closed. */
   readonly port: () => ConductorPort;
   readonly now: () => LabTime;
   readonly isOnDemand: () => boolean;
@@ -93,7 +90,7 @@ export class CallQueue {
     return this.#enqueue(work).then(({ value }) => value);
   }
 
-  /** Runs after all earlier calls, without blocking later ones. */
+  /** Like `query`, but later calls do not wait for this one to finish. */
   async queryNonBlocking<Name extends CallName>(
     work: (port: ConductorPort) => Promise<CallResult<Name>>,
   ): Promise<CallResult<Name>['value']> {
@@ -126,14 +123,14 @@ export class CallQueue {
     );
   }
 
-  /** Submits a named client's request. If the clock is running, it goes out at the next stop, not after the run. */
+  /** Submits a named client's request. If the clock is advancing, the request is sent when the clock next stops. */
   submitForNamedClient(command: RequestCommand): Promise<void> {
     if (this.#runs === 0) return this.submit(command);
     this.#ports.programs.enqueue(command);
     return Promise.resolve();
   }
 
-  /** Advances lab time. Unnamed callers receive their responses at each whole lab second and at the end. */
+  /** Advances lab time. Without named clients, responses are delivered at each whole lab second and at the end. */
   advanceClock<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
     const { hasHeldCallers, now, programs, clock } = this.#ports;
     return this.#enqueueClockRun(async (port, moments) => {
@@ -162,10 +159,7 @@ export class CallQueue {
     return value as RunResult<Name>;
   }
 
-  /**
-   * In on-demand mode, runs the clock until this request or load, and all others awaited in the same tick, have
-   * completed.
-   */
+  /** In on-demand mode, runs the clock until every request or load awaited in this tick has completed. */
   runUntilCompleted(request: RequestId): void {
     if (this.#awaited !== undefined) {
       this.#awaited.add(request);
@@ -180,10 +174,7 @@ export class CallQueue {
     ran.catch((thrown: unknown) => this.#ports.abandon(thrown, awaited));
   }
 
-  /**
-   * In on-demand mode, advances from one wake-up to the next while a client program is waiting and no other call drives
-   * the clock.
-   */
+  /** In on-demand mode, keeps advancing the clock while a client program waits for a response or a timer. */
   async advanceWhileProgramsWait(): Promise<void> {
     const { programs, isOnDemand, operations } = this.#ports;
     if (this.#runsForPrograms) return;
@@ -216,7 +207,7 @@ export class CallQueue {
     }
   }
 
-  /** After a failed run, delivers the responses that arrived before the failure. */
+  /** If advancing the clock fails, delivers the responses that arrived before the failure. */
   async #deliverArrivedResponses(): Promise<void> {
     const { port, programs, now } = this.#ports;
     try {
@@ -251,7 +242,7 @@ export class CallQueue {
     }
   }
 
-  // Submits the requests that a listener queued after the clock's last stop, which would otherwise stay unsent.
+  // Submits named clients' requests that were queued after the clock last stopped. Nothing else would send them.
   #submitQueuedRequests(): void {
     for (const command of this.#ports.programs.takeQueued()) {
       const { request } = command.request;
@@ -259,10 +250,7 @@ export class CallQueue {
     }
   }
 
-  /**
-   * The conductor accepts a batch atomically. If it rejects the batch, each command is retried alone so that only the
-   * invalid ones fail.
-   */
+  /** The conductor rejects a batch as a whole. Each command is then retried alone, so only the invalid ones fail. */
   async #sendBatch(port: ConductorPort, { commands, refusals }: Batch): Promise<CallResult<'submit'>> {
     try {
       return await this.#send(port, commands);

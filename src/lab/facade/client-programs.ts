@@ -16,7 +16,7 @@ interface Sleeper {
 
 export class ClientPrograms {
   readonly #operations: PendingOperations;
-  /** Sorted by wake-up time. */
+  /** Pending `client.wait` calls, sorted by wake-up time. */
   readonly #sleepers: Sleeper[] = [];
   /** Callbacks for responses that have arrived but are not yet delivered. */
   readonly #held: (() => void)[] = [];
@@ -29,7 +29,7 @@ export class ClientPrograms {
     this.#operations = operations;
   }
 
-  /** The points at which the clock must stop; undefined if there are no named clients. */
+  /** The responses and the wake-up time at which the clock must stop; undefined if there are no named clients. */
   get moments(): WakeConditions | undefined {
     return this.active ? { answered: this.#operations.byName, at: this.#sleepers[0]?.at } : undefined;
   }
@@ -56,7 +56,7 @@ export class ClientPrograms {
     this.#held.push(deliver);
   }
 
-  /** Delivers buffered responses in trace order, then wakes the sleepers due by `now`. */
+  /** Delivers buffered responses in trace order, then resolves the `client.wait` calls that are due by `now`. */
   wake(now: LabTime): void {
     for (const deliver of this.#held.splice(0)) deliver();
     while ((this.#sleepers[0]?.at ?? Number.POSITIVE_INFINITY) <= now) this.#sleepers.shift()?.resolve();

@@ -47,11 +47,10 @@ export class Loads {
     const begun = submit({ kind: 'Load', plan });
     begun.catch((thrown: unknown) => this.abandon(thrown, [load]));
     const result = ended.then(() => loadResultOf(view(), load, now()) as LoadResult);
-    result.catch(() => undefined); // the caller may never await it
+    result.catch(() => undefined); // avoids an unhandled rejection if the caller never awaits it
     return { load, begun, result };
   }
 
-  /** Stops the named load, or all running loads. */
   async stop(name: string | undefined): Promise<void> {
     const { all } = this.ports.view();
     const begun = [...all].flatMap(([load, view]) => (isLoadRunning(view) ? load : []));
@@ -63,7 +62,7 @@ export class Loads {
     await Promise.all(loads.map((load) => this.ports.submit({ kind: 'StopLoad', load })));
   }
 
-  /** Advances the name counter past a replayed log, so that new loads get unused names. */
+  /** Advances the load counter past the loads in a replayed log, so that new loads get unused names. */
   skipUsedNames(log: readonly LoggedCommand[]): void {
     for (const { command } of log)
       if (command.kind === 'Load') this.#count = Math.max(this.#count, Number(/\d+$/.exec(command.plan.load)?.[0]));

@@ -12,10 +12,7 @@ import type { OperationResult, PlainValue } from '../api/lab-api';
 interface PendingOperation {
   readonly op: 'put' | 'get' | 'delete';
   readonly key: string;
-  /**
-   * True for a named client's request. It resolves when the response arrives, without waiting for the remaining
-   * replicas.
-   */
+  /** True if a named client sent the request. */
   readonly byName: boolean;
   readonly resolve: (result: OperationResult) => void;
   readonly reject: (reason: unknown) => void;
@@ -24,12 +21,11 @@ interface PendingOperation {
 
 export class PendingOperations {
   private readonly open = new Map<RequestId, PendingOperation>();
-  /** True if timestamps rather than contexts decide between writes. */
   isLastWriteWins = false;
 
   /**
-   * Registers a request. A get or a named client's request resolves when the response arrives. Other writes resolve
-   * only once every replica's outcome is known, but still report the response's outcome and time.
+   * Returns a promise for the request's result. For gets and named clients, it resolves when the response arrives. For
+   * other writes, it also waits for every replica's outcome, but still reports the response's outcome and time.
    */
   register({ request, op, key, client }: ClientRequest<unknown>): Promise<OperationResult> {
     return new Promise((resolve, reject) => {
@@ -86,9 +82,7 @@ export class PendingOperations {
   }
 }
 
-/**
- * Clones the value. In-process nodes and the command log share the original, so callers must not be able to mutate it.
- */
+/** Callers get a copy, because in-process nodes and the command log share the original. */
 const cloneValue = (value: Value): PlainValue =>
   value.type === 'string' ? value.text : structuredClone(unwrapValue(value));
 

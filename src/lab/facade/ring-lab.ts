@@ -1,5 +1,5 @@
-// The façade that implements the Lab API. It validates arguments, turns them into commands, stores the trace and
-// decides how far the clock advances. It works the same with the conductor in this thread or in a worker.
+// Implements the Lab API. It validates arguments, turns them into commands, stores the trace and decides how far the
+// clock advances. The conductor, which runs the commands, may be in this thread or in a worker.
 
 import { toBase64 } from '../../base/base64';
 import { append } from '../../base/collections';
@@ -179,7 +179,6 @@ export class RingLab implements ObservableLab {
     return lab;
   }
 
-  /** The cluster and session that the conductor opened. */
   get opened(): OpenedSession {
     return this.port.opening.value;
   }
@@ -405,7 +404,7 @@ export class RingLab implements ObservableLab {
     checkQuorum(this.config, command.request.quorum);
     this.requests += 1;
     const result = this.operations.register(command.request);
-    result.catch(() => undefined); // the result is never awaited if the command is rejected
+    result.catch(() => undefined); // avoids an unhandled rejection: nothing awaits `result` if the command is rejected
     const isNamed = command.request.client !== undefined;
     const submitted = isNamed ? this.queue.submitForNamedClient(command) : this.queue.submit(command);
     submitted.catch(() => this.operations.forget(request));
@@ -434,7 +433,7 @@ export class RingLab implements ObservableLab {
     if (this.current.transport === 'on-demand') void this.queue.advanceWhileProgramsWait();
   }
 
-  // Warns only after queued calls have settled, since the caller may be about to step or run the paused lab.
+  // Warns that an awaited call cannot finish. Waits for queued calls first, since one of them may advance the clock.
   private warnIfPaused(isWaiting: () => boolean): void {
     if (this.current.transport !== 'paused') return;
     void this.queue.settled().then(() => {
@@ -489,8 +488,8 @@ export class RingLab implements ObservableLab {
     this.queue.progress.advance(part);
   }
 
-  // True if responses must be held until the clock stops, so that their delivery does not depend on how fast the
-  // machine batches events. A playing lab never stops, so it normally delivers them immediately.
+  // True if responses must be held until the clock stops, which makes their delivery independent of machine speed. A
+  // playing lab never stops, so it normally delivers them immediately.
   private shouldHoldResponses({ transport }: LabStatus): boolean {
     if (this.programs.active) return transport !== 'playing' || this.queue.isRunning;
     return transport !== 'playing' && this.queue.isRunning;

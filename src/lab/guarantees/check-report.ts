@@ -8,7 +8,7 @@ const MAX_PRINTED_VIOLATIONS = 5;
 
 export interface CheckReport {
   readonly verdicts: readonly Verdict[];
-  /** True if every guarantee that the settings provide holds. */
+  /** True if no guarantee that applies under these settings was violated. */
   readonly passed: boolean;
 }
 

@@ -8,7 +8,7 @@ const events: LabEvent[] = [];
 
 const api = {
   take: (fresh: readonly LabEvent[]): void => append(events, fresh),
-  /** The guarantees after the first `count` events. REQUIRES: the first event is `LabOpened`. */
+  /** Evaluates the guarantees on the first `count` events. REQUIRES: the first event is `LabOpened`. */
   check: (count: number): readonly GuaranteeState[] => evaluateGuarantees(events.slice(0, count)),
 };
 

@@ -1,4 +1,4 @@
-// Inspects a lab's past through a replay in a worker, and verifies the replay against the lab's trace.
+// Queries a lab's past state by replaying its run in a worker. The replay is checked against the lab's trace.
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
@@ -76,7 +76,7 @@ export class PastInspector {
     return from <= at && at < Math.min(to, this.lab.commandLog()[commands]?.at ?? to);
   }
 
-  /** The run up to the end of the session that contains `at`. */
+  /** Returns the run up to the end of the session (page load) that contains `at`. */
   async #sessionAt(at: LabTime) {
     const whole = await branchOf(this.lab, labTime(Number.MAX_SAFE_INTEGER - 1));
     const starts = (whole.sessions ?? []).map(({ standing }) => standing?.at ?? 0);

@@ -1,4 +1,4 @@
-// Merges a key's stored records into its traced history, which has gaps under a metrics-only load.
+// Adds a key's on-disk versions to its version history. The trace lacks versions written by a metrics-only load.
 import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import type { NodeRecords } from '../../cluster/wire/inspection';
 import { summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
@@ -8,9 +8,8 @@ import { parentsOf, untracedVersion } from '../../trace/projections/version-grap
 import type { ClusterView, HintView, HolderView, KeyView, VersionNode } from '../../trace/views/views';
 
 /**
- * Returns a view whose versions and hints cover only the key `name`, updated with the disk records read at `at`.
- * Changes traced after `at` take precedence. A version that is missing from the trace is labelled with its dot instead
- * of a number.
+ * Returns a copy of `view` with only the versions and hints of key `name`, updated from the disk records read at `at`.
+ * Changes traced after `at` take precedence. A version that the trace lacks is labelled with its dot.
  */
 export function withStoredRecords(
   view: ClusterView,

@@ -6,11 +6,11 @@ import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
 
 export interface Tempo {
-  /** Returns the lab time (µs) to display `seconds` of wall-clock time after `us`. */
+  /** Given the displayed lab time `us`, returns the lab time to display `seconds` of wall-clock time later. */
   after(us: number, seconds: number): number;
 }
 
-/** Wall-clock seconds between two events that are at least LONG_GAP_US apart in lab time. */
+/** The longest wall-clock pause between two events. It applies once they are LONG_GAP_US apart in lab time. */
 const MAX_GAP_S = 1.3;
 const LONG_GAP_US = 10_000;
 const MAX_TOTAL_S = 11;
@@ -35,10 +35,7 @@ function isNotable(event: LabEvent): boolean {
   return !['storage', 'gossip', 'network'].includes(classOf(event)) && severityOf(event) !== 'noise';
 }
 
-/**
- * Piecewise linear interpolation from one scale to another, clamped at the ends. Both must be ascending and of equal
- * length.
- */
+/** Maps `position` from `source` to `target` piecewise linearly, clamping at the ends. Both arrays must ascend. */
 function interpolate(position: number, source: readonly number[], target: readonly number[]): number {
   const next = source.findIndex((end) => end > position);
   if (next === -1) return target.at(-1) ?? 0;

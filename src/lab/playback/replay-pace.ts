@@ -1,5 +1,4 @@
-// Computes the playback speed for recorded history from the displayed view, using the same rules as the live clock's
-// `auto` speed.
+// Computes the speed for playing back recorded history, using the same rules as the live clock's `auto` speed.
 
 import { defaultLink } from '../../base/default-link';
 import { autoPace, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';

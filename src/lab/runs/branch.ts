@@ -15,9 +15,9 @@ import { hasInitialDiskData, incompleteJournalError, type Run, withoutLastComman
 const MAX_JOURNAL_BYTES = 64 * 1024 * 1024;
 
 /**
- * Returns the run up to and including `at`. With changed settings, all commands are replayed in one session, starting
- * from the run's initial disks. Rejects with a LabError: `run-goes-on`, `watching`, `unreadable`, or `bad-config` for
- * the changed settings.
+ * Returns the run up to and including `at`. If the settings change, the commands of all sessions (page loads) are
+ * joined into one session that starts from the run's initial disks. Rejects with LabError `run-goes-on`, `watching`,
+ * `unreadable` or `bad-config`.
  */
 export async function branchOf(lab: ObservableLab, at: LabTime, changes: SettingsInput = {}): Promise<Run> {
   const { config, seed } = lab;

@@ -1,4 +1,4 @@
-// The schema for stored commands: those in run files, links, exercise results, the journal and swarm plans.
+// The schema for commands stored in run files, share links, exercise results, the journal and swarm test plans.
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
 import { labTime, messageId, type NodeId, nodeId, requestId } from '../../base/ids';
@@ -27,10 +27,7 @@ const bytesByIndex = z
   .transform((fields) => Uint8Array.from(Object.values(fields)));
 const bytes = z.union([z.base64().transform(fromBase64), z.instanceof(Uint8Array), bytesByIndex]);
 
-/**
- * Passes parsed JSON through, because a schema that copies objects drops a `__proto__` field. Value validation rejects
- * non-JSON later.
- */
+/** Passes parsed JSON through, because copying would drop a `__proto__` field. `valueFrom` validates it below. */
 const anyJson = z.custom<Json>((given) => given !== undefined, 'must be JSON');
 
 const value: z.ZodType<Value> = z
@@ -113,8 +110,7 @@ export const commandSchema = command.transform((read) => withAllFields(read as C
 
 export const loggedCommandSchema = exactObject('field', { at: wholeNumber.transform(labTime), command: commandSchema });
 
-// Restores the undefined fields that JSON omits. Command fields are copied into the trace, so a replay needs exactly
-// the same fields.
+// Restores the undefined fields that JSON omits. The trace copies command fields, so a replay needs the same ones.
 function withAllFields(read: Command): Command {
   if (read.kind === 'SetClock') return { ...read, offsetMs: read.offsetMs, driftPpm: read.driftPpm };
   if (read.kind !== 'Request') return read;
@@ -130,7 +126,7 @@ export function commandToJson({ at, command: logged }: LoggedCommand): unknown {
   return { at, command: { ...logged, request: { ...put, value: encoded } } };
 }
 
-/** Call before replaying sessions from the journal. Throws LabError `unreadable`. */
+/** Validates the journal's commands before a replay. Throws LabError `unreadable`. */
 export function checkJournal(sessions: readonly ReplaySession[]): void {
   for (const { session, commands } of sessions) {
     const i = commands.findIndex((logged) => !loggedCommandSchema.safeParse(logged).success);

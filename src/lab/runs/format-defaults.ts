@@ -1,5 +1,5 @@
-// Defaults for the settings that a run omits. They are frozen, so existing files and links keep their meaning when a
-// release changes its defaults. Add a new setting with the value that preserves the earlier behaviour.
+// Defaults for the settings that a run file omits. Never change them: existing files and links must keep their meaning.
+// When adding a setting, use the value that preserves the earlier behaviour.
 import type { SettingsInput } from '../../protocol/settings';
 
 export const RUN_FORMAT_DEFAULTS = {

@@ -13,13 +13,13 @@ import type { Run } from './run-file';
 
 type PlayedRun = Pick<Run, 'settings' | 'seed' | 'commands'> & { readonly until: LabTime };
 
-/** Loads the sandbox if these settings need it. */
+/** Loads the sandbox for user code if the settings include a custom function or merge function. */
 export const prepareReplay = async ({ mergeFunction, customFunction }: Settings): Promise<void> => {
   if (customFunction !== undefined) await loadOverrides();
   if (mergeFunction !== undefined) await (await loadMergeCompiler())(mergeFunction);
 };
 
-/** Returns all events before `until`. REQUIRES: `prepareReplay`. */
+/** Returns all events before `until`. REQUIRES: `prepareReplay` has finished for these settings. */
 export function replaySync({ settings, seed, commands, until }: PlayedRun): readonly LabEvent[] {
   const events: LabEvent[] = [];
   const executor = new InProcessExecutor({ boot: prepareBoot });

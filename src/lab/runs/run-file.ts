@@ -32,8 +32,8 @@ const QUORUMS_VERSION = 6;
 const REVISION_VERSION = 7;
 export const NEWEST_VERSION = REVISION_VERSION;
 /**
- * Increment this when a fix changes the trace of some runs. It serves only to explain why a replay differs: the
- * protocol never reads it, and the trace hash does not cover it.
+ * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
+ * The protocol never reads it, and the trace hash does not cover it.
  */
 export const PROTOCOL_REVISION = 2;
 const MAX_COMMANDS = 1_000_000;
@@ -52,13 +52,13 @@ export interface Run {
   readonly protocol?: number | undefined;
   readonly shown: RunSelection | undefined;
   /**
-   * All sessions, if the page was reloaded. The first may include disk snapshots. The last session's commands are
-   * stored in the run's `commands` field.
+   * One session per page load, if the page was reloaded. The first may include disk snapshots. The last session's
+   * commands are stored in `commands` above.
    */
   readonly sessions?: readonly ReplaySession[] | undefined;
 }
 
-/** The UI selection when the run was shared. Consumers must check that the names exist. */
+/** The UI selection when the run was shared. The selected key, node or request may not exist, so check before use. */
 export interface RunSelection {
   /** The displayed time; undefined means the end of the run. */
   readonly at?: LabTime | undefined;
@@ -141,7 +141,7 @@ export function validateRun(given: unknown, where: PathLocator = pathText): Run 
   };
 }
 
-/** Distinguishes script steps from logged commands, which have timestamps. */
+/** True if the value is a list of script steps rather than of logged commands, which have timestamps. */
 const isStepList = (given: unknown): boolean =>
   Array.isArray(given) &&
   given.length > 0 &&
@@ -163,8 +163,8 @@ export function mismatchText({ protocol = 0 }: Run): string {
 }
 
 /**
- * Captures the lab's run so far. It first finishes any events at the current lab time, and pauses a playing lab while
- * it does so. Rejects with LabError `run-goes-on`.
+ * Captures the run so far, including events at the current lab time. Briefly pauses a playing lab. Rejects with
+ * LabError `run-goes-on` if the journal is incomplete.
  */
 export async function captureRun(lab: Lab & Partial<ObservableLab>, name?: string, shown?: RunSelection): Promise<Run> {
   const sessions = lab.view('cluster').session > 1 ? { sessions: await sessionsOf(lab) } : {};

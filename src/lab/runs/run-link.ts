@@ -30,10 +30,7 @@ interface PlainCommand {
   readonly command: unknown;
 }
 
-/**
- * Returns the URL fragment `run=1…`. Throws LabError `long-link` if it would be too long or the run includes disk
- * snapshots.
- */
+/** Returns the URL fragment `run=1…`. Throws LabError `long-link` if the run is too large or has disk snapshots. */
 export function encodeRunLink(run: Run): string {
   if (hasInitialDiskData(run))
     throw new LabError(
@@ -87,7 +84,7 @@ export function decodeRunLink(address: string): Run | undefined {
   }
 }
 
-/** Like `decodeRunLink`, but returns a lesson's text. */
+/** Decodes a lesson's text from a URL or fragment; undefined if it has none. */
 export const decodeLessonLink = (address: string): string | undefined => decodeLinkParameter('own-lesson', address);
 
 function extractPayload(name: RegExp, address: string): Uint8Array | undefined {

@@ -1,5 +1,4 @@
-// Summarises a trace as downtimes, partitions and request outcomes. The summary is stored with a saved run and drawn as
-// its thumbnail.
+// Summarises a trace as downtimes, partitions and request outcomes, which are drawn as a saved run's thumbnail.
 import { z } from 'zod';
 import type { LabTime } from '../../base/ids';
 import { TimelineTracks } from '../../trace/log/timeline-tracks';
@@ -21,7 +20,7 @@ export const thumbnailSchema = z.object({
   until: time,
   /** The time displayed when the run was saved. */
   at: time,
-  /** One lane per node, in the order of the settings. */
+  /** The number of timeline rows: one per node, in the order of the settings. */
   lanes: z.int().min(1).max(MAX_LANES),
   downs: z.array(z.object({ lane, from: time, to: time })).max(MAX_MARKS),
   cuts: z.array(z.object({ from: time, to: time })).max(MAX_MARKS),

@@ -69,7 +69,7 @@ export const savedRunText = (id: number): Promise<string> =>
     return text;
   });
 
-/** Loads and parses a saved run. Rejects with LabError `bad-run` if it is corrupt. */
+/** Rejects with LabError `bad-run` if the saved run is corrupt. */
 export const loadSavedRun = async (id: number): Promise<Run> => parseRun(await savedRunText(id));
 
 /** Returns a function that undoes the deletion. */

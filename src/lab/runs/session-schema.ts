@@ -1,5 +1,5 @@
-// Schema for the sessions in a run file: the cluster state at each reload, and each disk's position or initial
-// snapshot. The state is validated but passed on unchanged, because its fields are copied into the trace.
+// Schema for the sessions (page loads) in a run file. Each has the cluster state at its start and, per disk, a snapshot
+// or how far to replay it. The state is validated but not transformed, because the trace copies its fields.
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
 import { exactObject, issueText } from '../../base/text/exact-object';
@@ -71,7 +71,7 @@ const reach = exactObject('field', {
   flips: count.optional(),
 });
 
-/** A base64 disk snapshot. It is validated by decoding, because several megabytes are too much for the base64 regex. */
+/** A base64 disk snapshot. Validated by decoding it, because zod's base64 regex cannot handle several megabytes. */
 const diskSnapshot = z.string().transform((text, context) => {
   try {
     return fromBase64(text);

@@ -1,5 +1,4 @@
-// Parses and runs command scripts. Steps run in sequence on an on-demand lab, so a script gives the same trace
-// everywhere.
+// Parses and runs command scripts. Lab time advances only while a step is awaited, so the trace is reproducible.
 
 import { z } from 'zod';
 import { fromBase64 } from '../../base/base64';
@@ -31,10 +30,7 @@ export interface Script {
   readonly steps: readonly ScriptStep[];
 }
 
-/**
- * Parses a script file; `where` maps a JSON path to its position. Throws LabError `bad-script` or `bad-config` with the
- * line, column and cause.
- */
+/** Parses a script file. Throws LabError `bad-script` or `bad-config` with the line, column and cause. */
 export function parseScript(text: string): { readonly script: Script; readonly where: PathLocator } {
   const { value, where } = parseJsonFile(text, 'bad-script', 'Invalid script');
   const script = validateScript(value, where);
@@ -74,7 +70,6 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
   return { ...script, steps };
 }
 
-/** Validates one step. Throws LabError `bad-script`. */
 export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptError(pathText));
 
 const scriptError = (where: PathLocator): RejectAt => createErrorThrower('bad-script', 'Invalid script', where);
@@ -116,10 +111,7 @@ export async function runStep(
   return result;
 }
 
-/**
- * Sends a put, get or delete; returns undefined for other steps. An on-demand lab advances only once the result is
- * awaited.
- */
+/** Sends a put, get or delete without awaiting it; returns undefined for other steps. */
 export function sendRequestStep(
   lab: Lab,
   step: ScriptStep,

@@ -7,7 +7,7 @@ import type { Settings } from '../../protocol/settings';
 
 export type { Ring } from '../../protocol/ring/ring';
 
-/** Returns the ring after `changes` (from the `ring` view). The result is memoised. */
+/** Returns the ring after applying the membership `changes`. The result is memoised. */
 export const ringOf = (settings: Settings, changes: readonly RingChange[] = []): Ring => sharedRing(settings, changes);
 
 /** The key's first N nodes, clockwise (rule 4). */

@@ -17,5 +17,5 @@ export function checkSettings(given: unknown, executor: ExecutorName): SettingsC
   }
 }
 
-/** REQUIRES: `overrides` is valid. */
+/** Returns the default settings with `overrides` applied. REQUIRES: `overrides` is valid. */
 export const defaultSettings = (overrides: SettingsInput = {}): Settings => settingsFrom(overrides);

@@ -13,7 +13,6 @@ export const canLock = (): boolean => 'locks' in navigator && self.origin !== 'n
 const STORAGE_BLOCKED =
   'This browser blocks the page’s storage, so the nodes cannot have disks. Allow cookies and site data for this site.';
 
-// Web Locks are unavailable in insecure contexts and in pages with an opaque origin.
 function locksUnavailableReason(): string {
   const need = 'Web Locks, which stop two tabs from opening the same disks';
   if (!isSecureContext)
@@ -23,10 +22,7 @@ function locksUnavailableReason(): string {
   return `This browser does not provide ${need}. Open the page in a current Chromium, Firefox or Safari.`;
 }
 
-/**
- * Resolves to undefined if another tab holds the lock. `onStolen` runs if another tab takes over. Throws LabError
- * `no-locks`.
- */
+/** Takes the lock, or resolves to undefined if another tab holds it. Throws LabError `no-locks`. */
 export function lockTab(
   name: string,
   { steal, onStolen }: { readonly steal: boolean; readonly onStolen: () => void },
@@ -58,7 +54,6 @@ export function whenLockReleased(name: string, signal: AbortSignal): Promise<'go
     .catch(() => 'aborted' as const);
 }
 
-/** False while any tab holds the cluster. */
 export const isTabLockFree = (name: string): Promise<boolean> =>
   navigator.locks.request(lockName(name), { ifAvailable: true }, (lock) => lock !== null);
 

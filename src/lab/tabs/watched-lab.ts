@@ -13,7 +13,7 @@ import { viewOf } from '../api/view-lookup';
 import { whenLockReleased } from './tab-lock';
 
 const channelName = (name: string): string => `ringside/${name}/watch`;
-/** Identifies this build's lab code: the bundler puts a content hash in the file name. */
+/** Identifies the build, because the bundler puts a content hash in this module's file name. */
 const VERSION = import.meta.url.split('/').at(-1);
 
 // Messages between tabs. Only the common fields of each event are validated.

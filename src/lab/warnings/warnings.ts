@@ -1,4 +1,4 @@
-// The warnings that a lab emits to its caller, each at most once.
+// The warnings that a lab emits to its caller, such as for unknown options.
 
 import { LabError } from '../../base/lab-error';
 import { didYouMean, suggestWord } from '../../base/text/did-you-mean';
@@ -56,9 +56,7 @@ export function warnOnMergeProblems(warnings: Warnings, source: string, events: 
 const changeKey = (change: RingChange): string =>
   `${change.kind === 'add' ? '' : change.node} ${change.kind === 'remove' ? '' : change.member.id}`;
 
-/**
- * Warns when a ring change is blocked. The API call returns immediately, so the caller would otherwise not find out.
- */
+/** Warns when adding or removing a node is blocked. The API call has already returned, so it cannot report this. */
 export class RingChangeWarnings {
   readonly #warnings: Warnings;
   readonly #begun = new Set<string>();
@@ -72,7 +70,7 @@ export class RingChangeWarnings {
       if (event.kind === 'RingChangeBegun') this.#begun.add(changeKey(event.change));
       if (event.kind !== 'RingChangeWaits' || event.change === undefined) continue;
       const name = changeKey(event.change);
-      if (this.#begun.has(name)) continue; // already streaming, so waiting is normal
+      if (this.#begun.has(name)) continue; // the change has begun, so waiting for its data transfer is normal
       this.#warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
         `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.`,

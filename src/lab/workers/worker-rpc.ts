@@ -1,4 +1,4 @@
-// Typed calls to a Web Worker. Adds two things to Comlink: errors keep their codes, and every call settles, even if the worker
+// Typed calls to a Web Worker, built on Comlink. Errors keep their codes, and every call settles even if the worker
 // fails to load, crashes or is terminated.
 import { expose, proxy, wrap } from 'comlink';
 import type { ErrorCode } from '../../base/error-code';
@@ -36,16 +36,15 @@ export function serveWorker(api: Methods): void {
 }
 
 /**
- * Connects the page to a worker. If the worker fails, calls reject with a LabError built from `code` and `label`.
- * Aborting `signal` terminates the worker. The caller constructs it, because Vite only bundles a literal `new
- * Worker(new URL(…))`.
+ * Connects to a worker, which the caller must construct because Vite only bundles a literal `new Worker(…)`. If the
+ * worker fails, calls reject with a LabError built from `code` and `label`. Aborting `signal` terminates the worker.
  */
 export function connectWorker<Api extends Methods>(
   worker: Worker,
   { label, code, signal }: { readonly label: string; readonly code: ErrorCode; readonly signal?: AbortSignal },
 ): WorkerClient<Api> {
   const dispatch = wrap<Dispatch>(worker);
-  // Promise.race with one long-lived failure promise would leak a listener per call.
+  // The `reject` functions of pending calls. Racing one shared failure promise instead would leak a listener per call.
   const pending = new Set<(reason: LabError) => void>();
   let stopped: LabError | undefined;
   const stop = (reason: LabError): void => {

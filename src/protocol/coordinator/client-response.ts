@@ -25,7 +25,7 @@ export const emptyReply = (
   closed: true,
 });
 
-/** `answered` is how many of the `needed` replicas responded. */
+/** Builds the trace event for a response. `answered` replicas responded, and the quorum was `needed`. */
 export function responseEvent(
   { op, key }: { readonly op: Operation; readonly key: string },
   { request, outcome, reason, siblings, merged, context }: Omit<ClientReply, 'coordinator' | 'replicas' | 'closed'>,

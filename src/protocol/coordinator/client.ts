@@ -1,5 +1,4 @@
-// The entry point for client requests. Any node accepts any request (rule 7) and forwards writes to the key's
-// preference list if necessary.
+// The entry point for client requests. Any node accepts any request (rule 7), and forwards writes if necessary.
 
 import type { NodeId } from '../../base/ids';
 import { isMetricsOnly } from '../../base/load-request-ids';
@@ -91,7 +90,7 @@ function chooseCoordinator(core: Core, plan: RequestPlan, quorum: RequestQuorum 
   if (core.settings.replication === 'primary-secondary') {
     return first !== undefined && isHealthy(core, first) ? first : undefined;
   }
-  // In `ca` mode a full disk is no reason to forward the write: it needs every replica, including this one.
+  // In `ca` mode a write needs every replica, so forwarding it would not avoid this node's full disk.
   const canCoordinate = !isAwaitingRebuild(core) && (!isDiskFull(core) || core.settings.consistency === 'ca');
   if (plan.preference.includes(core.self) && canCoordinate) return core.self;
   const candidates = plan.targets.filter(({ node }) => mayCoordinate(core, node, quorum));
