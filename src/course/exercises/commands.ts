@@ -37,10 +37,10 @@ export const wipe = (node: string): Step => ({ kind: 'Wipe', node: nodeId(node) 
 /** Cuts all links in both directions between two space-separated lists of nodes. */
 export const cut = (some: string, others: string): Step => ({ kind: 'Cut', links: linksBetween(some, others) });
 export const heal = (some: string, others: string): Step => ({ kind: 'Heal', links: linksBetween(some, others) });
-export const setLatency = (some: string, others: string, ms: number): Step => ({
+export const setLatency = (some: string, others: string, minMs: number, maxMs = minMs): Step => ({
   kind: 'SetLink',
   links: linksBetween(some, others),
-  settings: { latency: { minMs: ms, maxMs: ms }, loss: 0, duplicate: 0 },
+  settings: { latency: { minMs, maxMs }, loss: 0, duplicate: 0 },
 });
 export const setClock = (node: string, offsetMs: number): Step => ({
   kind: 'SetClock',

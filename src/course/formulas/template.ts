@@ -5,7 +5,7 @@ import { type Expression, parseExpression } from './expression';
 import type { FormulaScope } from './scope';
 import { formatForLesson } from './values';
 
-export type Template = readonly (string | { readonly text: string; readonly expression: Expression })[];
+export type Template = readonly (string | Expression)[];
 
 const PARTS = /\{\{|\}\}|\{([^{}]*)\}|\{/g;
 
@@ -20,7 +20,7 @@ export function parseTemplate(text: string, names: ReadonlySet<string>): Templat
     if (whole === '{{' || whole === '}}') parts.push(whole.charAt(0));
     else if (formula === undefined)
       throw new LabError('bad-claim', `a placeholder has no closing } (write {{ for a literal brace), in “${text}”`);
-    else parts.push({ text: formula, expression: parseExpression(formula, names) });
+    else parts.push(parseExpression(formula, names));
   }
   if (end < text.length) parts.push(text.slice(end));
   return parts;
@@ -29,7 +29,7 @@ export function parseTemplate(text: string, names: ReadonlySet<string>): Templat
 /** Substitutes placeholder values into lesson text and step arguments. Throws LabError `bad-claim`. */
 export const interpolate = (text: string, scope: FormulaScope): string =>
   parseTemplate(text, new Set(scope.names.keys()))
-    .map((part) => (typeof part === 'string' ? part : formatForLesson(evaluate(part.expression, scope))))
+    .map((part) => (typeof part === 'string' ? part : formatForLesson(evaluate(part, scope))))
     .join('');
 
 /** Interpolates every string in a nested value. A string that is just one numeric placeholder becomes a number. */
@@ -43,6 +43,6 @@ export function interpolateDeep(given: unknown, scope: FormulaScope): unknown {
 function interpolateArgument(text: string, scope: FormulaScope): unknown {
   const [only, ...more] = parseTemplate(text, new Set(scope.names.keys()));
   if (typeof only !== 'object' || more.length > 0) return interpolate(text, scope);
-  const value = evaluate(only.expression, scope);
+  const value = evaluate(only, scope);
   return typeof value === 'number' ? value : formatForLesson(value);
 }

@@ -85,18 +85,18 @@ class FormulaValidator {
         this.#names.delete('i');
         return;
       case 'step':
-        this.#checkTemplates(action.step, path);
+        this.#checkNestedTemplates(action.step, path);
         if ('context' in action.step && action.step.context !== undefined && !this.#names.has(action.step.context))
           this.#reject([...path, 'context'], unknownResultMessage(action.step.context, this.#names));
         if ('as' in action.step && action.step.as !== undefined) this.#declareName(action.step.as, [...path, 'as']);
     }
   }
 
-  #checkTemplates(given: unknown, path: Path): void {
+  #checkNestedTemplates(given: unknown, path: Path): void {
     if (typeof given === 'string') this.checkTemplate(given, path);
     if (typeof given !== 'object' || given === null) return;
     for (const [field, one] of Object.entries(given))
-      this.#checkTemplates(one, [...path, Array.isArray(given) ? Number(field) : field]);
+      this.#checkNestedTemplates(one, [...path, Array.isArray(given) ? Number(field) : field]);
   }
 
   #declareName(name: string, path: Path): void {

@@ -123,11 +123,9 @@ function healSteps(links: readonly Link[]): readonly object[] {
 
 /** Combines the two directions of a link into one entry. */
 function combineDirections(links: readonly Link[]): readonly (Link & { readonly isBoth: boolean })[] {
-  const hasLink = ({ from, to }: Link): boolean => links.some((one) => one.from === from && one.to === to);
   return links.flatMap(({ from, to }, i) => {
-    const back = { from: to, to: from };
-    const isSecond = links.slice(0, i).some((one) => one.from === to && one.to === from);
-    return isSecond ? [] : [{ from, to, isBoth: hasLink(back) }];
+    const reverse = links.findIndex((one) => one.from === to && one.to === from);
+    return reverse !== -1 && reverse < i ? [] : [{ from, to, isBoth: reverse !== -1 }];
   });
 }
 

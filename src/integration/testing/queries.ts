@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { checkRun, failedVerdicts } from '../../checks/check-registry';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { ringOf } from '../../lab/settings/ring-queries';
-import type { LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent } from '../../trace/events/event';
 
 /** Returns a message for each violation of the guarantees that the settings provide. */
 export const violationsOf = (lab: ObservableLab): string[] =>
@@ -21,8 +21,6 @@ export function extendedPreferenceList(
   const ring = ringOf(lab.config);
   return ring.walk(ring.tokenOf(key)) as unknown as ReturnType<typeof extendedPreferenceList>;
 }
-
-type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;
 
 /** Returns the events of one kind at or after `from`. */
 export const eventsOf = <Kind extends LabEvent['kind']>(lab: ObservableLab, kind: Kind, from = 0): EventOf<Kind>[] =>

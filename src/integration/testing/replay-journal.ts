@@ -1,5 +1,5 @@
 // Rebuilds the traces of earlier sessions from the journal alone.
-import { isPromise, runSteps } from '../../base/maybe-promise';
+import { expectSync, runSteps } from '../../base/maybe-promise';
 import { readLog, readPages } from '../../cluster/conductor/journal/journal-pages';
 import { parseJournal } from '../../cluster/conductor/journal/parse-journal';
 import { replayEarlierSessions } from '../../cluster/conductor/replay/replay-sessions';
@@ -22,9 +22,4 @@ export function replayJournal(journal: Disk): readonly (readonly LabEvent[])[] {
   });
   expectSync(runSteps(past));
   return traces;
-}
-
-function expectSync<T>(result: T | PromiseLike<T>): T {
-  if (isPromise(result)) throw new Error('broken test: this answer should be immediate');
-  return result as T;
 }

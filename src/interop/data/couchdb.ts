@@ -128,7 +128,7 @@ function leafRevisionEntries(revisions: readonly Located<Revision>[]) {
     }
     if (leaves.some(({ _conflicts }) => Array.isArray(_conflicts) && _conflicts.some((rev) => !byRev.has(rev))))
       notes.missing ??= `Some documents, such as “${key}”, list conflicts that are not in this file. Fetch them with ?open_revs=all.`;
-    if (ancestors.size === 0 && new Set(all.map(({ value }) => Number.parseInt(value._rev, 10))).size > 1)
+    if (ancestors.size === 0 && new Set(all.map(({ value }) => revisionGeneration(value))).size > 1)
       notes.ancestry ??= `Revisions of different generations, as in “${key}”, are assumed to conflict. Fetch them with ?revs=true to detect ancestors.`;
     const [first, ...rest] = leaves.map((leaf) => omitFields(leaf, METADATA));
     if (first !== undefined) entries.push({ location: all[0]?.location ?? '', key, values: [first, ...rest] });

@@ -1,6 +1,6 @@
 // Writes imported entries as ordinary client requests, so that they appear in the trace and the command log.
 import { thrownMessage } from '../../base/lab-error';
-import type { Lab, LabClient, OperationResult } from '../../lab/api/lab-api';
+import type { Lab, LabClient } from '../../lab/api/lab-api';
 import type { Entry, SkippedEntry } from './data-file';
 
 interface PutOptions {
@@ -51,14 +51,11 @@ async function putOne(lab: Lab, writer: LabClient, { key, values }: Entry): Prom
     // Siblings reveal an existing key that the trace does not list. A second put with their context replaces them.
     if (result.outcome === 'ok' && (result.siblings?.length ?? 0) > 1) result = await writer.put(key, first);
     for (const value of others) if (result.outcome === 'ok') result = await writer.put(key, value, { blind: true });
-    return failureReason(result);
+    return result.outcome === 'ok' ? undefined : (result.reason ?? result.outcome);
   } catch (thrown) {
     return thrownMessage(thrown);
   }
 }
-
-const failureReason = ({ outcome, reason }: OperationResult): string | undefined =>
-  outcome === 'ok' ? undefined : (reason ?? outcome);
 
 async function atFullSpeed(lab: Lab, work: () => Promise<unknown>): Promise<void> {
   const { transport, speed } = lab.status();

@@ -24,12 +24,10 @@ export function keysAsJson(stored: readonly StoredKey[]): string {
 
 const encodeValue = (value: PlainValue) => (value instanceof Uint8Array ? { bytes: toBase64(value) } : { value });
 
-const valueFields = { value: z.json().optional(), bytes: z.base64().optional() };
+const valueSchema = z.object({ value: z.json().optional(), bytes: z.base64().optional() });
 const fileSchema = z.object({
   version: z.literal(VERSION, `is not supported: this release reads version ${VERSION}`),
-  keys: z.array(
-    z.object({ key: z.string(), ...valueFields, siblings: z.array(z.object(valueFields)).min(1).optional() }),
-  ),
+  keys: z.array(z.object({ key: z.string(), ...valueSchema.shape, siblings: z.array(valueSchema).min(1).optional() })),
 });
 
 /** Throws LabError `bad-data` with the location of the error. */
@@ -40,13 +38,8 @@ export function keysFromJson(text: string): readonly Entry[] {
   });
 }
 
-const decodeValue = ({
-  value,
-  bytes,
-}: {
-  readonly value?: PlainValue | undefined;
-  readonly bytes?: string | undefined;
-}): PlainValue => (bytes === undefined ? (value ?? null) : fromBase64(bytes));
+const decodeValue = ({ value, bytes }: z.output<typeof valueSchema>): PlainValue =>
+  bytes === undefined ? (value ?? null) : fromBase64(bytes);
 
 const COLUMNS = ['key', 'type', 'value'];
 

@@ -4,7 +4,6 @@ import { textOf } from '../../base/bytes';
 import { expectSync } from '../../base/maybe-promise';
 import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { unzipFiles } from '../../cluster/conductor/disk-images/zip-files';
-import type { PlainValue } from '../../lab/api/lab-api';
 import { decodeHint, decodePurged, decodeSet, parseRecordKey } from '../../protocol/records';
 import type { Settings } from '../../protocol/settings';
 import { unwrapValue } from '../../protocol/value';
@@ -12,13 +11,9 @@ import type { VersionSet } from '../../protocol/versions/version-set';
 import { versioningOf } from '../../protocol/versions/versioning';
 import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { KeyValue } from '../../storage/iterators/engine-iterator';
-import { rejectData } from './data-file';
+import { type Entry, rejectData } from './data-file';
 
-export interface StoredKey {
-  readonly key: string;
-  /** More than one value means siblings. */
-  readonly values: readonly [PlainValue, ...PlainValue[]];
-}
+export type StoredKey = Omit<Entry, 'location'>;
 
 /** Reads exported disks and returns their contents sorted by key. */
 export function storedKeysOnDisks(disks: readonly Uint8Array[], settings: Settings): readonly StoredKey[] {

@@ -1,8 +1,6 @@
 // Exercises in which the student chooses settings for a fixed workload.
 
-import { nodeId } from '../../../base/ids';
-import type { Command } from '../../../cluster/conductor/commands/command';
-import { get, kill, put, type Step, scheduleSteps, start } from '../../exercises/commands';
+import { get, kill, put, type Step, scheduleSteps, setLatency, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import { isRebuiltWithFewHashes } from '../../exercises/goals/failures';
 import { balancedOwnershipGoal, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
@@ -76,14 +74,6 @@ export const ANY_ONE_MAY_DIE: Exercise = {
   goalOf: toleratesOneFailure,
 };
 
-const SLOW: Command = {
-  kind: 'SetLink',
-  links: [
-    { from: nodeId('n1'), to: nodeId('n4') },
-    { from: nodeId('n4'), to: nodeId('n1') },
-  ],
-  settings: { latency: { minMs: 300, maxMs: 400 }, loss: 0, duplicate: 0 },
-};
 const ROUNDS = 10;
 
 export const READ_YOUR_OWN: Exercise = {
@@ -100,7 +90,7 @@ export const READ_YOUR_OWN: Exercise = {
   ],
   given: () =>
     scheduleSteps([
-      [500, SLOW],
+      [500, setLatency('n1', 'n4', 300, 400)],
       ...Array.from({ length: ROUNDS }, (_, i): [number, Step][] => [
         [2000, put('phone', 'cart:alice', `round ${i + 1}`, 'n1')],
         [0, get('phone', 'cart:alice', 'n4')],

@@ -29,8 +29,7 @@ export const isKeyResurrected: Goal = (attempt) => {
         at: back.at,
       },
     );
-  const requests = successfulRequests(studentRequests(attempt));
-  const deletion = requests.filter(({ op }) => op === 'delete').at(-1);
+  const deletion = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op === 'delete');
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
   const where = responsePosition(deletion);
   const left = returnedValues(deletion);
@@ -77,9 +76,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
     }
   }
   const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
-  const suspicion = view.suspicions.suspicions
-    .filter(({ since, ended }) => since >= begins && ended === undefined)
-    .at(-1);
+  const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
   if (killed?.kind === 'NodeKilled' && !isUp(view, killed.subject))
     return goalMissed(
       `${killed.subject} was killed at ${timeText(killed.at)}. The node that is marked down must still be running.`,
@@ -151,8 +148,7 @@ export const isHintDelivered: Goal = (attempt) => {
 };
 
 function whyNoHint(attempt: Attempt): GoalResult {
-  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op !== 'get');
-  const put = puts.at(-1);
+  const put = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op !== 'get');
   if (put === undefined) return goalMissed('No write has succeeded yet, and no node holds a hint.');
   const homeReplicas = put.replicas.filter(({ role, state }) => role === 'primary' && state === 'acknowledged');
   return goalMissed(

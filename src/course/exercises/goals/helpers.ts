@@ -16,12 +16,12 @@ export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => 
 export const studentRequests = ({ view, begins }: Attempt): readonly RequestView[] =>
   [...view.requests.recent.values()].filter(({ startedAt }) => startedAt >= begins);
 
-const isOk = ({ outcome }: RequestView): boolean => outcome === 'ok';
-
 export type SuccessfulRequest = RequestView & { readonly answeredAt: LabTime };
 
 export const successfulRequests = (requests: readonly RequestView[]): readonly SuccessfulRequest[] =>
-  requests.filter((request): request is SuccessfulRequest => isOk(request) && request.answeredAt !== undefined);
+  requests.filter(
+    (request): request is SuccessfulRequest => request.outcome === 'ok' && request.answeredAt !== undefined,
+  );
 
 /** Returns the time at which the coordinator received the replica's response. */
 export const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): LabTime | undefined =>

@@ -28,17 +28,16 @@ const isStale = (get: SuccessfulRequest): get is StaleRead =>
   get.missed !== undefined && returnedValues(get).length > 0;
 
 export const hasStaleRead: Goal = (attempt) => {
-  const stale = staleReads(attempt)[0];
+  const stale = successfulGets(attempt).find(isStale);
   return stale === undefined ? whyNotStale(attempt) : staleReadResult(attempt, stale);
 };
 
 /** Met by a stale read despite R + W > N, which only a sloppy quorum allows. */
 export const hasStaleQuorumRead: Goal = (attempt) => {
-  const stale = staleReads(attempt)[0];
+  const stale = successfulGets(attempt).find(isStale);
   if (stale !== undefined) return staleReadResult(attempt, stale);
-  const gets = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'get');
   const puts = successfulWrites(attempt);
-  const get = gets.at(-1);
+  const get = successfulGets(attempt).at(-1);
   const put = puts.filter(({ answeredAt }) => get !== undefined && answeredAt <= get.startedAt).at(-1);
   if (get === undefined || put === undefined || puts.length < 2) return whyNotStale(attempt);
   const writers = acknowledgedBy(put, put.answeredAt);
@@ -54,10 +53,8 @@ export const hasStaleQuorumRead: Goal = (attempt) => {
   );
 };
 
-const staleReads = (attempt: Attempt): readonly StaleRead[] =>
-  successfulRequests(studentRequests(attempt))
-    .filter(({ op }) => op === 'get')
-    .filter(isStale);
+const successfulGets = (attempt: Attempt): readonly SuccessfulRequest[] =>
+  successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'get');
 
 const successfulWrites = (attempt: Attempt): readonly SuccessfulRequest[] =>
   successfulRequests([...attempt.view.requests.recent.values()]).filter(({ op }) => op === 'put');
@@ -81,12 +78,10 @@ function describeQuorum(request: RequestView, quorum: 'R' | 'W'): string {
 }
 
 function whyNotStale(attempt: Attempt): GoalResult {
-  const requests = studentRequests(attempt);
-  const gets = requests.filter(({ op }) => op === 'get');
   const puts = successfulWrites(attempt);
   if (puts.length === 0)
     return goalMissed('No write has succeeded yet. A stale read needs an old value and a newer one.');
-  const get = gets.at(-1);
+  const get = studentRequests(attempt).findLast(({ op }) => op === 'get');
   if (get === undefined) return goalMissed('No client has read the key yet.', { at: puts.at(-1)?.answeredAt });
   const where = { at: get.answeredAt ?? get.startedAt, request: get.request };
   if (get.outcome !== 'ok' || get.answeredAt === undefined)
@@ -132,7 +127,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
   const { settings, view } = attempt;
   const requests = studentRequests(attempt);
   const rejected = requests.filter(({ op, outcome }) => op === 'put' && outcome === 'failed');
-  const gets = successfulRequests(requests).filter(({ op, siblings = [] }) => op === 'get' && siblings.length > 0);
+  const gets = successfulGets(attempt).filter(({ siblings = [] }) => siblings.length > 0);
   for (const put of rejected) {
     const get = gets.find(
       (one) => one.key === put.key && wasLinkCut(attempt, put.via, one.via, put.startedAt, one.startedAt),
@@ -181,7 +176,7 @@ const valuesText = (get: SuccessfulRequest): string => joinWithAnd(returnedValue
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
 export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
-  const gets = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'get');
+  const gets = successfulGets(attempt);
   const results = gets.flatMap((get, i) => {
     const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
     return get.needed === 2 && next?.needed === 3 ? [compareReads(attempt, get, next)] : [];

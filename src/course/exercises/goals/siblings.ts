@@ -3,7 +3,7 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
-import type { KeyView, RequestView, VersionNode } from '../../../trace/views/views';
+import type { KeyView, VersionNode } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
@@ -20,23 +20,18 @@ import {
 } from './helpers';
 
 export const hasReadSiblings: Goal = (attempt) => {
-  const requests = studentRequests(attempt);
-  const gets = successfulRequests(requests).filter(({ op }) => op === 'get');
-  const both = gets.find((get) => returnedValues(get).length > 1);
+  const requests = successfulRequests(studentRequests(attempt));
+  const both = requests.find((request) => request.op === 'get' && returnedValues(request).length > 1);
   if (both !== undefined)
     return goalReached(
       `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(returnedValues(both).map(quotedValue))}.`,
       responsePosition(both),
     );
-  return whyNoSiblings(attempt, requests, gets);
+  return whyNoSiblings(attempt, requests);
 };
 
-function whyNoSiblings(
-  { view }: Attempt,
-  requests: readonly RequestView[],
-  gets: readonly SuccessfulRequest[],
-): GoalResult {
-  const puts = successfulRequests(requests).filter(({ op }) => op === 'put');
+function whyNoSiblings({ view }: Attempt, requests: readonly SuccessfulRequest[]): GoalResult {
+  const puts = requests.filter(({ op }) => op === 'put');
   const [first] = puts;
   const last = puts.at(-1);
   if (first === undefined || last === undefined)
@@ -56,7 +51,7 @@ function whyNoSiblings(
   if (concurrent === undefined) return goalMissed(whySuperseded(puts, view.versions.get(last.key)), where);
   const [a, b] = concurrent;
   const since = Math.max(a.mintedAt, b.mintedAt);
-  const get = gets.filter(({ startedAt }) => startedAt >= since).at(-1);
+  const get = requests.findLast(({ op, startedAt }) => op === 'get' && startedAt >= since);
   if (get === undefined)
     return goalMissed(
       `${quotedValue(a.value)} and ${quotedValue(b.value)} have been siblings since ${timeText(since)}, and no client has read them yet.`,
@@ -80,11 +75,8 @@ function concurrentPairs({ versions }: KeyView): readonly [VersionNode, VersionN
 
 function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefined): string {
   const last = puts.at(-1) as SuccessfulRequest;
-  const before = [...(key?.versions.values() ?? [])].filter(({ dot, request }) => {
-    const isOlder = request !== last.request;
-    return isOlder && covers(last.given ?? [], dot);
-  });
-  const replaced = before.at(-1);
+  const versions = [...(key?.versions.values() ?? [])];
+  const replaced = versions.findLast(({ dot, request }) => request !== last.request && covers(last.given ?? [], dot));
   return `${clientLabel(last)} put ${quotedValue(last.value)} at ${timeText(last.startedAt)} with a context that covered ${quotedValue(replaced?.value)}, so it replaced that value.`;
 }
 
@@ -99,8 +91,7 @@ function checkSingleVersion(attempt: Attempt, key: string | undefined): GoalResu
   const known = key === undefined ? undefined : view.versions.get(key);
   if (key === undefined || known === undefined) return goalMissed('No write has succeeded yet.');
   const homeReplicas = preferenceListOf(settings, key, view.ring.changes);
-  const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op !== 'get');
-  const last = puts.at(-1);
+  const last = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op !== 'get');
   const held = homeReplicas.map((node) => ({ node, holds: known.holders.get(node)?.holds ?? [] }));
   const [only] = held[0]?.holds ?? [];
   const version = only === undefined ? undefined : known.versions.get(only);
@@ -152,8 +143,7 @@ function whyNotSingleVersion(
 export const wroteOnBothSides: Goal = (attempt) => {
   const { view } = attempt;
   const puts = successfulRequests(studentRequests(attempt)).filter(({ op }) => op === 'put');
-  const cuts = attempt.events({ from: attempt.begins, kind: 'LinkCut' });
-  const firstCut = cuts[0];
+  const [firstCut] = attempt.events({ from: attempt.begins, kind: 'LinkCut' });
   if (firstCut === undefined) return goalMissed('No link has been cut. Partition the cluster first.');
   const pair = puts
     .flatMap((a, i) => puts.slice(i + 1).map((b) => [a, b] as const))
