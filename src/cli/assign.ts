@@ -16,7 +16,10 @@ import { readText, writeText } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
 import type { SubcommandMain } from './subcommand';
 
-/** The autograder's setup script. It installs Node.js if the image's is too old, as in Gradescope's default image. */
+/**
+ * The autograder's setup script. It installs Node.js if the Docker image lacks a recent version, as the default one
+ * does.
+ */
 const SETUP = `#!/usr/bin/env bash
 set -euo pipefail
 if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null; then exit 0; fi

@@ -22,7 +22,7 @@ import { readBytes } from './files';
 export interface DataOptions {
   readonly encoding?: string | undefined;
   readonly format?: string | undefined;
-  /** The name of the column that has the keys. */
+  /** The name of the CSV column that contains the keys. */
   readonly key?: string | undefined;
   readonly header?: string | undefined;
   readonly numbers?: string | undefined;
@@ -103,8 +103,7 @@ export async function withPathInErrors<T>(path: string, read: () => T | Promise<
 }
 
 /**
- * Writes all entries to the cluster and returns a summary as lines of text. Throws LabError `bad-data` if a file has
- * entries and none is stored.
+ * Writes all entries to the cluster and returns a summary. Throws LabError `bad-data` if all of a file's entries fail.
  */
 export async function putData(lab: Lab, files: readonly Data[]): Promise<readonly string[]> {
   const lines: string[] = [];

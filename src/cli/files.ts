@@ -1,4 +1,4 @@
-// Reads and writes the files of the command line, and turns system errors into readable messages.
+// File input and output for the command line. Turns system errors into readable messages.
 import { createReadStream } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { concatBytes } from '../base/bytes';
@@ -8,7 +8,7 @@ import { type JsonText, parseJsonFile } from '../base/text/json-text';
 
 const MAX_INPUT_MIB = 128;
 
-/** Reads a text file. Throws LabError `no-file` or `bad-encoding`. */
+/** Throws LabError `no-file` or `bad-encoding`. */
 export async function readText(path: string, encoding?: string): Promise<string> {
   const bytes = await readBytes(path);
   try {
@@ -22,7 +22,7 @@ export async function readText(path: string, encoding?: string): Promise<string>
 export const parseJsonInput = (text: string, name: string): JsonText =>
   parseJsonFile(text, 'no-json', `${name} cannot be read`);
 
-/** Reads a whole file. Throws LabError `no-file`. */
+/** Throws LabError `no-file` if the file is unreadable or too large. */
 export async function readBytes(path: string): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let size = 0;
@@ -45,13 +45,13 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
 };
 
-/** Describes a file system error. `missing` names what does not exist if the path is not found. */
+/** Describes a file system error. For ENOENT, `missing` says whether the file or its folder does not exist. */
 function fileErrorReason(thrown: unknown, missing: 'file' | 'folder'): string {
   const { code = '' } = thrown as NodeJS.ErrnoException;
   return code === 'ENOENT' ? `there is no such ${missing}` : (REASONS[code] ?? thrownMessage(thrown));
 }
 
-/** Writes a file. Throws LabError `not-written`. */
+/** Throws LabError `not-written`. */
 export async function writeText(path: string, text: string | Uint8Array): Promise<void> {
   try {
     await writeFile(path, text);

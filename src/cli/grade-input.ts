@@ -13,7 +13,7 @@ import {
 import type { FileEntry } from '../interop/gradebook/zip-entries';
 import { readBytes } from './files';
 
-/** Searches folders recursively, without following links to other folders. */
+/** Searches folders recursively, without following symbolic links to folders. */
 export async function readUploads(
   paths: readonly string[],
   options: CollectOptions,

@@ -88,7 +88,7 @@ async function writeTable(table: string, path: string | undefined): Promise<void
   else await writeText(path, `\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
 }
 
-/** Grades stand-alone result files, one row each. */
+/** Grades exercise result files that belong to no assignment, one table row per file. */
 async function gradeResults({ positionals, values }: Arguments, pool: JobRunner): Promise<void> {
   const files: Submission[] = [];
   for (const { path, text, participant } of await readUploads(positionals, values)) {

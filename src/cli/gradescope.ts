@@ -30,9 +30,9 @@ const OUT_OF_TIME: Outcome = {
 };
 
 interface Limits {
-  /** The time limit for one item. */
+  /** The time limit for replaying one assignment item. */
   readonly timeoutSeconds: number;
-  /** The default time limit for the whole submission. */
+  /** The time limit for the whole submission. */
   readonly deadlineSeconds: number;
 }
 
@@ -47,7 +47,7 @@ export async function gradeForGradescope(assignment: Assignment, folder: string,
     for await (const gradebook of gradeItemByItem(assignment, folder, limits))
       await saveResults(await gradescopeResults(gradebook, folder));
   } catch (thrown) {
-    // Other errors are not the student's mistake, so Gradescope should report a failed autograder.
+    // Score 0 for an invalid upload. Rethrow any other error, so that Gradescope reports a failed autograder.
     if (!(thrown instanceof LabError && ['bad-result', 'bad-archive'].includes(thrown.code))) throw thrown;
     await saveResults({ score: 0, output: thrown.message });
   }
@@ -97,8 +97,8 @@ async function gradescopeResults(
 }
 
 /**
- * Flags a submission whose id does not match the uploading account. An autograder sees one submission at a time, so it
- * cannot compare students with each other.
+ * Flags a submission whose student id does not match the uploading account. The autograder sees only one submission, so
+ * it cannot detect copying by comparing students.
  */
 async function uploaderMismatchFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
   // The metadata file is absent when the autograder runs outside Gradescope.

@@ -1,4 +1,4 @@
-// Prints the verdict on an imported history, then minimises and prints its counterexample.
+// Prints the consistency verdict for an imported history, then minimises and prints any counterexample.
 import { setImmediate } from 'node:timers/promises';
 import { LabError } from '../base/lab-error';
 import { countOf } from '../base/text/count-of';
@@ -21,7 +21,7 @@ interface HistoryOptions {
 
 const PROGRESS_INTERVAL_MS = 1000;
 const MAX_PRINTED_EVENTS = 200;
-/** Truncates long lines, because a read of a set may list thousands of elements. */
+/** Captures the first 300 characters of a longer line. A read of a set may list thousands of elements. */
 const LONG_TEXT = /^(.{300}).+/su;
 
 /** Sets a non-zero exit code if the history is invalid. Throws LabError `bad-data` or `usage`. */

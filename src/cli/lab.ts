@@ -147,7 +147,7 @@ const RENAMED_FILES: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
   ],
 ]);
 
-/** Redirects the former path of an example or built-in lesson. A file that exists is never redirected. */
+/** Maps the former path of a renamed example or built-in lesson to its current path, unless the former file exists. */
 function resolveRenamedPath(path: string): string {
   const folder = dirname(path);
   const name = RENAMED_FILES.get(basename(resolve(folder)))?.get(basename(path, '.json'));
@@ -209,7 +209,7 @@ async function playScript(
   return { lab, data: { ...(data.length === 0 ? {} : { imported }), steps }, lines: [...imported, ...lines] };
 }
 
-/** Replays a saved run. A different seed gives a different trace, so the saved hash is then not compared. */
+/** Replays a saved run. The result omits `saved` if the seed is overridden, because the trace hash will differ. */
 async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<PlayResult> {
   const seed = givenSeed ?? run.seed;
   const lab = await replay({ ...run, seed });
@@ -232,7 +232,7 @@ function operationText({ outcome, reason, note, siblings, coordinator, replicas,
 const bytesAsHex = (_field: string, value: unknown): unknown =>
   value instanceof Uint8Array ? `0x${Buffer.from(value).toString('hex')}` : value;
 
-/** Returns the results in the order the loads started. */
+/** Returns the results of the load generators, in the order in which they started. */
 function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
   const loads = lab.view('loads');
   return [...loads.all.keys()].flatMap((load) => loadResultOf(loads, load, lab.now()) ?? []);

@@ -61,8 +61,8 @@ export function parsePublicUrl(text: string): string {
 }
 
 /**
- * `students` lists possible addresses, best first, and is empty if only this computer can connect. The teacher uses
- * `localhost` or https where possible, because plain http has no Web Locks and so no persistent cluster.
+ * Returns the page URLs. `students` lists candidates, best first, and is empty if only this computer can connect.
+ * `teacher` is `localhost` or https, because saving the cluster needs Web Locks, which plain http lacks.
  */
 export function classAddresses(
   host: string | undefined,

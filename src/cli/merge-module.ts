@@ -1,5 +1,5 @@
-// Checks a function from the user's own module on a worker thread, which can be stopped if a call never returns. This
-// module is also the thread's entry point.
+// Checks a merge function from the user's own module. The check runs on a worker thread, so that a call that never
+// returns can be stopped. This file is also the thread's entry point.
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, type Module } from 'node:module';
 import { resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { resolveTsxApi, spawnThread } from './thread';
 
 const ROLE = 'ringside-merge-checker';
 const POLL_MS = 100;
-/** Generous, because loading the module may compile a whole application. */
+/** The time limit for loading the user's module. It is generous, because loading may compile a whole application. */
 const LOAD_SECONDS = 120;
 
 export interface ModuleJob {
@@ -25,8 +25,7 @@ export interface ModuleJob {
 interface ThreadData extends ModuleJob {
   readonly role: typeof ROLE;
   /**
-   * A shared counter for detecting hangs: 0 while the module loads, then even during a call of the merge function and
-   * odd between calls.
+   * A shared counter for detecting hangs: 0 while loading, even during a call of the merge function, odd between calls.
    */
   readonly calls: Int32Array;
 }
@@ -53,7 +52,7 @@ async function serveCheck({ input, path, exportName, calls }: ThreadData): Promi
   }
 }
 
-/** Uses tsx if the project has it, because it follows tsconfig.json. Otherwise types are only stripped. */
+/** Loads with tsx if available, because tsx follows tsconfig.json. Otherwise TypeScript types are only stripped. */
 async function importModule(path: string): Promise<object> {
   const file = resolve(path);
   if (!existsSync(file)) throw new LabError('no-file', `${path} cannot be loaded: there is no such file.`);
@@ -98,7 +97,7 @@ async function requireTypeScript(file: string): Promise<object> {
 /** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
 export async function checkModule(job: ModuleJob): Promise<MergeReport> {
   const calls = new Int32Array(new SharedArrayBuffer(4));
-  // The function runs thousands of times, so what it prints is discarded.
+  // Discard the merge function's console output, because the function runs thousands of times.
   const worker = spawnThread(import.meta.url, {
     workerData: { ...job, role: ROLE, calls },
     stdout: true,

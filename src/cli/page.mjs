@@ -5,7 +5,6 @@ import { parseArgs } from 'node:util';
 
 const DEFAULT_PORT = 4173;
 
-/** Argument synopsis for the usage message. */
 export const PAGE_ARGUMENTS = '[--port N] [--open]';
 
 /**

@@ -1,5 +1,4 @@
-// Formats a lesson for the terminal: its text, its questions with the answers derived from the trace, and any false
-// claims.
+// Formats a lesson for the terminal: its text, its questions and answers, and any claims that the trace contradicts.
 
 import { parseLesson } from '../course/lessons/lesson';
 import { answerLetter, closingNotes } from '../course/lessons/lesson-text';
@@ -20,8 +19,7 @@ export interface PlayResult {
 }
 
 /**
- * Plays a lesson and sets `hasFailed` if a claim is false. Throws a LabError if the lesson is invalid or a step cannot
- * run.
+ * Sets `hasFailed` if the trace contradicts a lesson claim. Throws a LabError if the lesson is invalid or cannot run.
  */
 export async function playLesson(text: string, givenSeed: number | undefined): Promise<PlayResult> {
   const { lesson, where } = parseLesson(text);

@@ -9,7 +9,7 @@ import sirv from 'sirv';
  * @returns {import('node:http').RequestListener}
  */
 export function staticFiles(folder) {
-  // `dev` looks files up on every request, so the page can be rebuilt while the server runs.
+  // With `dev`, sirv looks files up on every request, so the page can be rebuilt while the server runs.
   const sendFile = sirv(folder, { dev: true, etag: true, extensions: [], setHeaders });
   return (request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD')
@@ -42,8 +42,8 @@ function setHeaders(response, path) {
 }
 
 /**
- * The page loads its assets by relative URLs, so a folder gets its trailing slash and an unknown path redirects to the
- * root. The location is relative, to work behind a proxy. A shared link whose `#` was percent-encoded is repaired.
+ * Redirects a folder to its path with a trailing slash, and an unknown path to the root, because the page's asset URLs
+ * are relative. The location is relative too, to work behind a proxy. Restores a percent-encoded `#` in a shared link.
  * @param {URL} url
  * @param {boolean} isFolder
  */

@@ -6,7 +6,6 @@ import type { SubcommandMain } from './subcommand';
 
 interface Subcommand {
   readonly summary: string;
-  /** Argument synopsis for the usage message. */
   readonly synopsis: string;
   /** Help text for each option or argument. */
   readonly options: Readonly<Record<string, string>>;

@@ -15,7 +15,7 @@ import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArgument
 
 const PROGRESS_EVERY_MS = 10_000;
 
-/** Findings printed per seed; the first few are enough to diagnose it. */
+/** The first few findings of a failing seed are enough to diagnose it. */
 const MAX_PRINTED_FINDINGS = 3;
 
 export const run: SubcommandMain = async (args, called) => {
@@ -25,7 +25,6 @@ export const run: SubcommandMain = async (args, called) => {
   else await runSwarm(given);
 };
 
-/** Returns the command that reproduces one seed. */
 function reproductionCommand(seed: number, { called, operations, config, quorums, scenario }: SwarmArguments): string {
   const settings = config === undefined ? '' : ` --config '${JSON.stringify(config)}'`;
   const kind = `${quorums ? ' --quorums' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
@@ -132,7 +131,6 @@ async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
 
 if (!isMainThread) serveSeeds();
 
-/** Aggregates the swarm's per-seed results and formats the summary. */
 class SwarmReport {
   readonly failed: number[] = [];
   #seeds = 0;
@@ -179,7 +177,7 @@ class SwarmReport {
     ];
   }
 
-  // Lists the rarest probes first, because they are the most likely to lose coverage.
+  // Lists the least often reached coverage probes first, because a code change is most likely to make them unreachable.
   #probeLines(): string[] {
     return [...this.#probes]
       .sort(([, a], [, b]) => a.seeds - b.seeds)

@@ -4,8 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker, type WorkerOptions } from 'node:worker_threads';
 
 /**
- * Resolves tsx's ES module API, because its CommonJS build cannot register a loader. Undefined if `from` cannot import
- * tsx.
+ * Returns the URL of tsx's ES module API (its CommonJS API cannot register a loader), or undefined if tsx is missing.
  */
 export function resolveTsxApi(from: string): string | undefined {
   try {

@@ -21,7 +21,7 @@ export interface KeyVerdict {
   /** `undecided` means that the search hit its step limit or the history is incomplete. */
   readonly outcome: SearchResult['outcome'];
   readonly operations: number;
-  /** The first point at which the history cannot be linearized. Absent if it is linearizable. */
+  /** Describes where the history stops being linearizable, or why it is undecided. Absent if it is linearizable. */
   readonly violation?: Violation;
 }
 
@@ -40,8 +40,8 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
   );
 }
 
-// Cuts off each key's history at its first resurrection; writes still in progress then get an unknown outcome.
-// `grace-only` lets a node that was down for longer than the grace period bring back a deleted value (rule 28).
+// Ignores each key's operations after a deleted value first reappears, which `grace-only` permits if a node was down
+// for longer than the grace period (rule 28). Writes in progress at that time get an unknown outcome.
 function cutAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
   const backAt = new Map<string, number>();
   for (const { key, at } of findResurrections(events)) if (!backAt.has(key)) backAt.set(key, at);
@@ -53,7 +53,7 @@ function cutAtResurrections(history: readonly Operation[], events: readonly LabE
   });
 }
 
-/** Like `linearizabilityOfKeys`, for a history that starts from an empty store. */
+/** Returns a verdict for every key. REQUIRES: the history starts from an empty store. */
 export function linearizabilityOfHistory(history: readonly Operation[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
   const keys = groupBy(history, ({ key }) => key);
   return [...keys].map(([key, operations]) => checkKeyHistory(key, operations, stepLimit));
@@ -82,8 +82,7 @@ function checkKeyHistory(key: string, operations: readonly Operation[], stepLimi
   }
 }
 
-// Marks a key as `undecided` because the page was reloaded: the trace shows neither its initial value nor the writes
-// that were in flight.
+// After a page reload, the trace shows neither a key's initial value nor the writes that were in flight.
 const undecidedAfterReload = ({ key, operations }: KeyVerdict): KeyVerdict => ({
   key,
   operations,

@@ -1,5 +1,5 @@
-// Checks that two Merkle roots are equal exactly when the replicas hold the same data (rules 29, 30). Applies to each
-// root comparison of a range that neither side has modified since the round began, in runs without ring changes.
+// Checks that two Merkle roots are equal exactly when the replicas hold the same data (rules 29, 30). Skips a range if
+// either replica has modified it during the anti-entropy round, and skips runs with ring changes.
 
 import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
@@ -13,7 +13,7 @@ interface Replicas {
   readonly copies: ReplicaTracker;
   readonly keysOfRange: ReadonlyMap<string, readonly string[]>;
   readonly began: Map<string, LabTime>;
-  /** When a node last changed anything in a range. */
+  /** The time of the last modification, by node and key range. */
   readonly changed: Map<string, LabTime>;
   readonly rangeOf: ReadonlyMap<string, string>;
 }
@@ -88,7 +88,7 @@ function checkRootComparison(
   return key === undefined ? undefined : { key, sentence: `${says} and found them equal, but they differ in ${key}` };
 }
 
-/** Cached, because the same replica is compared in many rounds. */
+/** Caches each replica's fingerprint, because the same replica is compared in many anti-entropy rounds. */
 const contents = new WeakMap<TrackedReplica, string>();
 
 function replicaFingerprint(held: TrackedReplica | undefined): string {

@@ -8,7 +8,7 @@ export function checkPhantomValues({ events, olderThanTrace }: Run): readonly Vi
   const written = new Set<string>();
   const violations: Violation[] = [];
   for (const event of events) {
-    // After a reload, values from earlier sessions first appear when a node stores or recovers them.
+    // After a page reload, disks hold values whose puts are not in this trace. Count every stored value as written.
     if (event.kind === 'VersionStored' && olderThanTrace) {
       for (const sibling of event.siblings) written.add(valueId(event.key, sibling.value?.digest));
     }

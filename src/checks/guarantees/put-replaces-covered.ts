@@ -11,7 +11,7 @@ import { nodeOf, type Violation } from '../trace-model/verdict';
 
 type CreationEvent = EventOf<'VersionMinted'>;
 
-/** The coordinator's replica or hint to which a version is added. The trace has no clock for a hint. */
+/** The coordinator's replica or hint, before a write. `clock` is undefined for a hint: the trace does not record it. */
 interface LocalState {
   readonly siblings: readonly SiblingSummary[];
   readonly clock: Clock | undefined;
@@ -43,8 +43,8 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
   return violations;
 }
 
-// If `event` stores the newly created version, returns the replica or hint as it was just before. A node creates and
-// stores a version in one write, so that is its next store event for the key.
+// Returns the coordinator's replica or hint as it was before `event`, or undefined if `event` does not store the new
+// version. A node stores a new version in the same write that creates it, so its next store of the key is that one.
 function stateBeforeWrite(
   copies: ReplicaTracker,
   event: LabEvent,
@@ -104,8 +104,7 @@ function checkRegister(
   ];
 }
 
-// Register versions are totally ordered, so a context that contains any later version supersedes `dot`, even if the
-// context was truncated.
+// Register versions are totally ordered, so any later version in the context supersedes `dot`, even after truncation.
 const supersedesRegisterVersion = (context: Clock, dot: Dot): boolean =>
   covers(context, dot) || context.some((pair) => isLater(pair, dot));
 

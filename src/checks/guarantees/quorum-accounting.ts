@@ -18,18 +18,12 @@ interface RequestTally {
   readonly via: LabEvent['node'];
   readonly received: ReceivedEvent;
   readonly primaries: Set<NodeId>;
-  /**
-   * For each contacted node, the home replica that it represents: itself or, for a fallback, the replica that it
-   * replaces.
-   */
+  /** Maps each contacted node to the home replica that it stands in for. A home replica maps to itself. */
   readonly ownerOf: Map<NodeId, NodeId>;
   readonly answeredFor: Set<NodeId>;
-  /** The nodes that actually responded. A fallback is listed under its own name. */
+  /** The nodes that responded. Unlike `answeredFor`, this lists a fallback node itself. */
   readonly responders: Set<NodeId>;
-  /**
-   * For each version: the home replicas that store it (`homes`), and those plus the ones for which a hint holds it
-   * (`owners`).
-   */
+  /** By version. `homes`: home replicas that store it. `owners`: those, plus home replicas with a hint for it. */
   readonly durable: Map<string, { readonly dot: Dot; readonly owners: Set<NodeId>; readonly homes: Set<NodeId> }>;
   answer: ResponseEvent | undefined;
 }
@@ -80,8 +74,8 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       return [];
     }
     case 'StorePhaseStarted': {
-      // Restart the count: responses to the read phase of a `cp` request do not count, but replicas that already hold
-      // the version do.
+      // A `cp` request counts its store phase separately from its read phase. Start the new count with the replicas
+      // that already hold the version.
       const tally = state.all.get(event.request);
       tally?.answeredFor.clear();
       tally?.responders.clear();

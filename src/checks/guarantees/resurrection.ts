@@ -17,7 +17,7 @@ type Deletion = CreatedVersion;
 export function checkNoResurrection(run: Run): readonly Violation[] {
   const exempt = permittedResurrections(run);
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
-  // A register read stops at a majority, so a replica that missed a since-purged tombstone may never be repaired.
+  // A `cp` read stops at a majority, so a replica may never be repaired if it missed a tombstone that was later purged.
   const mayStayUnnoticed = tombstoneReap === 'grace-only' && consistency === 'cp' && !antiEntropy;
   // True if the node may legitimately lack the tombstone. Ring changes must transfer tombstones, so in a run with ring
   // changes the only excuse is a disk wipe after the delete.

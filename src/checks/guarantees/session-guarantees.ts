@@ -9,7 +9,7 @@ import { deletedByPurgedPredicate } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
-/** For one client and key: the highest counter seen for each actor, and the request that saw it. */
+/** What one client has seen of one key: the highest counter of each actor, and the request that observed it. */
 type SessionState = ReadonlyMap<string, { readonly counter: number; readonly by: string }>;
 
 interface Clients {
@@ -65,7 +65,7 @@ function recordKnownDots(
   const before = known.get(client);
   const newerDots = dots.filter(({ actor, counter }) => counter > (before?.get(actor)?.counter ?? 0));
   if (newerDots.length === 0) return;
-  // Copy the map, so that pending requests keep the snapshot from their call.
+  // Copy the map, because pending requests still refer to the old one.
   const after = new Map(before);
   for (const { actor, counter } of newerDots) after.set(actor, { counter, by: `${op} ${request}` });
   known.set(client, after);
@@ -82,7 +82,7 @@ function staleReadViolations(
 ): readonly Violation[] {
   const { at, node, key, request, context, siblings } = response;
   const covered = new Map(context.map(({ actor, counter }) => [actor, counter]));
-  // In `cp` mode, compare with the returned version instead of the context, which may have been truncated.
+  // In `cp` mode, compare with the returned version, because the read's context may have been truncated.
   const [shown] = siblings ?? [];
   const isMissedByRead = (dot: Dot): boolean =>
     isRegister && shown !== undefined ? isLater(dot, shown.dot) : (covered.get(dot.actor) ?? 0) < dot.counter;

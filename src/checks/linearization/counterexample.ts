@@ -1,19 +1,16 @@
-// Shrinks a non-linearizable history to a small counterexample. A write is removed by relaxing it, so that it may take
-// effect at any time or never. Reads of its value then remain valid.
+// Shrinks a non-linearizable history to a small counterexample. Deleting a write would invalidate the reads of its
+// value, so the write is relaxed instead: it may take effect at any time, or never.
 import type { Operation } from './history';
 import { searchLinearization } from './search';
 import { asIndeterminate, type HistoryWindow, isWrite, windowBefore } from './window';
 
-/**
- * Step limits for searching one window and for one shrinking attempt. An attempt that hits its limit removes nothing.
- */
+/** Search step limits: for finding a non-linearizable window, and for each attempt to shrink that window. */
 const WINDOW_STEPS = 500_000;
 const SHRINK_STEPS = 20_000;
 
 /**
- * Yields the smallest counterexample so far after every attempt, or undefined while there is none, so that the caller
- * can show progress and stop at any time. REQUIRES: one key's operations in call order, and the `blocked` operation
- * that the search reported for them.
+ * Yields the smallest counterexample so far (undefined until one is found), so that the caller can show progress or
+ * stop. REQUIRES: one key's operations in call order, and the `blocked` operation from the failed search.
  */
 export function* shrinkCounterexample(
   operations: readonly Operation[],
@@ -27,7 +24,7 @@ export function* shrinkCounterexample(
   }
 }
 
-/** Relaxes ever smaller chunks of operations while the window stays non-linearizable. */
+/** Tries to remove operations in ever smaller chunks. Keeps a removal if the rest is still not linearizable. */
 function* shrinkWindow(originals: HistoryWindow): Generator<readonly Operation[]> {
   const all = [...originals.keys()];
   // Try removing reads first, because writes make a counterexample easier to understand.

@@ -34,9 +34,8 @@ export interface Operation {
 }
 
 /**
- * Returns the operations in call order. A delete is a put of no value. Omits failed writes, which stored nothing (rule
- * 16), and gets without a result. Writes with no response or an `unknown` outcome stay open. REQUIRES: a complete
- * trace.
+ * Returns the operations in call order. A delete becomes a put of no value. Omits gets without a result, and failed
+ * writes, which stored nothing (rule 16). REQUIRES: a complete trace.
  */
 export function historyOf(events: readonly LabEvent[]): Operation[] {
   return collectRequests(events).flatMap((traced) => operationOf(traced) ?? []);

@@ -1,8 +1,8 @@
 // Searches for a linearization of one register's history. Uses the algorithm of Wing and Gong (1993) with Lowe's
-// memoisation (“Testing for linearizability”, 2017, section 3), as Porcupine does. To "place" an operation is to
-// append it to the linearization. Two optimisations prune the search without missing any linearization:
-// - A read-only operation (a get or a failed compare-and-set) is placed as soon as it is valid.
-// - An open write (unknown outcome) is placed only where the next operation observes it.
+// memoisation (“Testing for linearizability”, 2017, section 3), as Porcupine does. Two optimisations prune the search
+// without missing any linearization:
+// - A read-only operation (a get or a failed compare-and-set) is linearized as soon as it is valid.
+// - A write with an unknown outcome is linearized only where the next operation observes it.
 
 import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from './history';
@@ -16,16 +16,16 @@ export type SearchResult =
 
 type Choice = { readonly closed: number } | { readonly effect: Effect };
 
-/** One level of the backtracking stack: the write placed here and the remaining choices for the next one. */
+/** One level of the backtracking stack. It linearizes one write and lists the candidates for the next write. */
 interface Frame {
-  /** The write placed in this frame; undefined in the first frame, which precedes all writes. */
+  /** The write that this frame linearized; undefined in the first frame. */
   readonly chosen: Choice | undefined;
-  /** The completed operations placed in this frame, in order. */
+  /** The indexes of the completed operations that this frame linearized, in order. */
   readonly lifted: readonly number[];
   readonly next: Iterator<Choice>;
 }
 
-/** Gives up after examining about `stepLimit` operations. REQUIRES: one key's operations and an empty register. */
+/** Gives up after examining about `stepLimit` operations. REQUIRES: one key's operations; the register starts empty. */
 export const searchLinearization = (operations: readonly Operation[], stepLimit: number): SearchResult =>
   new LinearizationSearch(operations).run(stepLimit);
 
@@ -35,11 +35,10 @@ export class LinearizationSearch {
   readonly #open: OpenWrites;
   readonly #timeline: Timeline;
   readonly #placed: OperationSet;
-  /** Visited states (placed operations and register value), which need not be explored again. */
+  /** Search states (linearized operations and register value) that were already explored. */
   readonly #reached = new Set<string>();
   readonly #frames: Frame[] = [];
   #stepsLeft = 0;
-  /** The latest-returning operation that the search has reached. Reported if the search fails. */
   #lastBlocked: Operation | undefined;
 
   constructor(operations: readonly Operation[]) {
@@ -52,7 +51,7 @@ export class LinearizationSearch {
     this.#pushSearchStep(undefined, undefined);
   }
 
-  /** The operation at which the search is stuck. The history is linearizable until just before it returns. */
+  /** The furthest operation that the search failed to linearize. The history is linearizable until it returns. */
   get blocked(): Operation | undefined {
     return this.#lastBlocked;
   }
@@ -73,10 +72,7 @@ export class LinearizationSearch {
     return { outcome: 'linearizable' };
   }
 
-  /**
-   * Places a write and the read-only operations that it makes valid. A state that was already visited gets no further
-   * choices.
-   */
+  /** Linearizes a write, then every read that is valid after it. Treats an already explored state as a dead end. */
   #pushSearchStep(chosen: Choice | undefined, value: RegisterValue): void {
     const lifted: number[] = [];
     const open = chosen !== undefined && 'effect' in chosen;
@@ -90,7 +86,6 @@ export class LinearizationSearch {
     this.#frames.push({ chosen, lifted, next: choices.values() });
   }
 
-  /** Backtracks by undoing the top frame. */
   #popSearchStep(): void {
     const { chosen, lifted = [] } = this.#frames.pop() ?? {};
     if (chosen !== undefined && 'effect' in chosen) chosen.effect.used--;
@@ -106,19 +101,19 @@ export class LinearizationSearch {
     lifted.push(operation);
   }
 
-  /** Places every read-only operation that has been called and is consistent with `value`. */
+  /** Linearizes every read-only operation that may come next and is consistent with the register holding `value`. */
   #placeReads(value: RegisterValue, lifted: number[]): void {
     let entry = this.#timeline.first;
     while (this.#timeline.size > 0 && !isReturn(entry)) {
       this.#stepsLeft--;
       const operation = operationAt(entry);
       if (isValidRead(this.#operationAt(operation), value)) this.#placeOperation(operation, lifted);
-      // Placing a read also removes its return entry, so the scan can continue to calls that came after that return.
+      // Linearizing a read also removes its return entry, so the scan can reach calls made after that return.
       entry = this.#timeline.nextEntry(entry);
     }
   }
 
-  /** Returns the writes that can be placed next: those called before the first pending return, completed ones first. */
+  /** Returns the writes that may be linearized next: those called before the earliest remaining return. */
   #nextChoices(value: RegisterValue, unseen: boolean): readonly Choice[] {
     if (this.#timeline.size === 0) return [];
     const choices: Choice[] = [];
@@ -130,7 +125,7 @@ export class LinearizationSearch {
       const closed = operationAt(entry);
       const { input, output } = this.#operationAt(closed);
       if (input.kind === 'put') {
-        // A put cannot directly follow an open write that nothing has read (`unseen`): it would hide that write.
+        // `unseen`: the previous write has an unknown outcome and nothing has read it. A put would only overwrite it.
         if (!unseen) choices.push({ closed });
       } else if (output?.kind === 'found') {
         if (output.values.length <= 1) wanted.add(output.values[0]);
@@ -172,7 +167,7 @@ function isValidRead({ input, output }: Operation, value: RegisterValue): boolea
 
 const FULL = 0xffffffff;
 
-/** A bit set of the operations that the linearization search has placed so far. */
+/** A bit set of operation indexes. */
 class OperationSet {
   readonly #words: Uint32Array;
 
@@ -205,27 +200,26 @@ class OperationSet {
   }
 }
 
-/** A group of open writes with the same effect. */
+/** A group of unknown-outcome writes that have the same effect on the register. */
 interface Effect {
   /** The expected value of a compare-and-set; undefined for a put. */
   readonly compares: { readonly expected: RegisterValue } | undefined;
   readonly value: RegisterValue;
   /** Call times in ascending order. */
   readonly calledAt: number[];
-  /** How many of the writes have been placed, earliest first. */
+  /** How many of these writes have been linearized, earliest first. */
   used: number;
 }
 
 /**
- * The writes whose outcome is unknown ("open" writes), grouped by effect. Writes with the same effect differ only in
- * call time, and the earliest is always the best one to place next, so one counter per effect is enough.
+ * The writes whose outcome is unknown, grouped by effect. Within a group it is always best to linearize the earliest
+ * unused write, so one counter per group is enough.
  */
 class OpenWrites {
   readonly #effects: readonly Effect[];
   readonly #byValue = new Map<RegisterValue, Effect[]>();
   readonly #comparing: readonly Effect[];
 
-  /** Ignores completed operations and reads. */
   constructor(operations: readonly Operation[]) {
     const effects = new Map<string, Effect>();
     for (const { input, calledAt, returnedAt } of operations) {
@@ -245,9 +239,9 @@ class OpenWrites {
   }
 
   /**
-   * Returns the groups of open writes that are worth placing next, when the register holds `from`. A write must have
-   * been called by `until`, and must write a `wanted` value or one that an open compare-and-set expects. If `anything`
-   * is set, any new value will do, because it could explain a failed compare-and-set.
+   * Returns the groups of writes that are worth linearizing next, when the register holds `from`. A write must have
+   * been called by `until`. Its value must be in `wanted` or be expected by an unknown-outcome compare-and-set. If
+   * `anything` is set, any new value will do, because it could explain a failed compare-and-set.
    */
   candidateEffects(
     from: RegisterValue,
@@ -269,7 +263,7 @@ class OpenWrites {
     );
   }
 
-  /** Returns a memoisation key that encodes how many writes of each effect are placed. */
+  /** Returns a memoisation key that encodes how many writes of each group are linearized. */
   memoKey(): string {
     return this.#effects.flatMap(({ used }, i) => (used === 0 ? [] : `${i}*${used}`)).join();
   }

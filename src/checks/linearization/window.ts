@@ -2,7 +2,7 @@
 // linearizable, neither is the whole history.
 import type { Operation, RegisterValue } from './history';
 
-/** Maps each operation in a window, which may have been relaxed, to the original operation in the full history. */
+/** Maps each operation in a window to its original in the full history. The window's copy may be less constrained. */
 export type HistoryWindow = ReadonlyMap<Operation, Operation>;
 
 export const isWrite = ({ input, output }: Operation): boolean =>
@@ -12,15 +12,14 @@ export const isWrite = ({ input, output }: Operation): boolean =>
 export const asIndeterminate = (operation: Operation): readonly Operation[] =>
   isWrite(operation) ? [{ ...operation, returnedAt: undefined, output: undefined }] : [];
 
-/** The window begins `size` calls before `last` and ends when `last` returns. REQUIRES: operations in call order. */
+/** Returns the operations from `size` calls before `last` until `last` returns. REQUIRES: operations in call order. */
 export function windowBefore(operations: readonly Operation[], last: Operation, size: number): HistoryWindow {
   const until = last.returnedAt ?? 0;
   const from = operations[Math.max(0, operations.indexOf(last) - size)]?.calledAt ?? 0;
   const inside = operations.filter(({ calledAt }) => calledAt >= from && calledAt <= until);
   const earlier = operations.filter((operation) => operation.calledAt < from && isWrite(operation));
   const entries = [...relevantWrites(earlier, inside, from), ...inside].flatMap((original) => {
-    // Treat a compare-and-set from before the window as a put, because the write that it observed may have been cut
-    // off.
+    // The window may omit the write that an earlier compare-and-set observed, so treat the compare-and-set as a put.
     const operation = original.calledAt < from ? asPut(original) : original;
     const known = (operation.returnedAt ?? until) > until ? asIndeterminate(operation) : [operation];
     return known.map((weakened) => [weakened, original] as const);
@@ -29,8 +28,8 @@ export function windowBefore(operations: readonly Operation[], last: Operation, 
 }
 
 /**
- * Returns the writes that may still be visible at `from`. For each value observed in the window, the last overwritten
- * write is included too, so that a counterexample shows where a stale value came from.
+ * Returns the writes that may still be visible at time `from`. Also returns the last overwritten write of each value
+ * that the window reads, so that a counterexample shows where a stale value came from.
  */
 function relevantWrites(
   writes: readonly Operation[],

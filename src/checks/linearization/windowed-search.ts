@@ -1,6 +1,5 @@
-// Checks long histories. To reject a history, the plain search must try every order of all earlier operations. Most
-// violations are local, so whenever the search stalls, this module searches only the last few operations before that
-// point.
+// Checks long histories for linearizability. A full search must try every order of all earlier operations before it can
+// reject one. Most violations are local, so when the search stalls, this module checks only the last few operations.
 import type { Operation } from './history';
 import { LinearizationSearch, type SearchResult, searchLinearization } from './search';
 import { windowBefore } from './window';
@@ -9,8 +8,8 @@ const STEPS_PER_ROUND = 5000;
 const FIRST_WINDOW = 4;
 
 /**
- * Searches for a linearization. The full search gets `stepLimit` steps, and the window searches share as many again.
- * REQUIRES: one key's operations, in call order, starting from an empty register.
+ * The full search may take `stepLimit` steps. All window searches together may take another `stepLimit`. REQUIRES: one
+ * key's operations, in call order, starting from an empty register.
  */
 export function searchWithWindows(operations: readonly Operation[], stepLimit: number): SearchResult {
   const search = new LinearizationSearch(operations);

@@ -6,7 +6,6 @@ import { answered, nodes, put, sibling, stored, TraceBuilder } from '../../trace
 import { runFromTrace } from '../trace-model/run';
 import type { Check, Violation } from '../trace-model/verdict';
 
-/** Starts a trace with a LabOpened event. */
 export const opened = (settings: Partial<Settings> = {}, session = 1): TraceBuilder =>
   new TraceBuilder().by('lab', {
     kind: 'LabOpened',
@@ -28,5 +27,4 @@ export const written = (holders: string, settings: Partial<Settings> = {}): Trac
   return trace.at(2).by('n1', answered(1, 'k'));
 };
 
-/** Builds the response event of a get of `k`. */
 export const read = (...siblings: ReturnType<typeof sibling>[]): EventBody => answered(9, 'k', { op: 'get', siblings });

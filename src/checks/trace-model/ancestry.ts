@@ -1,12 +1,11 @@
-// The causal history of one key's versions. Checks query it for every stored replica, so it precomputes, for each actor
-// and counter, the merged contexts of that actor's versions so far.
+// The causal history of one key's versions. Checks query it for every stored replica, so the merged contexts of each
+// actor's versions are precomputed.
 import { countUpTo, getOrInsert } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../trace/events/event';
 
 export interface CreatedVersion {
   readonly dot: Dot;
-  /** The context supplied with the write. */
   readonly context: Clock;
   readonly request: RequestId;
 }
@@ -25,10 +24,7 @@ interface ActorVersions {
 export class Ancestry {
   readonly #byActor = new Map<string, ActorVersions>();
 
-  /**
-   * Adds a version, unless its counter is not above its actor's previous one. The `counters-unique` check reports that
-   * case (rule 15).
-   */
+  /** Ignores a version whose counter does not exceed its actor's last one; `counters-unique` reports that (rule 15). */
   add(version: CreatedVersion): void {
     const { actor, counter } = version.dot;
     const line = getOrInsert(this.#byActor, actor, () => ({ counters: [], versions: [], joined: [] }));
@@ -61,7 +57,7 @@ export class Ancestry {
     return seen;
   }
 
-  /** Returns everything that writes with these contexts supersede, directly or transitively. */
+  /** Returns counters that cover every version that these write contexts supersede, directly or transitively. */
   transitiveAncestors(contexts: readonly Clock[]): SeenCounters {
     let seen = new Map<string, number>();
     for (const context of contexts) for (const { actor, counter } of context) raiseCounters(seen, [[actor, counter]]);

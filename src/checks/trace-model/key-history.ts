@@ -1,5 +1,5 @@
-// The history of each key in a trace: every version created, the home replicas, and each node's final state. Unlike the
-// UI's projections it evicts nothing, so its size is bounded only by the trace.
+// The history of each key in a trace: its versions, its home replicas, and each node's final state. Unlike the UI's
+// projections it evicts nothing, so it grows with the trace.
 
 import { getOrInsert } from '../../base/collections';
 import { type NodeId, type RequestId, requestId } from '../../base/ids';
@@ -12,7 +12,7 @@ export interface KeyHistory {
   readonly key: string;
   readonly minted: CreatedVersion[];
   readonly ancestry: Ancestry;
-  /** The versions created for each request. A re-forwarded write may have two. */
+  /** The versions created for each request. A write that was forwarded to a second coordinator may have two. */
   readonly byRequest: Map<RequestId, CreatedVersion[]>;
   /** Tombstones that some node has purged, and which may therefore be absent (rule 28). */
   readonly reaped: Dot[];
@@ -61,10 +61,7 @@ function recordVersion({ minted, ancestry, byRequest }: KeyHistory, { dot, conte
   getOrInsert(byRequest, request, () => []).push(version);
 }
 
-/**
- * Versions recovered at a node's first start or from an imported disk. They may predate the trace, so their ancestry is
- * unknown.
- */
+/** Versions that were on a disk at its node's first start or after an import. The trace may not show their ancestry. */
 class PreexistingVersions {
   readonly #starts = new Map<string, number>();
   readonly #names = new Set<string>();
@@ -87,8 +84,8 @@ const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`
 
 type StoredEvent = EventOf<'VersionStored'>;
 
-// Adds recovered versions that have no creation event, which happens if a node crashes in mid-commit. Each is assumed
-// to descend from everything in its replica's clock, except versions that are its siblings on some replica.
+// A node that crashes during a commit may find a version on restart whose creation was never traced. Assume that such a
+// version descends from everything in the replica's clock, except versions that are its siblings on some replica.
 function recordUntracedVersions(
   { ancestry }: KeyHistory,
   stored: StoredEvent,
@@ -112,8 +109,8 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
   event.siblings.some((one) => versionId(one.dot) === versionId(dot));
 
 /**
- * Returns a predicate that accepts a version if it is one of the siblings, is a purged tombstone, or is superseded by
- * one of those. The replica's clock is not used, because it would still cover a sibling that was wrongly dropped.
+ * Returns a test for whether a version is among the siblings or purged tombstones, or is superseded by one of them. The
+ * test ignores the replica's clock, because the clock would still cover a sibling that was wrongly dropped.
  */
 function coverageBySiblings(
   { ancestry, reaped }: KeyHistory,
@@ -125,7 +122,7 @@ function coverageBySiblings(
   return (dot) => present.has(versionId(dot)) || coversDot(replaced, dot);
 }
 
-/** Like `coverageBySiblings`, except that in `cp` mode any version at least as new counts. */
+/** Returns a test for whether the siblings hold or supersede a version. In `cp` mode, any newer version does. */
 export function coverageOf(
   { consistency }: Pick<Settings, 'consistency'>,
   history: KeyHistory,
@@ -136,17 +133,13 @@ export function coverageOf(
   return (dot) => newest.some((one) => !isLater(dot, one));
 }
 
-/**
- * Returns a predicate for versions deleted by a purged tombstone (in `cp` mode, all older versions). No replica has to
- * remember them (rule 28).
- */
+/** Returns a test for whether a purged tombstone deleted a version, so that replicas may forget it (rule 28). */
 export const deletedByPurgedPredicate = (
   settings: Settings,
   history: KeyHistory | undefined,
 ): ((dot: Dot) => boolean) =>
   history === undefined || history.reaped.length === 0 ? () => false : coverageOf(settings, history);
 
-/** Describes a replica's versions and clock for a violation message. */
 export function describeReplica(held: TrackedReplica | undefined): string {
   if (held === undefined) return 'nothing';
   const siblings = held.siblings.map(

@@ -31,7 +31,6 @@ export class MembershipViews {
   readonly #own = new Map<NodeId, Heartbeat>();
   readonly #views = new Map<NodeId, PeerView>();
   readonly #everDown = new Set<string>();
-  /** The initial members, from the settings. */
   #initialMembers: readonly NodeId[] = [];
 
   /** Returns the highest heartbeat that the node itself has issued. */
@@ -43,7 +42,7 @@ export class MembershipViews {
     return this.#views.get(node)?.isIsolated ?? false;
   }
 
-  /** Returns the latest heartbeat of `of` that `node` has received since it started. */
+  /** Returns the latest heartbeat that `node` has received from peer `of` since `node` started. */
   lastHeartbeatSeen(node: NodeId, of: NodeId): Heartbeat | undefined {
     return this.#views.get(node)?.rows.get(of);
   }
@@ -106,8 +105,7 @@ export class MembershipViews {
     }
   }
 
-  // Forgets nodes that are no longer members. If an uncommitted ring is replaced and such a node becomes a member
-  // again, its state starts afresh.
+  // Forgets removed nodes. If a ring change is superseded before it commits, a node that returns starts with no state.
   #dropNonMembers(view: PeerView, { changes, change }: EventOf<'RingAdopted'>): void {
     const known = change === undefined ? changes : [...changes, change];
     const members = new Set([

@@ -5,12 +5,12 @@ import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { LabEvent, Settings } from '../../trace/events/event';
 
-/** Anti-entropy cycles allowed after the last fault: one, plus a margin for peers that were still suspected. */
+/** Anti-entropy cycles to wait after the last fault: one, plus a margin for peers that were still suspected. */
 const CYCLES = 1.5;
 
 /**
- * Returns why replicas may still differ at the end, or undefined if they must agree. `changedAt` is when one of the
- * `keys` last changed; repair needs time after that too.
+ * Returns why replicas may still differ at the end of the trace, or undefined if they must agree. `changedAt` is the
+ * time of the last change to any of the `keys`.
  */
 export function unsettledReason(
   events: readonly LabEvent[],
@@ -30,9 +30,7 @@ export function unsettledReason(
     : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
 }
 
-/**
- * Reports a key whose current owners the trace does not show, because no request has used it since the ring changed.
- */
+/** The trace shows a key's current home replicas only if a request has used the key since the last ring change. */
 function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
   const ringChange = events.findLastIndex(({ kind }) => kind === 'RingAdopted');
   if (ringChange < 0) return undefined;
@@ -44,8 +42,7 @@ function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[
 }
 
 /**
- * Returns the number of anti-entropy rounds in a full cycle: the most (range, peer) pairs that any node has compared.
- * Short runs underestimate it.
+ * Estimates the anti-entropy rounds in a full cycle: the most (range, peer) pairs of any node. Too low in short runs.
  */
 function longestCycleLength(events: readonly LabEvent[]): number {
   const pairs = new Map<string, Set<string>>();
@@ -56,10 +53,7 @@ function longestCycleLength(events: readonly LabEvent[]): number {
   return Math.max(1, ...[...pairs.values()].map(({ size }) => size));
 }
 
-/**
- * Returns the slowest node's mean time between anti-entropy rounds. It exceeds the configured interval if there is much
- * to repair.
- */
+/** Returns the slowest node's mean time between anti-entropy rounds. Heavy repair makes it exceed the setting. */
 function slowestRoundIntervalMs(
   events: readonly LabEvent[],
   { antiEntropyIntervalMs }: Settings,

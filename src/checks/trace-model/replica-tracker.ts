@@ -29,17 +29,14 @@ interface Disk {
 export class ReplicaTracker {
   readonly #disks = new Map<NodeId, Disk>();
 
-  /** Returns the node's replica of the key, excluding hints. */
   replicaOn(node: NodeId, key: string): TrackedReplica | undefined {
     return this.#disks.get(node)?.own.get(key);
   }
 
-  /** Returns the siblings in the hint that `holder` keeps for `owner`. */
   hint(holder: NodeId, owner: NodeId, key: string): readonly SiblingSummary[] | undefined {
     return this.#disks.get(holder)?.hints.get(owner)?.get(key);
   }
 
-  /** Returns all of the holder's hints for the key. */
   hintsOf(holder: NodeId, key: string): readonly (readonly SiblingSummary[])[] {
     return [...(this.#disks.get(holder)?.hints.values() ?? [])].flatMap((ofOwner) => {
       const siblings = ofOwner.get(key);
@@ -87,7 +84,7 @@ export class ReplicaTracker {
     }
   }
 
-  /** Drops keys that the node did not report at start-up, unless the report was truncated. */
+  /** Drops the keys that a restarted node did not report finding on its disk, unless its report was truncated. */
   #dropUnrecoveredKeys(node: NodeId, startedAt: LabTime): void {
     const { own } = this.#diskOf(node);
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);

@@ -1,5 +1,5 @@
-// Translates the levels that a client requested into replica counts (rules 38 to 40, 44, 45). It deliberately shares no
-// code with the protocol, so that a mistake there is not repeated in the checks.
+// Translates the consistency levels that a client requested into replica counts (rules 38 to 40, 44, 45). It
+// deliberately shares no code with the protocol, so that a mistake there is not repeated in the checks.
 import type { EventOf, QuorumLevel } from '../../trace/events/event';
 import type { Run } from './run';
 
@@ -29,8 +29,8 @@ export function quorumSize(run: Run, { op, node, quorum = {} }: ReceivedEvent): 
 }
 
 /**
- * Describes the first requested level that is not met, if any. `owners` are the home replicas that responded directly
- * or through a fallback; `homes` are those that responded directly.
+ * Describes the first requested consistency level that is not met, if any. `owners` are the home replicas that
+ * responded directly or through a fallback; `homes` are those that responded directly.
  */
 export function describeUnmetLevel(
   run: Run,

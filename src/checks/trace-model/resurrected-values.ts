@@ -18,7 +18,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
   const { settings } = opened;
   const histories = keyHistories(events);
   const resurrections: Resurrection[] = [];
-  /** By node and key: one predicate per purged tombstone, which accepts the versions that the tombstone deleted. */
+  /** By node and key: for each purged tombstone, a test for whether it deleted a given version. */
   const purged = new Map<string, ((dot: Dot) => boolean)[]>();
   for (const event of events) {
     if (event.kind === 'KeyResurrected') {
@@ -31,7 +31,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
       const tests = purged.get(`${event.node} ${event.key}`);
       if (tests === undefined) continue;
       const old = event.siblings.filter(({ dot }) => tests.some((wasDeleted) => wasDeleted(dot)));
-      // It is a resurrection only if a live value came back; old tombstones that came back with it are listed too.
+      // Reappearing tombstones alone are not a resurrection: at least one reappearing version must have a value.
       if (old.some(({ value }) => value !== undefined))
         resurrections.push({ at: event.at, key: event.key, dots: old.map(({ dot }) => dot) });
       // Once a register has moved past the tombstone, it must never regress.

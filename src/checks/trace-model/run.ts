@@ -7,22 +7,21 @@ import { unsettledReason } from './quiescence';
 export interface Run {
   readonly events: readonly LabEvent[];
   readonly settings: Settings;
-  /** The datacenter of every node that has one. */
+  /** The datacenter name, by node. Nodes without a datacenter are absent. */
   readonly datacenters: ReadonlyMap<string, string>;
   /** True if the lab was reloaded, so that the disks may hold data written before the trace began. */
   readonly olderThanTrace: boolean;
-  /** Each key's versions and final replicas. */
   readonly histories: ReadonlyMap<string, KeyHistory>;
   /**
-   * The number of nodes that lost durable data through a wipe, a disk import, a truncated log, an unreadable record or
-   * a removal that left its replicas behind.
+   * The number of nodes that lost durable data through a wipe, a disk import, a truncated log, an unreadable record, or
+   * leaving the cluster without handing off their replicas.
    */
   readonly diskLosses: number;
   /** True if a ring change was made or attempted. */
   readonly ringChanges: boolean;
   /** The number of vector clock truncations. Each can cause false siblings (rule 14). */
   readonly clockCuts: number;
-  /** Explains that metrics-only load left requests out of the trace. Undefined if all requests are traced. */
+  /** A message if generated load recorded only metrics, so that the trace omits requests. Otherwise undefined. */
   readonly untracedReason: string | undefined;
   /** Why replicas may still differ at the end; undefined if they must agree. */
   readonly unsettled: string | undefined;

@@ -12,7 +12,7 @@ export interface Violation {
   readonly undecided?: true;
 }
 
-/** The node to name in a violation, given the source of an event. */
+/** Converts an event's source to a node ID; undefined if the lab itself emitted the event. */
 export const nodeOf = (source: NodeId | 'lab'): NodeId | undefined => (source === 'lab' ? undefined : source);
 
 export interface Verdict {
@@ -26,7 +26,7 @@ export interface Verdict {
   readonly violations: readonly Violation[];
 }
 
-/** Finds the violations in a run, in one or two passes. May stop after `MAX_VIOLATIONS`. */
+/** Finds the violations in a run. May stop after `MAX_VIOLATIONS`. */
 export type Check = (run: Run) => readonly Violation[];
 
 export const MAX_VIOLATIONS = 100;

@@ -1,5 +1,5 @@
-// Decides whether a replica or hint covers a version: it holds that version, one that supersedes it or, under
-// last-write-wins, any later write (rules 10, 13, 18).
+// Decides whether a replica or hint covers a version, that is, holds it or a version that supersedes it. Under
+// last-write-wins, any later write supersedes it (rules 10, 13, 18).
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { hasSeen, type TrackedReplica } from './replica-tracker';
@@ -9,10 +9,7 @@ type Siblings = readonly Pick<SiblingSummary, 'dot'>[];
 
 export class VersionCoverage {
   readonly #run: Run;
-  /**
-   * The last-write-wins timestamp of each version, by key and dot. It comes from the version's creation event or, if
-   * the trace lacks that, from a WriteOverruled event. A version whose timestamp is unknown counts as covered.
-   */
+  /** The last-write-wins timestamp of each version, by key and dot. A version without one counts as covered. */
   readonly #writtenMs = new Map<string, number>();
 
   constructor(run: Run) {
@@ -29,16 +26,12 @@ export class VersionCoverage {
     }
   }
 
-  /** True if the replica holds the version or one that supersedes it. */
   isCoveredByReplica(key: string, replica: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
     if (this.#isLastWriteWins) return replica.siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
     return hasSeen(replica, dot, this.#run.settings);
   }
 
-  /**
-   * Like `isCoveredByReplica`, for a hint. The trace has no clock for a hint, so this uses its siblings and their write
-   * contexts.
-   */
+  /** The trace has no clock for a hint, so this uses the hint's siblings and their write contexts. */
   isCoveredByHint(key: string, siblings: Siblings, dot: Dot): boolean {
     if (this.#isLastWriteWins) return siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
     const ancestry = this.#run.histories.get(key)?.ancestry;

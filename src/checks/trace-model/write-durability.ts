@@ -1,4 +1,4 @@
-// Decides whether disk losses excuse the loss of one acknowledged write, based on that write's own W (rule 38).
+// Decides which acknowledged writes must survive the disk losses of a run, given each write's own W (rule 38).
 import type { RequestId } from '../../base/ids';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
@@ -9,7 +9,7 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
   const keysWithExpiredHints = new Set(run.events.flatMap((event) => (event.kind === 'HintExpired' ? event.key : [])));
   for (const event of run.events) {
     if (event.kind !== 'RequestReceived' || event.op === 'get' || event.quorum === undefined) continue;
-    // After a hint expires or the ring changes, only the cluster's W replicas are guaranteed.
+    // After a hint expires or the ring changes, no more copies are guaranteed than the cluster's default W.
     const limit = run.ringChanges || keysWithExpiredHints.has(event.key) ? run.settings.w : run.settings.n;
     copies.set(event.request, Math.min(quorumSize(run, event), limit));
   }
@@ -17,9 +17,9 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
 }
 
 /**
- * Returns a copy of the run in which only the writes that must have survived are acknowledged: those whose own W
- * exceeds the number of lost disks. The copy has `diskLosses` set to 0, so that the checks apply in full. Returns
- * undefined if no write sets W or no disk was lost.
+ * Returns a copy of the run that keeps a write's response only if the write's W exceeds the number of lost disks. The
+ * copy has `diskLosses` set to 0, so the checks excuse no loss. Returns undefined if no disk was lost or no write sets
+ * its own quorum.
  */
 export function keepWritesThatMustSurvive(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;

@@ -1,5 +1,5 @@
 // A connection to the classroom server that reconnects, resends unacknowledged events and reads a snapshot after every
-// connect. Socket.IO's own `retries` would send only one event per round trip.
+// connect. Socket.IO's `retries` option is not used, because it sends only one event per round trip.
 import { io, type Socket } from 'socket.io-client';
 import type { Reply, ServerEvents } from '../wire/events';
 import { OBSTACLES, type Obstacle, REJECTIONS, RejectedError, type Rejection } from '../wire/rejections';
@@ -18,7 +18,7 @@ interface ConnectionOptions<Snapshot> {
   readonly auth: () => Auth;
   readonly onSnapshot: (snapshot: Snapshot) => void;
   readonly onStatus: () => void;
-  /** While this returns true, snapshots are polled to recover any events that a crashed server did not forward. */
+  /** While this returns true, the client polls for snapshots, in case a server crashed before forwarding an event. */
   readonly isExpectingEvents: () => boolean;
 }
 
@@ -67,7 +67,7 @@ export class Connection<Api extends Calls> {
     }, SYNC_INTERVAL_MS);
   }
 
-  /** Resolves once the server has stored the effect. Rejects with a RejectedError. */
+  /** Sends an event and resolves once the server has stored its effect. Rejects with a RejectedError. */
   call<Name extends keyof Api & string>(event: Name, input: Input<Api[Name]>): Promise<Output<Api[Name]>> {
     return new Promise((resolve, reject) => {
       if (typeof this.status === 'object') return reject(new RejectedError(this.status.closed));
@@ -84,10 +84,7 @@ export class Connection<Api extends Calls> {
     });
   }
 
-  /**
-   * Fetches a snapshot, which also detects a connection that died while the device slept. If the fetch fails, the
-   * periodic timer tries again.
-   */
+  /** Fetches a snapshot; the timer retries on failure. This also detects a connection that died during device sleep. */
   async sync(): Promise<void> {
     if (this.#isSyncing || !this.socket.connected) return;
     this.#isSyncing = true;

@@ -1,4 +1,4 @@
-// Merges records that may arrive twice or out of order.
+// Picks the newer of two records, which may arrive twice or out of order.
 
 export const newerBySequence = <Value extends { readonly seq: number }>(
   known: Value | undefined,

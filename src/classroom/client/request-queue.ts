@@ -1,4 +1,4 @@
-// Executes each student request once, however often the server reports it, and a few at a time.
+// Executes students' cart requests, a few at a time. A request runs once, even if the server delivers it repeatedly.
 import { thrownMessage } from '../../base/lab-error';
 import type { Participant } from '../wire/events';
 import type { CartRequest, CartResponse } from '../wire/schemas';

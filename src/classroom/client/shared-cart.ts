@@ -1,4 +1,4 @@
-// Executes a student's request as ordinary commands of a named client. An edit follows the Dynamo shopping cart
+// Executes a student's request as ordinary gets and puts on the cluster. An edit follows the Dynamo shopping cart
 // (DeCandia et al., section 4.4): read, take the union of the siblings, change it, and write with the read's context.
 import type { Lab, OperationResult, PlainValue } from '../../lab/api/lab-api';
 import { CART_KEY } from '../wire/cart';
@@ -6,7 +6,7 @@ import { MAX_CART_ITEMS, MAX_ITEM_LENGTH, MAX_LISTED_ITEMS } from '../wire/limit
 import type { CartRequest, CartResponse } from '../wire/schemas';
 import type { RequestResult } from './request-queue';
 
-/** The teacher can write any value to the key. Whatever is not a list of items counts as an empty cart. */
+/** The teacher can write any value to the cart's key, so a value that is not an array counts as an empty cart. */
 const cartItemsOf = (value: PlainValue): readonly string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string' && item.length <= MAX_ITEM_LENGTH) : [];
 

@@ -1,4 +1,4 @@
-// A student's view of a class, and the student's votes and requests.
+// The student's client for a live class: tracks the class state and sends votes and cart requests.
 import type { StudentCalls, StudentSnapshot } from '../wire/events';
 import { randomSecret } from '../wire/random-secret';
 import type { Auth, CartRequest, ClassState } from '../wire/schemas';
@@ -57,10 +57,7 @@ export class StudentClient {
     this.#mergeIntoView({ vote });
   }
 
-  /**
-   * Resolves once the request is stored, or rejects with a RejectedError. The teacher's response arrives later, in
-   * `view`.
-   */
+  /** Resolves once the request is stored, or rejects with a RejectedError. The response arrives later, in `view`. */
   async request(operation: CartOperation): Promise<void> {
     const request: CartRequest = { seq: (this.view?.response?.seq ?? 0) + 1, ...operation };
     await this.#resyncIfRejected(this.#connection.call('request', request));

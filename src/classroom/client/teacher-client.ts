@@ -1,4 +1,4 @@
-// The teacher's view of a class: who has joined, their votes and their requests.
+// The teacher's client for a live class: publishes the class state and tracks students, votes and cart requests.
 import type { Participant, RoomInfo, TeacherCalls, TeacherSnapshot } from '../wire/events';
 import type { CartResponse, ClassState, Poll } from '../wire/schemas';
 import { Connection, type ConnectionStatus } from './connection';
@@ -64,7 +64,6 @@ export class TeacherClient {
     return [...this.#participants.values()].filter(({ isRemoved }) => !isRemoved).sort((a, b) => a.number - b.number);
   }
 
-  /** Returns the number of votes for each answer. */
   countVotes({ id, answers }: Poll): number[] {
     const counts = answers.map(() => 0);
     for (const { vote, isRemoved } of this.#participants.values())

@@ -105,7 +105,7 @@ async function joinRoom(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): 
     if (owner !== tokenHash) throw new RejectedError('name-taken');
     const next = await room.nextStudentNumber();
     if (!(await room.hasSpaceForStudent(next))) {
-      await room.write(`student:${next}`, 1, { name, isRemoved: true }); // another newcomer took the last place
+      await room.write(`student:${next}`, 1, { name, isRemoved: true }); // another student took the last seat
       throw new RejectedError('room-full');
     }
     number = await room.write(`token:${tokenHash}`, 1, next);
@@ -114,7 +114,7 @@ async function joinRoom(room: Room, auth: Extract<Auth, { role: 'newcomer' }>): 
   return { role: 'student', room, token, number };
 }
 
-/** Returns the room's state and the student's name. Rejects if the room has ended or the student was removed. */
+/** Rejects if the room has ended or the student was removed. */
 export async function requireActiveStudent({ room, token, number }: StudentIdentity) {
   const [state, holder, student] = await room.read('state', `token:${hash(token)}`, `student:${number}`);
   if (state === undefined || student === undefined || holder !== number) throw new RejectedError('ended');

@@ -1,4 +1,5 @@
-// The Socket.IO rooms of a class. Their names come from the authenticated identity, never from an event.
+// Names the Socket.IO rooms (audiences) of a class. Names derive from the authenticated identity, never from client
+// input.
 import type { Server, Socket } from 'socket.io';
 import type { ServerEvents } from '../wire/events';
 import type { Rejection } from '../wire/rejections';
@@ -12,7 +13,7 @@ export const teacherAudience = ({ id }: Room): string => `${id}/teacher`;
 export const allStudentsAudience = ({ id }: Room): string => `${id}/students`;
 export const studentAudience = ({ id }: Room, number: number): string => `${id}/${number}`;
 
-/** Sends the reason to every socket in the audience and disconnects it, whichever server it is on. */
+/** Sends `reason` to every socket in the audience, on any server, and disconnects those sockets. */
 export function disconnectAudience(audience: ReturnType<ClassServer['to']>, reason: Rejection): void {
   audience.emit('closed', reason);
   audience.disconnectSockets(true);

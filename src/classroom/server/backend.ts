@@ -26,10 +26,7 @@ export const memoryBackend = (): Backend => ({
 
 const RECONNECT_MS = 500;
 const HEARTBEAT_MS = 1000;
-/**
- * Redis counts as hung after this many heartbeat intervals without a response. If this process itself stalls, the whole
- * stall counts as only one interval.
- */
+/** Redis counts as hung after this many unanswered heartbeat intervals. A stall of this process counts as only one. */
 const MAX_MISSED_HEARTBEATS = 5;
 const CONNECT_TIMEOUT_MS = 10_000;
 const STREAM = `${PREFIX}:events`;
@@ -119,10 +116,7 @@ async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
   }
 }
 
-/**
- * Checks Redis permissions up front, because the Socket.IO adapter crashes if a subscription is denied and retries
- * forever if a read is denied.
- */
+/** Fails early if permissions are missing: the Socket.IO adapter would crash on subscribing, or retry reads forever. */
 async function checkPermissions(redis: Redis): Promise<void> {
   await redis.subscribe([`${PREFIX}#/#`, `${PREFIX}#/#check#`], () => undefined);
   await redis.unsubscribe();

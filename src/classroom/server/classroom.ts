@@ -14,7 +14,7 @@ import { Sessions } from './sessions';
 
 export interface ClassroomOptions {
   readonly backend: Backend;
-  /** Returns the page's address for other devices, if they can reach it. */
+  /** Returns the page's URL for other devices, or undefined if only this computer can connect. */
   readonly publicUrl: () => string | undefined;
   readonly log: (message: string) => void;
   readonly maxRooms?: number;
@@ -24,7 +24,6 @@ export interface ClassroomOptions {
 export interface Classroom {
   /** The secret of the teacher link. Servers that share a backend have the same key. */
   readonly key: string;
-  /** The listener for an HTTP server's `upgrade` event. */
   readonly onUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
   /** Responds to a plain HTTP request for the WebSocket's path. Returns false for any other request. */
   readonly onRequest: (request: IncomingMessage, response: ServerResponse) => boolean;

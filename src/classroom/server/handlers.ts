@@ -38,7 +38,6 @@ const validatedHandler =
     return handle(parsed.data);
   };
 
-/** Handlers for the events that a teacher may send. */
 export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string): Handlers<TeacherCalls> => ({
   sync: validatedHandler(emptySchema, async () => {
     const [{ code }, state, participants] = await Promise.all([
@@ -79,10 +78,7 @@ export const teacherHandlers = (io: ClassServer, room: Room, publicUrl?: string)
   }),
 });
 
-/**
- * Handlers for the events that a student may send. Resending a vote or request that is already stored succeeds, even if
- * the teacher has since frozen input or changed the activity.
- */
+/** Resending a stored vote or request succeeds, even if the teacher has since frozen input or changed the activity. */
 export function studentHandlers(io: ClassServer, identity: StudentIdentity): Handlers<StudentCalls> {
   const { room, number, token } = identity;
   const teacher = io.to(teacherAudience(room));

@@ -4,8 +4,8 @@ import type { IncomingHttpHeaders } from 'node:http';
 export const isLoopback = (host: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\]|::1)$/.test(host);
 
 /**
- * Accepts pages from `publicUrl` and from the host that the request names. A server without a public address accepts
- * only loopback names, which defeats DNS rebinding.
+ * Accepts a page whose origin matches `publicUrl` or the request's Host header. Without `publicUrl`, the host must be a
+ * loopback name, which defeats DNS rebinding.
  */
 export function isAllowedOrigin({ origin = '', host }: IncomingHttpHeaders, publicUrl: string | undefined): boolean {
   if (!URL.canParse(origin)) return false;

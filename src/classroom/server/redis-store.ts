@@ -29,7 +29,7 @@ redis.call('HSET', room, unpack(ARGV, 4))
 redis.call('PEXPIRE', room, lifetime)
 return 'created'`;
 
-/** Checks that the room exists, so that a late write cannot recreate it without an expiry time. */
+/** Lua that reads a field's version. It exits if the room is gone, so that late writes cannot recreate the room. */
 const CURRENT_VERSION = `
 if redis.call('EXISTS', KEYS[1]) == 0 then return false end
 local stored = redis.call('HGET', KEYS[1], ARGV[1])
@@ -66,8 +66,8 @@ export class RedisStore implements RoomStore {
   }
 
   /**
-   * Checks that Redis responds, and announces this server's teacher key. If Redis loses its data, the next server to
-   * start creates a different key; the announcements let every server accept the teacher links of all the others.
+   * Checks that Redis responds, and announces this server's teacher key. After Redis loses its data, servers can end up
+   * with different keys. The announcements let each server accept the others' teacher links.
    */
   async heartbeat(): Promise<void> {
     const key = this.#key;

@@ -18,7 +18,7 @@ interface Fields {
   readonly joined: number;
   /** The student's number, by token hash. */
   readonly [field: `token:${string}`]: number;
-  /** The owner's token hash, by lowercase name. */
+  /** The token hash of the student who has this name, by lowercase name. */
   readonly [field: `name:${string}`]: string;
   readonly [field: `student:${number}`]: Pick<Participant, 'name' | 'isRemoved'>;
   readonly [field: `vote:${number}`]: Vote;
@@ -60,7 +60,6 @@ export class Room {
     return requireOpenRoom(await this.store.increment(this.id, 'joined'));
   }
 
-  /** Whether the class has space for the student with this number. Removed students free their places. */
   async hasSpaceForStudent(number: number): Promise<boolean> {
     if (number <= MAX_STUDENTS || number > MAX_JOINS) return number <= MAX_STUDENTS;
     const earlier = await this.read(...Array.from({ length: number - 1 }, (_, i) => `student:${i + 1}` as const));

@@ -1,4 +1,4 @@
-// Serves authenticated connections. Every event is checked for its rate, the sender's role and its schema.
+// Serves authenticated connections. Checks each event's rate limit, sender role and schema.
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import { thrownMessage } from '../../base/lab-error';
 import type { Reply } from '../wire/events';
@@ -70,7 +70,7 @@ export class Sessions {
     };
     socket.onAny((event: unknown, input: unknown, acknowledge: unknown) => {
       void handle(event, input).then((reply) => {
-        // The client then reconnects, perhaps to a server that can reach the storage, and resends the event.
+        // Closing makes the client reconnect and resend the event, perhaps to a server that can reach the storage.
         if ('rejected' in reply && reply.rejected === 'unavailable') socket.conn.close();
         else if (typeof acknowledge === 'function') acknowledge(reply);
       });

@@ -1,7 +1,7 @@
 // Runs the `class` subcommand as its own process and reads the teacher link that it prints.
 import { execa, type Options } from 'execa';
 
-/** `command` is the program and its arguments up to and including `class`. */
+/** `command` is the program and its arguments up to and including the `class` subcommand. */
 export async function startClassProcess(
   command: readonly string[],
   args: readonly string[] = [],
@@ -38,5 +38,5 @@ export async function startClassProcess(
   };
 }
 
-/** Runs the command from the sources. The working directory must be the project's root. */
+/** The command line that runs the `class` subcommand from source. The working directory must be the project's root. */
 export const CLASS_FROM_SOURCE = [process.execPath, '--import', 'tsx', 'src/cli/npm-run.ts', 'class'];

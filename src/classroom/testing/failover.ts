@@ -21,8 +21,7 @@ async function waitUntil(isDone: () => boolean): Promise<void> {
 }
 
 /**
- * Creates a student client with a `when(condition)` that rechecks on each client change. It does not poll, because
- * thousands of polling loops would starve the process.
+ * Creates a student client. `when(condition)` waits on client changes: thousands of polling loops would be too slow.
  */
 export function watchedStudent(url: string, code: string, name: string) {
   let check = (): void => undefined;

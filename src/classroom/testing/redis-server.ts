@@ -40,7 +40,7 @@ export async function startRedis(): Promise<{
       void server.then(() => resolve(false));
     });
     const stop = async (): Promise<void> => {
-      server.kill('SIGKILL'); // also ends a stopped process
+      server.kill('SIGKILL'); // also kills a process suspended by SIGSTOP
       await server;
     };
     if (isReady) return { url: `redis://127.0.0.1:${port}`, signal: (name) => void server.kill(name), stop };

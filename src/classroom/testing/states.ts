@@ -1,4 +1,4 @@
-// Activities for tests and benchmarks.
+// Sample class activities (polls, lessons and the shared cart) for tests and benchmarks.
 import type { Activity, Poll } from '../wire/schemas';
 
 export const pollWithId = (id: number): Poll => ({ id, question: 'Does it succeed?', answers: ['yes', 'no', 'maybe'] });

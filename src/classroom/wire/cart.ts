@@ -7,8 +7,8 @@ export const CART_KEY = 'cart:class';
 export const SUGGESTED_ITEMS: readonly string[] = ['pen', 'ink', 'book', 'lamp', 'mug', 'tea'];
 
 /**
- * Assigns students to nodes. The teacher's page and the phones compute the same result. Students alternate between the
- * sides in order of joining, and between the nodes of their side.
+ * Assigns a student to a side of the network partition and to a node on that side, both round-robin in joining order.
+ * The teacher's page and the phones compute the same result.
  */
 export function assignedSideAndNode(
   student: number,

@@ -34,7 +34,7 @@ export interface StudentSnapshot extends Participant {
   readonly response?: CartResponse | undefined;
 }
 
-/** Client events. The server acknowledges each with a Reply once its effect is stored. */
+/** The events that a teacher sends. The server acknowledges each with a Reply once its effect is stored. */
 export interface TeacherCalls {
   readonly sync: (input: Record<string, never>) => TeacherSnapshot;
   readonly publish: (state: ClassState) => null;

@@ -12,15 +12,13 @@ export const MAX_MESSAGE_BYTES = 64 * 1024;
 export const STUDENT_RATE = { points: 30, duration: 10 } as const;
 /** High enough for the teacher's page to respond to every request from a full class. */
 export const TEACHER_RATE = { points: 20_000, duration: 10 } as const;
-/** Wrong join codes per address. Invitations from the QR code and tokens cannot be guessed, so they are exempt. */
+/** Limits wrong join codes per address. QR code invitations and tokens are exempt, because they are unguessable. */
 export const GUESS_RATE = { points: 120, duration: 60 } as const;
 
 export const MAX_NAME_LENGTH = 24;
 export const MAX_ITEM_LENGTH = 24;
 export const MAX_CART_ITEMS = 300;
-/**
- * The most items that a response lists. Merged siblings can exceed MAX_CART_ITEMS; this many still fit in a message.
- */
+/** The most items that a response lists. Merged siblings can exceed MAX_CART_ITEMS, and this many fit in a message. */
 export const MAX_LISTED_ITEMS = 2 * MAX_CART_ITEMS;
 
 /** Omits 0, 1, I, L and O, which are easily confused on a projector. */

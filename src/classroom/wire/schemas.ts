@@ -7,10 +7,7 @@ const secret = z.string().regex(/^[0-9a-f]{32}$/);
 const sequence = z.int().min(1);
 const studentNumber = z.int().min(1).max(MAX_JOINS);
 
-/**
- * A schema for text typed by a student. Invisible characters are replaced, because they could disguise a name or
- * reorder the text around it.
- */
+/** Removes invisible characters, because they could disguise a student's name or reorder the text around it. */
 const studentTextSchema = (maxLength: number) =>
   z
     .string()
@@ -45,7 +42,7 @@ const activitySchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('lesson'),
     title: z.string().max(300),
-    /** The step number, from 1. */
+    /** The number of the current lesson step, from 1. */
     step: sequence,
     steps: sequence,
     text: z.string().max(8000),
@@ -56,7 +53,7 @@ const activitySchema = z.discriminatedUnion('kind', [
       .optional(),
     poll: pollSchema.optional(),
   }),
-  /** A cluster without a partition has a single side. */
+  /** `sides` are the sides of the network partition. A cluster without a partition has one side. */
   z.strictObject({ kind: z.literal('cart'), sides: z.array(sideSchema).min(1).max(64) }),
 ]);
 

@@ -17,24 +17,18 @@ export interface OpenOptions {
   /** The lab's name, used to name the workers' databases, channels and locks. */
   readonly name: string;
   readonly cluster: Cluster;
-  /**
-   * If set, resumes the stored cluster and uses `cluster` only if none is stored. If not set, `cluster` replaces the
-   * stored cluster.
-   */
+  /** If set, resumes the stored cluster, if there is one. Otherwise `cluster` replaces the stored cluster. */
   readonly resume?: ResumeOptions;
   /** Opens no journal, so an in-process cluster leaves browser storage untouched. */
   readonly transient?: boolean;
   /** Commands of a replay: each takes effect when lab time reaches it. */
   readonly log?: readonly LoggedCommand[];
   /**
-   * For an in-process replay: every session of the run. The earlier sessions are replayed, and the lab opens at the
-   * start of the last one, whose commands are omitted here.
+   * For an in-process replay: every session (page load) of the run. Earlier sessions are replayed first, and the lab
+   * opens at the start of the last session. The last session's commands are not included here.
    */
   readonly sessions?: readonly ReplaySession[];
-  /**
-   * How many events may be buffered before they are added to the trace hash and the views. The default is small, so
-   * that processing the buffer never blocks the page.
-   */
+  /** Events to buffer before hashing and projecting them. The default is small, so that this never blocks the page. */
   readonly traceBacklog?: number;
 }
 
@@ -48,10 +42,7 @@ export interface ResumeOptions {
   readonly earlier: LegacyCluster | undefined;
   /** The error message if a legacy cluster was stored but could not be read. */
   readonly unreadable: string | undefined;
-  /**
-   * The latest lab time that the user saw before the reload. `created` identifies the cluster that this time belongs
-   * to.
-   */
+  /** The latest lab time shown before the reload, and the creation time of the cluster that it belongs to. */
   readonly seen: { readonly created: number; readonly at: LabTime } | undefined;
 }
 
@@ -66,9 +57,9 @@ export interface OpenedSession {
 }
 
 export interface ConductorPorts {
-  /** `diskOf` supplies the initial memory disks of an in-process executor. */
+  /** Creates the executor that runs the nodes. `diskOf` supplies the initial memory disks of in-process nodes. */
   readonly executorFor: (cluster: Cluster, name: string, diskOf?: (node: NodeId) => Disk) => MaybePromise<Executor>;
-  /** Returns the disk for a cluster's journal; undefined where clusters are never resumed. */
+  /** Returns the disk for a cluster's journal. Omitted in environments that never resume a cluster. */
   readonly journalDisk?: (name: string) => Disk;
   /** Returns the browser's remaining storage quota. If omitted, space is unlimited. */
   readonly freeBytes?: () => Promise<number>;
@@ -102,10 +93,7 @@ export interface ConductorState {
   readonly unsaved: string | undefined;
 }
 
-/**
- * Conditions that other concurrent scripts are waiting for. If one is met before the call's own goal, the call stops
- * early and returns `false`.
- */
+/** What other concurrent scripts are waiting for. If one of these happens first, a call stops and returns `false`. */
 export interface WakeConditions {
   /** Stop when any of these requests has a response. */
   readonly answered: readonly RequestId[];

@@ -1,5 +1,5 @@
-// The conductor's API. ClusterRun decides what happens and Driver decides when the clock advances. All arguments and
-// results are plain data, so that the conductor can run in a worker.
+// The conductor is the simulation's control API. ClusterRun decides what happens, and Driver decides when the clock
+// advances. All arguments and results are plain data, so that the conductor can run in a worker.
 
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -30,7 +30,7 @@ const STUCK_AFTER_US = 3_600_000_000;
 export class Conductor {
   readonly #ports: ConductorPorts;
   #opened: Driver | undefined;
-  /** The sessions being replayed; undefined outside a replay. */
+  /** The sessions (page loads) of the run being replayed; undefined outside a replay. */
   #sessions: readonly ReplaySession[] | undefined;
 
   constructor(ports: ConductorPorts) {
@@ -55,8 +55,7 @@ export class Conductor {
   }
 
   /**
-   * Applies the commands in order at one lab time, before any other event at that time. If one is invalid, rejects with
-   * a LabError and applies none.
+   * Applies the commands in order, before any other event at the current lab time. If one is invalid, none is applied.
    */
   submit(commands: readonly Command[]): Promise<readonly LoggedCommand[]> {
     const { run } = this.#driver;
@@ -106,7 +105,7 @@ export class Conductor {
     const isDone = (request: RequestId): boolean =>
       stage === 'closed' ? !run.isOpen(request) : run.isAnswered(request);
     const drivesClock = (): boolean => driver.transport === 'on-demand';
-    // While another script is sleeping, a request at a paused node is not stuck: that script may resume the node.
+    // If another script will wake up later, it may resume a paused node, so a request waiting there is not stuck.
     const isStuck = (request: RequestId): boolean =>
       drivesClock() && wakeConditions?.at === undefined && run.blockingPausedNode(request) !== undefined;
     const limit = addTime(run.now, STUCK_AFTER_US);
@@ -147,7 +146,7 @@ export class Conductor {
     );
   }
 
-  /** Makes lab time follow the wall clock at the given speed, by default the previous speed. */
+  /** Makes lab time follow the wall clock at the given speed. */
   play(speed: Speed = this.#driver.speed): Promise<void> {
     return this.#driver.runBetweenWindows(
       () => checkSpeed(speed),
@@ -170,8 +169,7 @@ export class Conductor {
   }
 
   /**
-   * Exports the durable data of a node, running or not, as a zipped LevelDB directory. Rejects with a LabError if the
-   * disk cannot be read.
+   * Exports a node's durable data as a zipped LevelDB directory, even if the node is down. Rejects if it is unreadable.
    */
   async exportDisk(node: NodeId): Promise<Uint8Array> {
     const { run } = this.#driver;
@@ -185,7 +183,7 @@ export class Conductor {
     return packDisk(outcome.value);
   }
 
-  /** Answers a read-only query between two simulation windows. A failure rejects only this call. */
+  /** Answers a read-only query while no node is processing events. A failure rejects only this call. */
   async inspect(query: Query): Promise<Inspected<Query>> {
     const { run } = this.#driver;
     let at = run.now;
@@ -203,9 +201,7 @@ export class Conductor {
     return this.#driver.state();
   }
 
-  /**
-   * Returns the hex SHA-256 of the trace so far, as one JSON line per event, excluding messages from outside the lab.
-   */
+  /** Returns the hex SHA-256 of the trace so far (one JSON line per event), without messages from outside the lab. */
   hash(): string {
     return this.#driver.run.hash();
   }
@@ -214,10 +210,7 @@ export class Conductor {
     return this.#driver.run.log;
   }
 
-  /**
-   * Returns all sessions of this cluster, including the saved part of the current one. Returns undefined if the log is
-   * incomplete or exceeds `maxBytes`.
-   */
+  /** Returns the saved log of every session (page load), or undefined if it is incomplete or exceeds `maxBytes`. */
   async sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined> {
     return this.#sessions ?? this.#driver.run.sessions(maxBytes);
   }

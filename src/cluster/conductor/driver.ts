@@ -1,6 +1,5 @@
-// The loop that advances lab time. Between simulation windows it runs queued calls, notifies listeners and resolves
-// finished goals (calls that wait for a condition). It then runs at full speed towards a goal, plays at wall-clock
-// pace, or sleeps until there is work.
+// The loop that advances lab time. Each iteration runs queued calls, notifies listeners and resolves finished goals
+// (calls that wait for a condition). It then runs at full speed towards a goal, plays at wall-clock pace, or sleeps.
 
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -22,7 +21,7 @@ const MIN_TICK_MS = 16;
 const MAX_TICK_MS = 125;
 /** Maximum lab time to simulate before yielding to the event loop. Each such slice ends at a multiple of this value. */
 const MAX_SLICE_US = 1_000_000;
-/** How long a closing lab waits for its journal. */
+/** How long `close` waits for the journal to finish writing. */
 const JOURNAL_CLOSE_TIMEOUT_MS = 3000;
 /** Maximum number of calls waiting for lab time to advance; more are rejected. */
 const MAX_GOALS = 10_000;
@@ -47,9 +46,8 @@ export class Driver {
   #pace = 0;
   #pacer: Pacer;
   readonly #speedup = new RepetitionSpeedup();
-  /** The number of closed requests when the playback speed-up was last updated. */
+  /** The number of finished requests at the last update of `#speedup`. */
   #seenRequests = 0;
-  /** The state last sent to listeners. */
   #reportedState: ConductorState | undefined;
   #wake: () => void = () => {};
 
@@ -94,8 +92,8 @@ export class Driver {
   }
 
   /**
-   * Runs `check`, then `work`, between two simulation windows. An error from `check` rejects only this call; an error
-   * from `work` fails the whole lab.
+   * Runs `check`, then `work`, while no node is processing events. An error from `check` rejects only this call; an
+   * error from `work` fails the whole lab.
    */
   runBetweenWindows<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
@@ -189,13 +187,11 @@ export class Driver {
     return Math.min(MAX_TICK_MS, Math.max(MIN_TICK_MS, (nextAt - now) / 1000 / pace));
   }
 
-  // Simulates up to lab time `limit`, stopping early if the main loop has other work. Returns false if no events were
-  // left to run.
+  // Simulates one time slice, up to lab time `limit` at most. Returns false if no events remain in that slice.
   async #runTo(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
-    // End each slice at a fixed lab-time boundary, so that the time at which a goal stops does not depend on machine
-    // speed.
+    // End slices at fixed lab-time boundaries, so that the lab time at which a wait ends is independent of CPU speed.
     const sliceEnd = (Math.floor(this.run.now / MAX_SLICE_US) + 1) * MAX_SLICE_US;
     const end = labTime(Math.min(limit, sliceEnd));
     for (;;) {
@@ -206,7 +202,7 @@ export class Driver {
     }
   }
 
-  // Waits for the journal first, so that listeners never see anything that a browser crash could undo.
+  // Flushes the journal first, so that listeners never see anything that a browser crash could undo.
   async #notifyListeners(): Promise<void> {
     const { events: onEvents, replies: onReplies } = this.#ports.listeners;
     const settled = this.run.flushJournal();

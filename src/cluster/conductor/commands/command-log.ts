@@ -25,7 +25,7 @@ export class CommandLog {
     this.checkCommandLimit(0);
   }
 
-  /** When the next command of the replay takes effect. */
+  /** The lab time of the next command to replay; Infinity if there is none. */
   get nextAt(): number {
     return this.#upcoming[this.#taken]?.at ?? Number.POSITIVE_INFINITY;
   }

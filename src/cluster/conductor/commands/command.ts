@@ -42,20 +42,17 @@ export type Command =
   /** Has no effect if the load has ended. */
   | { readonly kind: 'StopLoad'; readonly load: RequestId };
 
-/**
- * What the user does to an in-flight message. `deliver` delivers it immediately; `duplicate` delivers a second copy
- * right after the original.
- */
+/** What the user does to an in-flight message. `deliver`: deliver it now. `duplicate`: deliver it twice in a row. */
 export type MessageFate = 'deliver' | 'drop' | 'duplicate' | { readonly delayMs: number };
 
 export interface RequestCommand {
   readonly kind: 'Request';
   readonly request: ClientRequest<GivenContext>;
-  /** The node to contact. Default: the first live, unpaused home replica of the key, else the first such node. */
+  /** The node to contact. Default: the key's first running home replica or, failing that, the first running node. */
   readonly via: NodeId | undefined;
   /**
-   * True if the client sent this request while still awaiting another response. In a replay, a request without this
-   * flag waits for the responses to its client's earlier requests.
+   * True if the client did not wait for its earlier requests to finish before sending this one. If not set, a replay
+   * holds this request back until those requests have responses.
    */
   readonly meanwhile?: true;
 }
@@ -64,13 +61,11 @@ export interface RequestCommand {
  * The causal context of a put or delete: none (undefined), the context that the client last received for the key
  * (`known`), or the context in the response to an earlier request.
  *
- * The log stores these references instead of the vector clock, so a replay with another seed or other settings never
- * overwrites versions that its client has not read. A literal clock is logged only if no response in this run supplied
- * it.
+ * Logging a reference instead of the vector clock ensures that a replay with another seed or other settings never
+ * overwrites versions that its client has not read. A literal clock is logged only if it came from no response.
  */
 export type GivenContext = undefined | 'known' | { readonly answer: RequestId } | Clock;
 
-/** A directed link. */
 export interface Link {
   readonly from: NodeId;
   readonly to: NodeId;

@@ -45,10 +45,7 @@ export function packDisk(files: readonly ExportedFile[]): Uint8Array {
 /** Whether a ring stored on a disk is part of this cluster's history. */
 export type IsKnownRing = (ring: RingConfiguration) => boolean;
 
-/**
- * Unzips and validates a disk image for import into `node`. Throws LabError `bad-import` with the reason if any part is
- * invalid.
- */
+/** Unzips and validates a disk image for import into `node`. Throws LabError `bad-import` if any part is invalid. */
 export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: NodeId): DiskImage {
   const disk = diskFromFiles(findLevelDbDirectory(unzipFiles(zip, MAX_IMPORT_MIB, rejectImport), rejectImport));
   try {
@@ -66,8 +63,8 @@ export function unpackDisk(zip: Uint8Array, isKnownRing: IsKnownRing, node: Node
 
 // Validates every record, deletes the node-specific ones, and returns the number of keys and hints left.
 //
-// Purge records and the counter floor (a lower bound for new clock counters) are kept, so that deleted keys stay
-// deleted. This cluster's ring is kept too, because after all disks are restored it is the only record of membership.
+// Keeps the records of purged tombstones and the lower bound for new clock counters, so that deleted keys stay deleted.
+// Keeps this cluster's ring, which is the only record of membership once all disks have been replaced by imports.
 // Hints addressed to `node` become its replicas.
 function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeId): number {
   let records = 0;
@@ -89,8 +86,7 @@ function stripNodeIdentity(engine: Engine, isKnownRing: IsKnownRing, node: NodeI
 }
 
 /**
- * If the record is a hint addressed to `node`, stores its versions as that node's replica (unless the key is already
- * stored) and returns true.
+ * Returns true if the record is a hint for `node`. Stores the hint as `node`'s replica, unless the key already exists.
  */
 function applyOwnHint(engine: Engine, name: string, value: Uint8Array, node: NodeId): boolean {
   const record = parseRecordKey(name);

@@ -8,10 +8,7 @@ import type { ExportedFile } from '../../../storage/import-export/export-files';
 import { fileWrites } from '../../../storage/import-export/import-files';
 import { QUARANTINE_FOLDER } from '../../../storage/import-export/quarantine';
 
-/**
- * Returns the files of the only folder that contains CURRENT, with relative paths. Ignores the quarantined disk that an
- * export may include.
- */
+/** Returns the files of the one folder that contains CURRENT, with relative paths. Ignores a quarantine subfolder. */
 export function findLevelDbDirectory(files: readonly ExportedFile[], reject: (why: string) => never): ExportedFile[] {
   const folders = files.flatMap(([path]) => (/(^|\/)CURRENT$/.test(path) ? [path.slice(0, -'CURRENT'.length)] : []));
   const candidates = folders.filter((folder) => !folders.some((other) => folder === `${other}${QUARANTINE_FOLDER}`));

@@ -13,10 +13,7 @@ const OTHER_ARCHIVES: readonly (readonly [name: string, begin: readonly number[]
   ['Zstandard', [0x28, 0xb5, 0x2f, 0xfd]],
 ];
 
-/**
- * Zip compression method IDs (APPNOTE.TXT, 4.4.5). Only Stored and Deflate are supported; `METHODS` names the others
- * for error messages.
- */
+/** Zip compression method IDs (APPNOTE.TXT, 4.4.5). `METHODS` names the unsupported ones for error messages. */
 const STORED = 0;
 const DEFLATE = 8;
 const METHODS: Readonly<Record<number, string>> = {
@@ -31,9 +28,7 @@ const METHODS: Readonly<Record<number, string>> = {
   99: 'AES',
 };
 
-/**
- * Extracts all files and converts Windows backslashes in paths to slashes. On failure, calls `reject` with the reason.
- */
+/** Extracts all files and converts backslashes in paths to slashes. On failure, calls `reject` with the reason. */
 export function unzipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) => never): ExportedFile[] {
   let remainingBytes = maxMiB * 1024 * 1024;
   if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchiveFormat(zip) ?? 'not a zip file'}`);
@@ -69,9 +64,7 @@ const END_RECORD = 0x06054b50;
 const END_BYTES = 22;
 const ENCRYPTED = 1;
 
-/**
- * True if any file in the zip is encrypted. The unzip library ignores that flag and would report the zip as damaged.
- */
+/** The unzip library ignores the encryption flag and would report a password-protected zip as damaged. */
 function hasPassword(zip: Uint8Array): boolean {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   let end = zip.length - END_BYTES;

@@ -1,5 +1,4 @@
-// Answers an inspection query by asking the nodes. It runs between two simulation windows, so all responses describe
-// the same instant.
+// Answers an inspection query by asking the nodes. Lab time stands still meanwhile, so all responses are consistent.
 import { assertUnreachable } from '../../../base/assert';
 import type { NodeId } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';

@@ -88,9 +88,7 @@ function replicaPairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): 
   });
 }
 
-/**
- * Sorts replica pairs so that the best one to display is first: the requested range and pair, then pairs that differ.
- */
+/** Sorts replica pairs by relevance: the requested range and pair first, then pairs whose Merkle roots differ. */
 function rankCandidates(candidates: Candidate[], query: MerkleQuery, keyRange: string | undefined): Candidate[] {
   const criteria: readonly ((one: Candidate) => boolean | number)[] = [
     ({ range }) => range === query.range,

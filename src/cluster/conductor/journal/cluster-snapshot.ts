@@ -15,7 +15,7 @@ export interface ClusterSnapshot {
   readonly at: LabTime;
   /** The nodes, in the order that breaks ties between simultaneous events. */
   readonly hosts: readonly HostSnapshot[];
-  /** Links that differ from the settings. */
+  /** Network links whose state differs from the cluster's settings. */
   readonly links: readonly LinkChange[];
   /** The newest known ring; undefined for the initial one. */
   readonly ring: KnownRing | undefined;
@@ -27,7 +27,7 @@ export interface ClusterSnapshot {
 
 export interface HostSnapshot {
   readonly node: NodeId;
-  /** `up`: running or about to restart. `left`: one of the cluster's original nodes, since removed permanently. */
+  /** `up`: running or about to restart. `left`: an original member of the cluster that was permanently removed. */
   readonly state: 'up' | 'paused' | 'down' | 'left';
   /** The highest incarnation issued to or reported by the node. */
   readonly incarnation: number;
@@ -35,11 +35,11 @@ export interface HostSnapshot {
   readonly hasStored: boolean;
   /** Whether the node has lost data that is not yet known to be restored (data-loss-tracker.ts). */
   readonly hasLostData: boolean;
-  /** Set once the user has removed the node a second time, which accepts the loss of its data. */
+  /** Set if the user forced the node's removal by requesting it twice, and so accepted the loss of its data. */
   readonly isAbandoned?: true | undefined;
-  /** Undefined means the configured latency. */
+  /** The node's disk latency; undefined if the cluster's default applies. */
   readonly disk: DiskLatency | undefined;
-  /** Undefined means no offset or drift. */
+  /** The offset and drift of the node's clock; undefined if it has neither. */
   readonly clock: NodeClock | undefined;
   /** Set for a node added after the cluster was created. */
   readonly joining: JoinSpec | undefined;

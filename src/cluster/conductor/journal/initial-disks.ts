@@ -1,5 +1,5 @@
-// Compressed copies of the nodes' disks at the start of a session. A replay starts from these copies when the command
-// log cannot reproduce the disks, for example because they date from the first release, which logged no commands.
+// Compressed copies of the nodes' disks at the start of a session. A replay starts from these copies if the command log
+// cannot reproduce the disks, such as disks written by the first release, which logged no commands.
 import { deflateSync, inflateSync } from 'fflate';
 import { ByteWriter } from '../../../base/byte-writer';
 import { textOf } from '../../../base/bytes';
@@ -12,19 +12,18 @@ import type { DiskCopy } from '../../../storage/import-export/disk-copy';
 import type { DiskSummary } from '../../wire/disk-summary';
 import type { Executor } from '../../wire/executor';
 
-/** Limit for all disks together, uncompressed. */
+/** The size limit for all disk copies together, uncompressed. */
 const MAX_MIB = 32;
 const MAX_BYTES = MAX_MIB * 1024 * 1024;
 
-/** A disk at the start of a session. */
 export interface InitialDisk extends DiskSummary {
-  /** The compressed contents; undefined if the log can reproduce them. */
+  /** The compressed disk contents; undefined if replaying the command log can reproduce them. */
   readonly copy?: Uint8Array;
 }
 
 type CopiedDisk = DiskSummary & Required<InitialDisk>;
 
-/** Copies each disk. Returns undefined if they exceed the size limit. REQUIRES: no node is running. */
+/** Copies each disk. Returns undefined if the copies exceed the size limit. REQUIRES: no node is running. */
 export function* withCopies(
   executor: Executor,
   disks: readonly DiskSummary[],

@@ -21,17 +21,13 @@ import {
 } from './journal';
 import { decodeCommandLine, decodeSessionStart, type SessionStart } from './log-lines';
 
-/**
- * The journal's undecoded records: cluster parameters (`first`), head record (`now`) and snapshot (`standing`).
- * parse-journal.ts decodes them.
- */
+/** The journal's undecoded records: cluster parameters (`first`), head record (`now`) and snapshot (`standing`). */
 export interface StoredPages {
   readonly first: Uint8Array;
   readonly now: Uint8Array | undefined;
   readonly standing: Uint8Array | undefined;
 }
 
-/** The head record of an empty journal. */
 export const INITIAL_HEAD: JournalHead = { at: labTime(0), standingBytes: 0, logBytes: 0, isLogging: true, imports: 0 };
 
 /** Returns undefined if no cluster was ever saved. */
@@ -43,8 +39,8 @@ export function* readPages(session: DiskSession): Steps<StoredPages | undefined>
 }
 
 /**
- * Replaces the stored cluster in one transaction. If the disk is full, it deletes the old log and snapshot (leaving the
- * old cluster empty), calls `freeSpace`, and then writes the new cluster.
+ * Replaces the stored cluster in one transaction. If the disk is full, it first deletes the old log and snapshot, then
+ * calls `freeSpace`, then writes the new cluster.
  */
 export function* resetJournal(
   session: DiskSession,
@@ -75,7 +71,7 @@ export function* hasCompleteLog(
   return isComplete && files.length === last - from + 1;
 }
 
-/** Deletes a log that cannot be replayed. */
+/** Deletes the command log and the disk copies that it refers to. */
 export function* removeLog(session: DiskSession): Steps<void> {
   const old = yield* deleteAllFilesWrites(session, ['wal', 'sst']);
   if (old.length > 0) yield* wait(session.commit(old));

@@ -35,7 +35,7 @@ export const FORMAT = 2;
 export const CLUSTER_PAGE = 1;
 export const SNAPSHOT_PAGE = 2;
 
-/** The `meta` key of the head record, which is rewritten with every write. */
+/** The `meta` key of the journal's head record (JournalHead), which every flush of new data rewrites. */
 export const HEAD_KEY = 'NOW';
 
 export interface JournalHead {
@@ -70,7 +70,7 @@ export class Journal {
   #file = 0;
   #nextChunk = 0;
 
-  /** The reason why this session has no command log, if it has none. */
+  /** Why this session's commands are not logged; undefined if they are. */
   readonly noLogError: LabError | undefined;
 
   /** `head` is the head record currently on disk. */
@@ -94,12 +94,11 @@ export class Journal {
     return this.#writer.lastError?.message;
   }
 
-  /** Log size over all sessions, including disk copies. */
   get logBytes(): number {
     return this.#head.logBytes;
   }
 
-  /** Stops logging because the log no longer reproduces the run. */
+  /** Stops logging commands. Call it when the log can no longer reproduce the run. */
   abandonLog(): void {
     if (this.#head.isLogging) this.#head = { ...this.#head, isLogging: false };
   }
@@ -137,8 +136,7 @@ export class Journal {
   }
 
   /**
-   * Logs the line that `lineWith` builds. `lineWith` receives `put`, which saves a disk image as a separate file and
-   * returns its file number.
+   * Logs the line that `lineWith` builds. Its `put` argument saves a disk image separately and returns the file number.
    */
   #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
     const disks: Uint8Array[] = [];
@@ -167,7 +165,7 @@ export class Journal {
     this.#lines = [];
     this.#nextChunk += log.length;
     this.#writer.queueWrites(log);
-    // Write the cluster parameters on the first write, because a migrated cluster has not stored them yet. Write them
+    // Write the cluster parameters on the first flush, because a cluster migrated from format 1 lacks them. Write them
     // again after an error, because the browser may have cleared the disk.
     const isIntact = this.#sentSnapshot !== '' && this.writeError === undefined;
     if (!isIntact) this.#writer.queueWrites(clusterPageWrites(this.#clusterPage));

@@ -11,22 +11,17 @@ export interface SessionStart {
   readonly session: number;
   /** The cluster's state at the start; undefined in the first session. */
   readonly standing: ClusterSnapshot | undefined;
-  /**
-   * The nodes' disks at the start of this session. Their watermarks show which writes of the previous session were
-   * durable.
-   */
+  /** The nodes' disks at the start. Each disk's watermark identifies the last write that it stored. */
   readonly disks: readonly InitialDisk[];
 }
 
-/**
- * Encodes a session's initial state as a JSON line. `put` stores a disk copy separately and returns its file number.
- */
+/** `put` stores a disk copy separately and returns its file number. */
 export function encodeSessionStart({ disks, ...rest }: SessionStart, put: (copy: Uint8Array) => number): string {
   const stored = disks.map(({ copy, ...disk }) => (copy === undefined ? disk : { ...disk, copy: put(copy) }));
   return JSON.stringify({ ...rest, disks: stored });
 }
 
-/** Decodes a line written by `encodeSessionStart`. `copyOf` returns the disk copy stored under a file number. */
+/** `copyOf` returns the disk copy stored under a file number. */
 export function decodeSessionStart(line: string, copyOf: (file: number) => Uint8Array): SessionStart {
   const { session, standing, disks } = JSON.parse(line);
   const held = disks.map((disk: { copy?: number }) =>
@@ -37,7 +32,7 @@ export function decodeSessionStart(line: string, copyOf: (file: number) => Uint8
 
 type StoredValue = Exclude<Value, { type: 'bytes' }> | { readonly type: 'bytes'; readonly base64: string };
 
-/** Encodes a command as a JSON line. `put` stores an imported disk's zip separately and returns its file number. */
+/** `put` stores an imported disk's zip separately and returns its file number. */
 export function encodeCommandLine({ at, command }: LoggedCommand, put: (zip: Uint8Array) => number): string {
   if (command.kind === 'ImportDisk') {
     return JSON.stringify({ at, command: { ...command, zip: put(fromBase64(command.zip)) } });
@@ -49,10 +44,7 @@ export function encodeCommandLine({ at, command }: LoggedCommand, put: (zip: Uin
   return JSON.stringify({ at, command: { ...command, request: { ...command.request, value } } });
 }
 
-/**
- * Decodes a line written by `encodeCommandLine`. `zipOf` returns the zip stored under a file number. The command is not
- * validated here; `checkJournal` does that before a replay.
- */
+/** `zipOf` returns the zip stored under a file number. `checkJournal` validates the command later, before a replay. */
 export function decodeCommandLine(line: string, zipOf: (file: number) => Uint8Array): LoggedCommand {
   const { at, command } = JSON.parse(line);
   if (command.kind === 'ImportDisk') return { at, command: { ...command, zip: toBase64(zipOf(command.zip)) } };

@@ -1,4 +1,4 @@
-// Parses and validates the journal's pages. Loaded lazily, because only resuming a cluster needs it.
+// Parses and validates the journal's stored records. Loaded lazily, because only resuming a cluster needs it.
 import { z } from 'zod';
 import { textOf } from '../../../base/bytes';
 import { LabError, thrownMessage } from '../../../base/lab-error';
@@ -11,15 +11,14 @@ export interface JournalPages {
   readonly first: ClusterPage;
   readonly now: JournalHead;
   /**
-   * The saved snapshot; undefined if no node of this cluster was ever started. In that case the nodes' disks may still
-   * hold the previous cluster's data.
+   * Undefined if this cluster never started a node. The nodes' disks may then still hold the previous cluster's data.
    */
   readonly standing: ClusterSnapshot | undefined;
 }
 
 export const UNREADABLE = 'unreadable';
 
-/** Throws LabError `unreadable` if the pages are invalid. */
+/** Throws LabError `unreadable` if the records are invalid. */
 export function parseJournal(stored: StoredPages): JournalPages {
   try {
     return parsePages(stored);
@@ -48,7 +47,6 @@ const snapshotSchema = z.object({
   flips: count,
 });
 
-// Nested fields are not validated, because only the lab writes them.
 function parseSnapshot(given: unknown): ClusterSnapshot {
   snapshotSchema.parse(given);
   return given as ClusterSnapshot;

@@ -27,8 +27,8 @@ export function reconcileSnapshot(
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
   const ring = disks.map(ringStoredOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
-  // Keep all requested joins, because a joining node proposes its join again on start. Keep a removal only if some disk
-  // records it; otherwise it never reached a node, and the user can request it again.
+  // Keep all requested joins, because a joining node proposes its join again on start. Keep a node removal only if some
+  // disk records it; otherwise the request never reached a node, and the user can repeat it.
   const additions = snapshot.asked.filter(({ kind }) => kind !== 'remove');
   const asked = distinctChanges([...changesIn(ring), ...additions, ...proposals]);
   const removed = new Set(ring?.changes.map(leavingNodeOf));

@@ -21,7 +21,7 @@ export class RetryingWriter {
   #pending = new Map<string, Put>();
   /** Set once the disk is closed, is taken over by another session or cannot be reopened. */
   #isClosed = false;
-  /** Part of the log was dropped for lack of space, so later entries cannot be replayed. */
+  /** True once part of the command log was dropped for lack of space. Later entries cannot be replayed. */
   hasDroppedLog = false;
   /** The error of the last attempt; undefined if it succeeded. */
   lastError: LabError | undefined;
@@ -51,8 +51,7 @@ export class RetryingWriter {
     return this.#order.run(() => this.#session?.close());
   }
 
-  // Drops the buffered log once it exceeds the limit, because retrying ever larger writes would slow the lab. The
-  // snapshot is small and is kept.
+  // Drops the buffered log (but not the small snapshot), because retrying ever larger writes would slow the lab.
   #dropLogIfTooLarge(): void {
     const log = [...this.#pending].filter(([, write]) => write.kind === 'PutChunk' && write.store !== 'manifest');
     if (log.reduce((sum, [, { value }]) => sum + value.length, 0) <= MAX_PENDING_LOG_BYTES) return;
