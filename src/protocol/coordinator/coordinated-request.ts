@@ -7,7 +7,7 @@ import type { Target } from '../ring/preference';
 import type { Settings } from '../settings';
 import type { Clock } from '../versions/clock';
 import type { VersionSet } from '../versions/version-set';
-import type { MergedResponse, Operation, ReplicaState } from './outcome';
+import type { MergedResponse, Operation, Outcome, ReplicaState } from './outcome';
 import { countMissingResponses, type KeyCondition, unmetConditions } from './quorum-conditions';
 
 /** The state of one replica that the coordinator contacted. The slot is kept even after a fallback replaces it. */
@@ -64,7 +64,7 @@ export interface CoordinatedRequest {
   /** Called with the newest version when the read phase ('learn') of a `cp` request completes. */
   onLearned: ((newest: VersionSet) => void) | undefined;
   answered: boolean;
-  outcome: 'ok' | 'failed' | 'unknown';
+  outcome: Outcome;
   reason: Reason | undefined;
   /** Reads: the merged versions for the client. Writes: the versions to replicate, set once they are durable here. */
   result: VersionSet | undefined;

@@ -309,9 +309,6 @@ export const emitLeave = (core: Core): void => {
   core.outputs.push({ kind: 'Leave' });
 };
 
-export const onReportRangesReceived = (core: Core, from: NodeId, report: ReportRangesReceived): void =>
-  recordRangesReceived(core, from, report);
-
 /** Records that a new owner has received all its ranges for the current change. */
 export function recordRangesReceived(
   core: Core,

@@ -103,9 +103,8 @@ function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | und
   const { self, ringState } = core;
   const { voting } = ringState;
   if (voting && isSameRing(ring, ringState.configuration)) ringState.followers.add(self);
-  const version = { term: ring.term, epoch: ring.epoch };
   for (const node of new Set([ring.claimant, from ?? ring.claimant])) {
-    if (node !== self) send(core, node, { kind: 'AcknowledgeRing', ring: version, voting });
+    if (node !== self) send(core, node, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting });
   }
 }
 
@@ -132,7 +131,7 @@ export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void
   } else if (isNewerRing(ring, configuration)) adoptRingIfNewer(core, ring, from);
   else if (isNewerRing(configuration, ring)) send(core, from, { kind: 'AdoptRing', ring: configuration });
   else if (isSameRing(ring, durable)) {
-    send(core, from, { kind: 'AcknowledgeRing', ring: { term: ring.term, epoch: ring.epoch }, voting });
+    send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting });
   }
 }
 

@@ -26,7 +26,7 @@ import {
   onAmendRing,
   onProposeRingChange,
   onRefuseRingChange,
-  onReportRangesReceived,
+  recordRangesReceived,
   resendRing,
   storeProposal,
   traceRingChangeBlocked,
@@ -79,7 +79,7 @@ export function onTransferMessage(core: Core, from: NodeId, message: TransferMes
       onSendRange(core, from, message);
       return;
     case 'ReportRangesReceived':
-      onReportRangesReceived(core, from, message);
+      recordRangesReceived(core, from, message);
       return;
     case 'HandOffKey':
       onHandOffKey(core, from, message);

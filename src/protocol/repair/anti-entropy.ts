@@ -16,7 +16,7 @@ import type { DifferingKey, MerkleNode } from './comparison';
 import type { MerkleIndex } from './merkle-index';
 import { formatHash, type MerkleTree } from './merkle-tree';
 import { sizeOfMessage } from './message-size';
-import type { AnswerBucket, AnswerMerkle, ReplicaEntry, ReturnCopies } from './repair-messages';
+import type { AnswerBucket, AnswerMerkle, ReturnCopies } from './repair-messages';
 import { readReplicaBatch, splitBatch } from './replica-batch';
 
 export const MAX_KEYS_PER_LISTING = 256;
@@ -234,7 +234,7 @@ function exchangeNextBatch(core: Core, round: Round): void {
 function onReturnedVersions(core: Core, round: Round, { entries, repaired, left }: ReturnCopies): void {
   round.repairedThere += repaired;
   round.differing = [...left.map((key): DifferingKey => ({ key, heldBy: 'peer' })), ...round.differing];
-  const theirs = entries.filter((entry): entry is ReplicaEntry & Required<ReplicaEntry> => entry.set !== undefined);
+  const theirs = entries.flatMap(({ key, set }) => (set === undefined ? [] : [{ key, set }]));
   let outstanding = theirs.length;
   if (outstanding === 0) {
     exchangeNextBatch(core, round);
@@ -245,7 +245,6 @@ function onReturnedVersions(core: Core, round: Round, { entries, repaired, left 
     if (outstanding === 0 && core.antiEntropy.round === round) exchangeNextBatch(core, round);
   };
   for (const { key, set } of theirs) {
-    if (set === undefined) continue;
     mergeIntoReplica(core, key, set, 'anti-entropy', {
       onDurable(_, changed) {
         if (changed) round.repairedHere += 1;

@@ -56,7 +56,11 @@ export class MerkleIndex {
   delete(key: string): void {
     this.#changedBytes -= this.#changed.get(key)?.sizeBytes ?? 0;
     this.#changed.delete(key);
-    this.#remove(key);
+    const entry = this.#entries.get(key);
+    this.#entries.delete(key);
+    if (entry?.place === undefined) return;
+    entry.place.rangeTree.tree.delete(entry.place.bucket, key);
+    entry.place.rangeTree.sizeBytes -= entry.sizeBytes;
   }
 
   has(key: string): boolean {
@@ -95,14 +99,6 @@ export class MerkleIndex {
   #add(key: string, entry: Entry): void {
     this.#entries.set(key, entry);
     if (this.#ring !== undefined) this.#addToTree(this.#ring, key, entry);
-  }
-
-  #remove(key: string): void {
-    const entry = this.#entries.get(key);
-    this.#entries.delete(key);
-    if (entry?.place === undefined) return;
-    entry.place.rangeTree.tree.delete(entry.place.bucket, key);
-    entry.place.rangeTree.sizeBytes -= entry.sizeBytes;
   }
 
   /** Returns a range's Merkle tree and data size. Rebuilds all trees if the ring has changed. */

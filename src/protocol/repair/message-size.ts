@@ -3,6 +3,7 @@ import { utf8 } from '../../base/bytes';
 import type { Message } from '../messages';
 import { encodeSet } from '../records';
 import type { RoundRequest } from './anti-entropy-state';
+import type { ReplicaEntry } from './repair-messages';
 
 /** The size of the fields that every message has: kind, round, step, range and layout. */
 const HEADER_BYTES = 32;
@@ -30,7 +31,7 @@ export function sizeOfMessage(message: RoundMessage): number {
   }
 }
 
-export const entryBytes = ({ key, set }: Extract<Message, { kind: 'ExchangeCopies' }>['entries'][number]): number =>
+export const entryBytes = ({ key, set }: ReplicaEntry): number =>
   keyBytes(key) + (set === undefined ? 0 : encodeSet(set).length);
 
 const keyBytes = (key: string): number => utf8(key).length + 1;
