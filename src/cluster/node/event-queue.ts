@@ -1,6 +1,7 @@
 // A node's queue of scheduled events. Events are ordered by time, source and sequence number, so the order does not
 // depend on when they were enqueued.
 import TinyQueue from 'tinyqueue';
+import { getOrInsert } from '../../base/collections';
 import type { LabTime, MessageId, NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { reasonFor } from '../../base/reasons';
@@ -67,7 +68,7 @@ export class EventQueue {
       this.#queue.push(event);
       return;
     }
-    const fifo = this.#laneOf(lane);
+    const fifo = getOrInsert(this.#lanes, lane, () => new Lane());
     fifo.push(event);
     this.#length -= fifo.dropObsolete(this.#isObsolete);
   }
@@ -109,15 +110,6 @@ export class EventQueue {
     for (const { first } of this.#lanes.values())
       if (first !== undefined && (next === undefined || first.at < next)) next = first.at;
     return next;
-  }
-
-  #laneOf(name: string | number): Lane<QueuedEvent> {
-    let lane = this.#lanes.get(name);
-    if (lane === undefined) {
-      lane = new Lane();
-      this.#lanes.set(name, lane);
-    }
-    return lane;
   }
 }
 

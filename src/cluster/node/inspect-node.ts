@@ -24,7 +24,6 @@ import {
   type NodeTree,
   type RecordSummary,
   type ReplicaSummary,
-  type StorageContents,
 } from '../wire/inspection';
 import { openNodeEngine } from './node-engine';
 
@@ -65,7 +64,9 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
     case 'Records':
       return { replica: yield* replicaOf(engine, query.key), hints: yield* hintsOf(engine, query.key) };
     case 'Engine':
-      return yield* wait(engine.inspect((state) => inspectStorage(state, query.key)));
+      return yield* wait(
+        engine.inspect((state) => readContents(state, { key: utf8(query.key), describe: summariseRecord })),
+      );
     case 'Summaries': {
       const summaries: (ReplicaSummary | undefined)[] = [];
       for (const key of query.keys) {
@@ -155,10 +156,7 @@ function describeTree(tree: MerkleTree): NodeTree {
   return { hashes, keys: tree.keys, buckets };
 }
 
-const inspectStorage = (state: Parameters<typeof readContents>[0], key: string): Steps<StorageContents> =>
-  readContents(state, { key: utf8(key), describe });
-
-function describe(key: Uint8Array, value: Uint8Array): RecordSummary {
+function summariseRecord(key: Uint8Array, value: Uint8Array): RecordSummary {
   const siblings = siblingsOf(String.fromCharCode(...key.subarray(0, 2)), value);
   return {
     bytes: value.length,

@@ -90,19 +90,9 @@ export class NodeHost {
     this.#nextSeq = spec.firstSeq;
     this.#clock = spec.clock;
     this.#window = { from: spec.at, commands: spec.logged };
-    this.#network = new NetworkModel(
-      {
-        self: spec.node,
-        seed: spec.seed,
-        session: spec.session,
-        start: spec.start,
-        defaults: spec.settings.link,
-        links: spec.links,
-        lastNumbers: spec.lastNumbers,
-      },
-      (event) => this.#trace(event),
-    );
-    const { node: self, seed, session, start } = spec;
+    const { node: self, seed, session, start, links, lastNumbers } = spec;
+    const networkOptions = { self, seed, session, start, defaults: spec.settings.link, links, lastNumbers };
+    this.#network = new NetworkModel(networkOptions, (event) => this.#trace(event));
     this.#loads = new LoadClients({
       self,
       seed,

@@ -21,22 +21,15 @@ export interface Watermark {
 
 const FORMAT = 1;
 
-export const encodeWatermark = ({
-  session,
-  start,
-  from,
-  until,
-  events,
-  commands,
-}: Omit<Watermark, 'flips'>): Uint8Array =>
+export const encodeWatermark = (mark: Omit<Watermark, 'flips'>): Uint8Array =>
   new ByteWriter(40)
     .varint(FORMAT)
-    .varint(session)
-    .varint(start)
-    .varint(from)
-    .varint(until)
-    .varint(events)
-    .varint(commands)
+    .varint(mark.session)
+    .varint(mark.start)
+    .varint(mark.from)
+    .varint(mark.until)
+    .varint(mark.events)
+    .varint(mark.commands)
     .copyBytes();
 
 /** Returns undefined for a newer format. Throws a LabError if the bytes are corrupt. */

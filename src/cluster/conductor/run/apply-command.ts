@@ -24,7 +24,7 @@ import { MAX_OPEN_REQUESTS } from '../requests/request-router';
 import type { InFlightMessage } from '../state/in-flight-messages';
 import type { ClusterState } from './cluster-state';
 import { flipBit, importDisk, killNode, pauseNode, resumeNode, startNodes, wipeNode } from './lifecycle';
-import { addNode, nodesAddedBy, removeNode } from './ring-changes';
+import { addNode, removeNode } from './ring-changes';
 
 /** Throws a LabError unless the whole batch of commands can be applied now. */
 export function* checkCommands(state: ClusterState, commands: readonly Command[]): Steps<void> {
@@ -79,7 +79,7 @@ export function checkArguments({ roster, options }: ClusterState, command: Comma
       throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
     }
   }
-  for (const node of nodesAddedBy(command)) addedNodes.add(node);
+  if (command.kind === 'AddNode') addedNodes.add(command.member.id);
   if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
   }

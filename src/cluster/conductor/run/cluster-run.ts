@@ -28,7 +28,7 @@ import { ClusterState, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
 import { describePendingWork, hasPendingWork, isIdle } from './pending-work';
 import { emitNodeAdded } from './ring-changes';
-import { runWindow, windowEnd } from './window';
+import { runWindow } from './window';
 
 /** When choosing the `auto` playback speed, consider at most this many in-flight messages. */
 const MAX_FOLLOWED_MESSAGES = 16;
@@ -265,7 +265,7 @@ export class ClusterRun {
     }
     if (this.#isConductorActionDue(from)) return yield* this.#runConductorAction(from);
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, router.nextAt);
-    const until = windowEnd(from, links.lookaheadUs, barrier);
+    const until = labTime(Math.min(from + links.lookaheadUs, barrier)); // no message sent in the window arrives in it
     yield* runWindow(this.#state, roster.dueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
     this.#advanceClockTo(until);
     return true;

@@ -139,7 +139,7 @@ export class ClusterState {
     }
     switch (event.kind) {
       case 'MessageSent':
-        this.#trackMessage(event);
+        if (event.node !== LAB) this.inFlight.add(event, this.roster.isReachable(event.to));
         return;
       case 'MessageDelivered':
       case 'MessageLost':
@@ -258,10 +258,6 @@ export class ClusterState {
     if (isAbandoned) this.ring.abandon(node);
     if (disk !== undefined) this.diskLatencies.set(node, disk);
     if (clock !== undefined) this.clocks.set(node, clock);
-  }
-
-  #trackMessage(message: InFlightMessage): void {
-    if (message.node !== LAB) this.inFlight.add(message, this.roster.isReachable(message.to));
   }
 
   #emitCrash({ at, record, failure }: Crash): void {

@@ -5,7 +5,6 @@ import type { LabTime, NodeId } from '../../../base/ids';
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
 import { joiningNodeOf, leavingNodeOf, type RingChange } from '../../../protocol/ring/configuration';
-import type { Command } from '../commands/command';
 import { type AddedNode, ringChangeForAddedNode } from '../state/ring-tracker';
 import type { ClusterState } from './cluster-state';
 import { startNodes } from './lifecycle';
@@ -59,6 +58,3 @@ export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void
   state.ring.recordRequest(change);
   state.submitRingChange(change, at);
 }
-
-export const nodesAddedBy = (command: Command): readonly NodeId[] =>
-  command.kind === 'AddNode' ? [joiningNodeOf(ringChangeForAddedNode(command))?.id as NodeId] : [];

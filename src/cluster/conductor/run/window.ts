@@ -2,7 +2,7 @@
 // trace in time order.
 import TinyQueue from 'tinyqueue';
 import { insertByTime } from '../../../base/collections';
-import { addTime, type LabTime, labTime, type NodeId } from '../../../base/ids';
+import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import { DISK_FULL } from '../../../storage/disk/disk';
 import { type Grant, type HostFailure, type HostReport, LEFT, type TimedReply } from '../../wire/grant';
@@ -11,11 +11,7 @@ import type { NodeRecord } from '../state/roster';
 import type { ClusterState, Crash } from './cluster-state';
 import { scheduleRestart } from './lifecycle';
 
-export interface Span {
-  readonly from: LabTime;
-  readonly until: LabTime;
-  readonly maxEvents: number | undefined;
-}
+export type Span = Pick<Grant, 'from' | 'until' | 'maxEvents'>;
 
 /** Runs the given nodes for one window. While it runs, `awaited` holds the nodes that have not reported yet. */
 export function* runWindow(
@@ -88,9 +84,6 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
   insertByTime(state.crashes, crash);
   if (failure.code === DISK_FULL) scheduleRestart(state, crash);
 }
-
-export const windowEnd = (from: number, lookaheadUs: number, barrier: number): LabTime =>
-  labTime(Math.min(from + lookaheadUs, barrier));
 
 interface Timed {
   readonly at: number;
