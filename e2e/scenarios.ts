@@ -1,10 +1,7 @@
 // Scripts that run unchanged in Node and in the page: each takes a lab and captures no outer variables.
 import type { Lab } from '../src/lab/api/lab-api';
 
-/**
- * Exercises every source of randomness and faults: loss, duplication, cuts, kills, a wipe, hints and siblings. Returns
- * the trace hash.
- */
+/** Exercises message loss and duplication, a partition, a kill, a wipe, hints and siblings. Returns the trace hash. */
 export async function runAllFaultsScenario(lab: Lab): Promise<string> {
   await lab.put('cart:alice', ['pen']);
   await lab.setLink('n1', 'n2', { loss: 0.3, duplicate: 0.3, latency: [3, 40] });

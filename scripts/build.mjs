@@ -30,10 +30,7 @@ export function ensureBuild() {
   return ['index.html', 'join.html'].every((page) => isNewerThanSources(join(dist, page))) || build();
 }
 
-/**
- * Whether a built file is newer than every source.
- * @param {string} built
- */
+/** @param {string} built */
 export function isNewerThanSources(built) {
   return existsSync(built) && SOURCES.every((source) => newestModifiedMs(join(root, source)) < statSync(built).mtimeMs);
 }
@@ -72,7 +69,7 @@ export function bundledPackageNames() {
 }
 
 /**
- * Returns the latest modification time in a file or folder; folders count too, so that a deleted file is noticed.
+ * Returns the latest modification time under `path`. Includes the times of folders, which reveal deleted files.
  * @param {string} path
  * @returns {number}
  */

@@ -1,7 +1,5 @@
-// Finds a Chromium for the browser tests: Playwright's, then the system's, then a newly installed one. Page-only tests
-// prefer the headless shell, which uses a third less CPU time.
-// Shared by vitest.config.ts, playwright.config.ts and scripts/test.mjs. To install manually: `node
-// scripts/find-browser.mjs --install`.
+// Finds a Chromium for the browser tests: Playwright's, then the system's, then a newly installed one. Prefers the
+// headless shell where possible, which uses a third less CPU time. Run this file with `--install` to install manually.
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -31,7 +29,7 @@ export function findBrowser() {
   );
 }
 
-/** Returns the path of a separately installed headless shell. Playwright manages its own. */
+/** Looks only on PATH, because Playwright selects its own headless shell. */
 function findHeadlessShell() {
   return pathCandidates(SHELL_NAMES).find((path) => isBrowser(path));
 }
@@ -49,7 +47,7 @@ export function pathCandidates(names) {
   return folders.flatMap((folder) => names.map((name) => join(folder, name)));
 }
 
-/** Launch options for both test runners, with background networking disabled. */
+/** Launch options for Vitest and Playwright, with background networking disabled. */
 export function browserLaunchOptions() {
   const executablePath = findBrowser();
   return {
@@ -93,10 +91,7 @@ function installWithApt() {
   return findBrowser();
 }
 
-/**
- * Installs the headless shell at the browser's version, so that no other package is upgraded. On failure, tests use the
- * full browser.
- */
+/** Installs the headless shell at Chromium's installed version, so that apt upgrades nothing. Failure is harmless. */
 function installHeadlessShell() {
   if (!isDebian() || !canUseApt()) return;
   const { stdout } = spawnSync('dpkg-query', ['--show', 'chromium'], { encoding: 'utf8' });

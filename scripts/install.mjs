@@ -43,8 +43,7 @@ export function ensurePackages() {
   return run.status === 0;
 }
 
-// Compares the lock file with npm's record in node_modules by content, because a git checkout makes modification times
-// unreliable.
+// Compares contents, not modification times, because a git checkout makes those unreliable.
 function areLockedPackagesInstalled() {
   const wanted = packagesIn('package-lock.json');
   const present = packagesIn('node_modules/.package-lock.json');

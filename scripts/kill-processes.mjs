@@ -20,7 +20,7 @@ export function killProcessGroup(child) {
 }
 
 /**
- * Also kills descendants that have their own process groups, as browsers do.
+ * Kills the child's process group, and also descendants that have their own groups, such as browsers.
  * @param {Child} child
  */
 export async function killProcessTree(child) {

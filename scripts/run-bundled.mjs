@@ -1,7 +1,5 @@
-// Bundles a TypeScript file with Vite and runs it in Node, avoiding tsx's per-function overhead (about a sixth of the
-// speed).
-// Usage: `node scripts/run-bundled.mjs [--modules] file.ts [args]`. `--modules` keeps one file per module for
-// profiling, at a cost of about 5 %.
+// `node scripts/run-bundled.mjs [--modules] file.ts [args]`: bundles a file with Vite and runs it, because tsx slows
+// code by about a sixth. `--modules` keeps one file per module for profiling, which costs about 5 %.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

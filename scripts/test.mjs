@@ -10,7 +10,7 @@ import { runStages } from './test/run-stages.mjs';
 import { STAGES, selectStages } from './test/stages.mjs';
 import { stageLine, summarize } from './test/summary.mjs';
 
-const MAX_RUN_MINUTES = 80; // stops a stage that loops while printing; a slow machine stays well below it
+const MAX_RUN_MINUTES = 80; // catches a stage that prints forever; even a slow machine needs much less
 const STAGES_AT_ONCE = 3; // with two stages, a core idles while a browser starts or waits for disk
 
 requireNode();

@@ -1,4 +1,4 @@
-// Runs axe directly in the page, because axe's Playwright runner also serialises passes and is three times slower.
+// Runs axe directly in the page. Its Playwright integration also serialises passed checks and is three times slower.
 import type { Locator } from '@playwright/test';
 import axe from 'axe-core';
 

@@ -4,10 +4,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { browserLaunchOptions } from '../../scripts/find-browser.mjs';
 
-/**
- * Starts Chromium with cookies and site data blocked. Uses the full browser, because the headless shell has no such
- * setting.
- */
+/** Uses the full Chromium, because the headless shell has no setting that blocks site data. */
 export function launchWithoutStorage(profile: string) {
   mkdirSync(join(profile, 'Default'), { recursive: true });
   const preferences = { profile: { default_content_setting_values: { cookies: 2 } } };

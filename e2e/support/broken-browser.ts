@@ -6,12 +6,7 @@ import { dist } from '../../scripts/build.mjs';
 import { serve } from '../../src/cli/serve.mjs';
 import { ownOrigins } from './test';
 
-export interface BrokenBrowser {
-  readonly address: string;
-  close(): void;
-}
-
-export async function serveWithWorkerPrelude(line: string): Promise<BrokenBrowser> {
+export async function serveWithWorkerPrelude(line: string) {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-broken-'));
   cpSync(dist, folder, { recursive: true });
   const assets = join(folder, 'assets');

@@ -13,9 +13,7 @@ const BASE = 'courses/db 101';
 
 export type DeployedSite = Awaited<ReturnType<typeof deploySite>>;
 
-/**
- * Copies the build to `folder`, adding `version` to its id and to every asset's name, as if every source had changed.
- */
+/** Copies the build to `folder`. Prefixes the build id and asset names with `version`, so that they all look new. */
 function writeBuild(folder: string, version: string): void {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, 'assets'), { recursive: true });
@@ -28,7 +26,7 @@ function writeBuild(folder: string, version: string): void {
     writeFileSync(join(folder, rename(file)), rename(readFileSync(join(dist, file), 'latin1')), 'latin1');
 }
 
-/** Deploys version `v1` with HTTP caching disabled, which would otherwise hide gaps in the service worker's cache. */
+/** Deploys version `v1`. HTTP caching is disabled, because it would hide gaps in the service worker's cache. */
 export async function deploySite() {
   const root = mkdtempSync(join(tmpdir(), 'ringside-site-'));
   const folder = join(root, BASE);

@@ -20,7 +20,7 @@ export async function startHostSite() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   return {
-    /** Returns the page's address. The default host is cross-site to Ringside's `localhost`, with its own storage. */
+    /** Serves `body` as a page and returns its URL. The default host is cross-site to Ringside's `localhost`. */
     publish(body: string, hostname: '127.0.0.1' | 'localhost' = '127.0.0.1'): string {
       const origin = `http://${hostname}:${port}`;
       ownOrigins.add(origin);

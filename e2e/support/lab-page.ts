@@ -11,10 +11,7 @@ export async function openPage(page: Page, nodes = 5): Promise<void> {
   await expect(liveNodes(page)).toHaveCount(nodes);
 }
 
-/**
- * Opens the page with a new cluster whose clock advances only on demand, so the test controls time. Defaults to the
- * in-process executor, which behaves the same for the UI.
- */
+/** Opens the page with a new cluster (in-process by default) whose clock advances only when the test says so. */
 export async function openQuiet(page: Page, config: SettingsInput = {}, options: CreateOptions = {}): Promise<void> {
   const { seed = 1, ...others } = options;
   if (page.url() === 'about:blank' && Object.keys(others).length === 0) return openWithoutWorkers(page, config, seed);
@@ -24,8 +21,8 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
 }
 
 /**
- * Opens the page on an in-process cluster, by planting a saved cluster record (format 1) in localStorage, and
- * suppresses autoplay. Otherwise the page would start five unneeded workers, which is half the cost of a test.
+ * Plants a saved cluster record (format 1) in localStorage, so that the page opens an in-process cluster. Otherwise the
+ * page would start five unneeded workers, which doubles the cost of a test. Also suppresses autoplay.
  */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
   const note = { format: 1, settings: config, seed, executor: 'in-process', session: 1, at: 0 };
@@ -89,20 +86,14 @@ export async function openInspectorTab(page: Page, name: string): Promise<void> 
 }
 export const toast = (page: Page): Locator => page.locator('[data-sonner-toast]');
 
-/** Types a key and a value into the client and presses Put. */
 export async function putByHand(page: Page, key: string, value: string): Promise<void> {
   await client(page).getByLabel('Key').fill(key);
   await client(page).getByLabel('Value').fill(value);
   await client(page).getByRole('button', { name: 'Put' }).click();
 }
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** Returns the centre of an element's bounding box; for a link, its midpoint. */
-export async function middleOf(drawn: Locator): Promise<Point> {
+export async function middleOf(drawn: Locator): Promise<{ x: number; y: number }> {
   const box = await drawn.boundingBox();
   if (box === null) throw new Error(`nothing is drawn for ${drawn.toString()}`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -113,7 +104,7 @@ export async function clickOnRing(page: Page, drawn: Locator): Promise<void> {
   await page.mouse.click(x, y);
 }
 
-/** Draws a closed line around the given nodes with Shift held. */
+/** Shift-drags a rectangle around the given nodes. */
 export async function lasso(page: Page, nodes: readonly string[]): Promise<void> {
   const points = await Promise.all(nodes.map((node) => middleOf(ringNode(page, node))));
   const reach = 60;

@@ -1,13 +1,10 @@
 // Layout checks that run in the page.
 import type { Page } from '@playwright/test';
 
-/**
- * Returns overlapping texts as `one | other`. Text is clipped to its panel; hidden and screen-reader-only text is
- * ignored.
- */
+/** Returns each pair of overlapping texts as `one | other`. Ignores hidden, clipped and screen-reader-only text. */
 export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
-    interface Seen {
+    interface TextBox {
       readonly text: string;
       readonly element: Element;
       readonly left: number;
@@ -23,7 +20,7 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
         ? new DOMRect(box.x + spare / 2, box.y, box.width - spare, box.height)
         : new DOMRect(box.x, box.y + spare / 2, box.width, box.height - spare);
     };
-    const clipToPanel = (rect: DOMRect, element: Element): Omit<Seen, 'text' | 'element'> => {
+    const clipToPanel = (rect: DOMRect, element: Element): Omit<TextBox, 'text' | 'element'> => {
       let { left, right, top, bottom } = rect;
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
         const { overflowX, overflowY, position } = getComputedStyle(around);
@@ -34,30 +31,30 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
       }
       return { left, right, top, bottom };
     };
-    const isForAll = (element: Element): boolean =>
+    const isVisible = (element: Element): boolean =>
       element.closest('.sr-only, title, [aria-hidden=true] [aria-hidden=true], script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-    const visibleBox: Seen[] = [];
+    const texts: TextBox[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const element = node.parentElement;
-      if (text === '' || element === null || !isForAll(element)) continue;
+      if (text === '' || element === null || !isVisible(element)) continue;
       const range = document.createRange();
       range.selectNodeContents(node);
       const { fontSize, writingMode } = getComputedStyle(element);
       for (const box of range.getClientRects()) {
         const part = clipToPanel(glyphBox(box, Number.parseFloat(fontSize), writingMode !== 'horizontal-tb'), element);
         if (part.right - part.left > TOLERANCE_PX && part.bottom - part.top > TOLERANCE_PX)
-          visibleBox.push({ text, element, ...part });
+          texts.push({ text, element, ...part });
       }
     }
-    const overlap = (a: Seen, b: Seen): boolean =>
+    const overlap = (a: TextBox, b: TextBox): boolean =>
       a.element !== b.element &&
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX;
-    return visibleBox.flatMap((one, i) =>
-      visibleBox.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
+    return texts.flatMap((one, i) =>
+      texts.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
     );
   });
 
@@ -75,7 +72,7 @@ export const overlappingParts = (page: Page): Promise<readonly string[]> =>
       '[role=tablist][aria-label="Page sections"]',
     ];
     // The bounding box, clipped to scrolling ancestors.
-    const seen = (element: Element) => {
+    const visibleBox = (element: Element) => {
       let { left, right, top, bottom } = element.getBoundingClientRect();
       for (let around = element.parentElement; around !== null; around = around.parentElement) {
         if (getComputedStyle(around).overflowY === 'visible') continue;
@@ -86,7 +83,7 @@ export const overlappingParts = (page: Page): Promise<readonly string[]> =>
       return { left, right, top, bottom };
     };
     const parts = names.flatMap((name) =>
-      [...document.querySelectorAll(name)].map((element) => ({ name, box: seen(element) })),
+      [...document.querySelectorAll(name)].map((element) => ({ name, box: visibleBox(element) })),
     );
     return parts.flatMap((a, i) =>
       parts.slice(i + 1).flatMap((b) => {
@@ -129,6 +126,5 @@ export const nodesUnder = (page: Page, name: string): Promise<readonly string[]>
     });
   });
 
-/** Returns the page's horizontal overflow in pixels. */
 export const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - window.innerWidth));

@@ -1,14 +1,14 @@
 // Legibility and touch checks that run in the page: clipped text, small fonts and small touch targets.
 import type { Page } from '@playwright/test';
 
-/** Returns clipped texts that cannot be revealed by scrolling or by the tooltip of an ellipsis. */
+/** Returns texts that are cut off, unless the user can reveal them by scrolling or through a tooltip. */
 export const clippedTexts = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
     const TOLERANCE_PX = 3;
-    const isForAll = (element: Element): boolean =>
+    const isVisible = (element: Element): boolean =>
       element.closest('.sr-only, title, script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-    const cutBy = (box: DOMRect, element: Element): Element | undefined => {
+    const isCutOff = (box: DOMRect, element: Element): boolean => {
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
         const { overflowX, overflowY, textOverflow } = getComputedStyle(around);
         const edge =
@@ -19,26 +19,23 @@ export const clippedTexts = (page: Page): Promise<readonly string[]> =>
           x: box.left < edge.left - TOLERANCE_PX || box.right > edge.right + TOLERANCE_PX,
           y: box.top < edge.top - TOLERANCE_PX || box.bottom > edge.bottom + TOLERANCE_PX,
         };
-        if ((isOver.x && /auto|scroll/.test(overflowX)) || (isOver.y && /auto|scroll/.test(overflowY)))
-          return undefined;
+        if ((isOver.x && /auto|scroll/.test(overflowX)) || (isOver.y && /auto|scroll/.test(overflowY))) return false;
         const isShortened = textOverflow === 'ellipsis' && around.closest('[title]') !== null;
         const isHidden = (overflow: string) =>
           overflow === 'hidden' || overflow === 'clip' || around === document.documentElement;
-        if (isOver.x && isHidden(overflowX)) return isShortened ? undefined : around;
-        if (isOver.y && isHidden(overflowY)) return isShortened ? undefined : around;
+        if ((isOver.x && isHidden(overflowX)) || (isOver.y && isHidden(overflowY))) return !isShortened;
       }
-      return undefined;
+      return false;
     };
     const found = new Set<string>();
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const element = node.parentElement;
-      if (text === '' || element === null || !isForAll(element)) continue;
+      if (text === '' || element === null || !isVisible(element)) continue;
       const range = document.createRange();
       range.selectNodeContents(node);
-      const isCut = [...range.getClientRects()].some((box) => box.width > 0 && cutBy(box, element) !== undefined);
-      if (isCut) found.add(text);
+      if ([...range.getClientRects()].some((box) => box.width > 0 && isCutOff(box, element))) found.add(text);
     }
     return [...found];
   });
@@ -83,10 +80,7 @@ export const watchCanvases = (page: Page): Promise<unknown> =>
     };
   });
 
-/**
- * Returns controls whose hit area is under 44 px across, as `width × height: name`. Controls partly scrolled out of
- * their panel are ignored.
- */
+/** Returns controls with a hit area under 44 px, as `width × height: name`. Skips those partly scrolled out of view. */
 export const smallTargets = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
     const REACH_PX = 21;

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 
 export const LAPTOP = { width: 1366, height: 768 };
 
-/** Returns the outer diameter of the first ring's token band, in px. */
+/** Returns the outer diameter of the first hash ring on the page, in px. */
 export const ringDiameter = (page: Page): Promise<number> =>
   page
     .locator('g:has(> [data-band])')

@@ -21,7 +21,7 @@ interface SharedContext {
 
 let shared: SharedContext | undefined;
 
-/** Reuses the shared context if it was created with the options in `madeFor`; otherwise replaces it with a new one. */
+/** Returns the shared context. Replaces it first if `madeFor`, which encodes the context options, has changed. */
 export async function contextFor(
   make: () => Promise<BrowserContext>,
   madeFor: string,

@@ -14,7 +14,7 @@ interface Fixtures {
 
 const NONE = /(?!)/;
 
-/** Allowed origins. Tests add the servers they start. */
+/** The origins that the page may request. Tests add the servers they start. */
 export const ownOrigins = new Set<string>();
 
 function closeWelcome(): void {

@@ -65,7 +65,7 @@ function showCpuProfile(): void {
   });
 }
 
-// Runs under tsx because the browser driver cannot be bundled.
+// The table benchmark runs under tsx, because Playwright cannot be bundled.
 function showTable(): void {
   spawnSync(process.execPath, ['--import', 'tsx', 'scripts/bench/table/table.ts'], { stdio: 'inherit' });
 }

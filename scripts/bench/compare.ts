@@ -1,4 +1,4 @@
-// Compares this checkout with another in one run: the page's CPU time in several scenes, and a program's calls in Node.
+// Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,class,load,start,scale,calls] [--views ring,…]
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,10 +16,7 @@ import {
 } from './page-scenes';
 import { median } from './variants';
 
-/**
- * Each program's length, in rounds of 2,048 requests. Only the long one fills the backlog of 400,000 unhashed events,
- * and so pays for hashing.
- */
+/** Rounds of 2,048 requests. Only the longer program exceeds 400,000 trace events, where hashing starts. */
 const PROGRAMS = { '10,240 calls': 5, '24,576 calls': 12 };
 
 const { values } = parseArgs({
@@ -42,7 +39,7 @@ const variantPerCheckout = (scene: (checkout: string) => Promise<Figures>): Vari
   current: () => scene(checkouts.current),
 });
 
-/** Runs the variants in alternating order, and prints each figure's median, its ratio to the first and its samples. */
+/** Runs the variants in alternating order. Prints each median, its ratio to the first variant's, and the samples. */
 async function compareVariants(title: string, variants: Variants): Promise<void> {
   const runs = Object.entries(variants).map(([name, run]) => ({ name, run, samples: [] as Figures[] }));
   for (let round = 0; round < Number(values.rounds); round++)

@@ -1,4 +1,4 @@
-// Compares the CPU time to a verdict for a linearizable history and for the same history with one stale read.
+// Compares the CPU time needed to check a linearizable history and the same history with one stale read.
 import { parseHistory } from '../../src/interop/histories/history-file';
 
 const OPERATIONS = 12_500;

@@ -4,7 +4,6 @@ import { create } from '../../src/lab/node-lab';
 import { cpuSeconds, median } from './variants';
 
 const CONCURRENCY = 512;
-/** Unmeasured rounds that warm up the JIT. */
 const WARM_UP_ROUNDS = 3;
 const KEYS = 1000;
 const VALUE = 'x'.repeat(100);

@@ -1,6 +1,5 @@
-// `npm run bench:opening [-- --rounds 5]`: measures the time from navigation to a working cluster in a fresh profile,
-// and the time to create 32 and 64 workers. Wall times need an idle machine; total browser CPU time is much less
-// sensitive.
+// `npm run bench:opening [-- --rounds 5]`: measures page startup in a fresh profile, and the time to create 32 and 64
+// workers. Wall times need an idle machine; browser CPU time is much less sensitive to other load.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,4 +1,4 @@
-// The scenes of `npm run bench:page`. Each opens a checkout's built page in a new browser with a profile on disk, so
+// The scenarios of `npm run bench:page`. Each opens a checkout's built page in a new browser with a profile on disk, so
 // that IndexedDB does real I/O.
 import { join } from 'node:path';
 import type { Page } from 'playwright';
@@ -46,14 +46,14 @@ async function createBench(page: Page, address: string): Promise<Bench> {
   return { page, address, measure };
 }
 
-/** Shows the view in the page's main area (the stage). In a build without a stage, opens the view's tab instead. */
+/** Shows the view in the page's main area (`data-stage`). Older builds lack that area and show views in tabs. */
 async function showView(page: Page, view: View): Promise<void> {
   const name = new RegExp(`^${view}$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
   else if (view !== 'ring') await page.getByRole('tab', { name }).click();
 }
 
-/** Selects the client form's key, `cart:alice`, by reading it. */
+/** Clicks Get, which selects the client form's default key, `cart:alice`. */
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
 export const measureIdlePage = (checkout: string, view: View): Promise<Figures> =>

@@ -54,7 +54,7 @@ export const timeCreateAndPut = (page: Page, nodes: number): Promise<number> =>
     return performance.now() - begun;
   }, nodes);
 
-/** Returns a function that reads the total CPU time of all browser processes, in ms. It depends little on the machine's load. */
+/** Returns a function that reads the total CPU time of all browser processes, in ms. */
 export async function createCpuMeter(browser: Browser): Promise<() => Promise<number>> {
   const session = await browser.newBrowserCDPSession();
   return async () => {

@@ -3,14 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-export interface StartupScripts {
-  readonly ofPage: readonly string[];
-  readonly ofWorkers: readonly string[];
-  readonly gzippedBytes: number;
-}
-
 /** Lists the startup scripts of the build in `folder`, with their total gzipped size. */
-export function startupScripts(folder: string): StartupScripts {
+export function startupScripts(folder: string) {
   const assets = join(folder, 'assets');
   const named = /<(?:script|link rel="modulepreload")[^>]*"\.\/assets\/(.+?\.js)"/g;
   const ofPage = Array.from(readFileSync(join(folder, 'index.html'), 'utf8').matchAll(named), ([, file = '']) => file);

@@ -10,8 +10,7 @@ const BATCH_SIZE = 500;
 export function benchmarkTraceLog(): void {
   const events: LabEvent[] = [];
   const operations = Math.ceil(MAX_EVENTS / 20);
-  const collectEvents = (fresh: readonly LabEvent[]): unknown => events.push(...fresh);
-  runWorkload({ seed: 1, operations, gapUs: 2000, keys: 64, hashing: false, events: collectEvents });
+  runWorkload({ seed: 1, operations, gapUs: 2000, keys: 64, hashing: false, events: (fresh) => events.push(...fresh) });
   const begun = cpuSeconds();
   const log = new TraceLog();
   for (let i = 0; i < MAX_EVENTS; i += BATCH_SIZE) {
@@ -25,24 +24,13 @@ export function benchmarkTraceLog(): void {
   const before = performance.now();
   unseen.latest();
   console.log(`first view of an unobserved run: ${(performance.now() - before).toFixed(1)} ms`);
-  const seeks = Array.from({ length: SEEKS }, (_, i) => (i * 7919 * 997) % MAX_EVENTS);
-  console.log(`seek to a distant time: ${timeSeeks(log, seeks)}`);
-  console.log(
-    `one event forward: ${timeSeeks(
-      log,
-      seeks.map((_, i) => MAX_EVENTS / 2 + i),
-    )}`,
-  );
-  console.log(
-    `one event back: ${timeSeeks(
-      log,
-      seeks.map((_, i) => MAX_EVENTS / 2 - i),
-    )}`,
-  );
+  console.log(`seek to a distant time: ${timeSeeks(log, (i) => (i * 7919 * 997) % MAX_EVENTS)}`);
+  console.log(`one event forward: ${timeSeeks(log, (i) => MAX_EVENTS / 2 + i)}`);
+  console.log(`one event back: ${timeSeeks(log, (i) => MAX_EVENTS / 2 - i)}`);
 }
 
-function timeSeeks(log: TraceLog, places: readonly number[]): string {
-  const times = places.map((place) => {
+function timeSeeks(log: TraceLog, targetIndex: (seek: number) => number): string {
+  const times = Array.from({ length: SEEKS }, (_, i) => targetIndex(i)).map((place) => {
     const begun = process.hrtime.bigint();
     log.atIndex(place);
     return Number(process.hrtime.bigint() - begun) / 1e6;

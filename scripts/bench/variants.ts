@@ -17,15 +17,10 @@ export interface Measured {
   readonly operations: number;
 }
 
-/** Unmeasured rounds that warm up the JIT. */
 const WARM_UP_ROUNDS = 10;
-const discardEvents = (): void => {};
 
-/**
- * The base workload. Its 2 ms gap between operations keeps every time window busy; at 50 ms most windows involve only
- * one node.
- */
-const dense: Workload = { seed: 1, operations: 4000, gapUs: 2000, keys: 64, hashing: false, events: discardEvents };
+/** The base workload. At its 2 ms gap between operations most nodes are always busy; at 50 ms, usually only one is. */
+const dense: Workload = { seed: 1, operations: 4000, gapUs: 2000, keys: 64, hashing: false, events: () => {} };
 
 export const VARIANTS: readonly Variant[] = [
   { name: 'trace dropped', mix: () => dense },

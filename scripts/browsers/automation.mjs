@@ -8,7 +8,7 @@ import { serve } from '../../src/cli/serve.mjs';
 import { browserLaunchOptions } from '../find-browser.mjs';
 import { root } from '../install.mjs';
 
-/** An init script that defines `__name`, a helper that tsx calls inside the functions that we pass to the page. */
+/** An init script that defines `__name`. tsx inserts calls to this helper into functions that we pass to the page. */
 export const DEFINE_NAME = 'globalThis.__name = (named) => named';
 
 /** @type {<T>(work: (folder: string) => Promise<T>) => Promise<T>} */
@@ -24,7 +24,7 @@ export const withSite = async (folder, work) => {
 };
 
 /**
- * Builds and serves a page that only runs the module at `entry`, a path from the repository's root.
+ * Builds and serves a page that runs only the module at `entry` (relative to the repository root).
  * @type {<T>(entry: string, work: (address: string) => Promise<T>) => Promise<T>}
  */
 export const withModuleSite = (entry, work) =>

@@ -15,7 +15,6 @@ const FIREFOX_PATHS = [
   'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
 ];
 
-/** Enables Chromium's SQLite backend. */
 const SQLITE_ARGS = ['--enable-features=IdbSqliteBackingStore'];
 
 /** @type {Readonly<Record<KindName, { title: string, backend: Backend }>>} */
@@ -37,7 +36,6 @@ export function findBrowserOfKind(name) {
   return { family, path, words: name === 'sqlite' ? SQLITE_ARGS : [] };
 }
 
-/** The path of a Firefox that can be started, or undefined. */
 const findFirefox = () =>
   [...pathCandidates(FIREFOX_NAMES), ...FIREFOX_PATHS].find((path) => isBrowser(path, /Firefox.*\d+\.\d+/));
 

@@ -1,4 +1,4 @@
-// A live class in real pages, shared by the end-to-end tests and the test of the installed package. Each step waits
+// Drives a live class in real pages, for the end-to-end tests and the test of the installed package. Each step waits
 // for what the user should see, and fails if it does not appear.
 import type { Browser, Locator, Page } from 'playwright';
 
@@ -10,16 +10,14 @@ export const clickButton = (where: Page | Locator, name: string | RegExp): Promi
   where.getByRole('button', { name }).click();
 export const classBar = (teacher: Page): Locator => teacher.getByRole('region', { name: 'Live class' });
 
-/** Opens the teacher link and returns the join code. The invitation stays on the screen. */
+/** Opens the teacher link and returns the join code. Leaves the invitation open. */
 export async function startTeaching(teacher: Page, link: string): Promise<string> {
   teacher.setDefaultTimeout(TIMEOUT_MS);
   await teacher.goto(link);
   return (await teacher.getByTestId('join-code').textContent()) ?? '';
 }
 
-/**
- * Joins the class from an emulated phone with its own storage. Without `code`, `address` must be an invitation link.
- */
+/** Joins the class from an emulated phone with its own storage. Without `code`, `address` must be an invite link. */
 export async function joinClass(browser: Browser, address: string, name: string, code?: string): Promise<Page> {
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true });
   phone.setDefaultTimeout(TIMEOUT_MS);
@@ -38,7 +36,7 @@ export async function addItem(phone: Page, item: string): Promise<void> {
 }
 
 type Students = readonly [Page, Page, Page];
-/** Called with a scene's name at each point where a test may want to inspect the pages. */
+/** Called at each named point where a test may want to inspect the pages. */
 type OnScene = (name: string) => Promise<unknown>;
 
 export async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {

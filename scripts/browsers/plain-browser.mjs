@@ -12,7 +12,7 @@ import { killProcessGroup, OWN_PROCESS_GROUP } from '../kill-processes.mjs';
  * }} BrowserKind
  * `words`: extra command-line arguments; `preferences`: extra Firefox preferences
  */
-/** @typedef {{ pid: number, ended: Promise<void>, kill: () => Promise<void> }} PlainBrowser `kill` ends its whole process tree with SIGKILL. */
+/** @typedef {{ ended: Promise<void>, kill: () => Promise<void> }} PlainBrowser `kill` sends SIGKILL to its processes */
 
 const CHROMIUM_ARGS = [
   '--headless=new',
@@ -88,8 +88,7 @@ export function spawnBrowser(path, args, env = {}) {
     child.once('error', reject);
   });
   ended.catch(() => undefined); // `kill` reports the error
-  const { pid } = child;
-  if (pid === undefined) throw new Error(`${path} could not be started.`);
+  if (child.pid === undefined) throw new Error(`${path} could not be started.`);
   const killGroup = () => killProcessGroup(child);
   process.once('exit', killGroup);
   const kill = async () => {
@@ -97,7 +96,7 @@ export function spawnBrowser(path, args, env = {}) {
     await ended;
     process.off('exit', killGroup);
   };
-  return { pid, ended, kill };
+  return { ended, kill };
 }
 
 /**

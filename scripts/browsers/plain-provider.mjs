@@ -1,4 +1,4 @@
-// Runs vitest's browser tests in a browser without a driver, with its profile on the disk.
+// Runs Vitest's browser tests in a browser that has no automation driver and keeps its profile on disk.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

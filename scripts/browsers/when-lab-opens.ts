@@ -4,7 +4,7 @@ import type { Lab } from '../../src/lab/api/lab-api';
 
 type Work = (lab: Lab) => void;
 
-/** Runs `work` in the page on every load until the result is disposed. `work` must not capture outer variables. */
+/** Runs `work` on every page load until the returned script is disposed. It must not capture outer variables. */
 export const whenLabOpens = (page: Page, work: Work): ReturnType<Page['addInitScript']> =>
   page.addInitScript(`(${interceptLabGlobal.toString()})(${work.toString()})`);
 

@@ -102,7 +102,7 @@ export const CLUSTERS = {
   wins: { name: 'last write wins', settings: { conflicts: 'last-write-wins' }, happens: setUpLastWriteWins },
 } as const satisfies Readonly<Record<string, Cluster>>;
 
-/** Creates the cluster in the page, runs its scenario and selects the main key. */
+/** Creates the cluster in the page, runs its scenario and selects the key `cart:alice`. */
 export async function setUpClusterInPage(page: Page, { settings, happens, isPast }: Cluster): Promise<void> {
   await page.evaluate(async (given) => {
     await window.ringside?.create(given, { executor: 'in-process' });

@@ -32,7 +32,6 @@ const STYLE = `
   li { overflow-wrap: anywhere; }
 `;
 
-/** The gallery's index page, with screenshots grouped by cluster. */
 function indexPage(screenshots: readonly Screenshot[]): string {
   const clusters = [...new Set(screenshots.map(({ cluster }) => cluster))];
   const sections = clusters.map(
@@ -117,7 +116,7 @@ async function showView(page: Page, touch: CDPSession, { size, look, stage = 'ri
   await page.evaluate((name) => window.location.assign(`#stage=${name}`), stage);
 }
 
-/** Toggles projector mode, which is an app setting rather than a media feature. */
+/** Uses the command palette, because projector mode is an app setting that media emulation cannot set. */
 async function setProjectorMode(page: Page, look: Theme): Promise<void> {
   const isOn = await page.evaluate(() => document.documentElement.dataset.projector !== undefined);
   if (isOn === (look === 'projector')) return;

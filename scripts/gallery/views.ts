@@ -1,4 +1,4 @@
-// Selects the combinations of viewport size, theme and panel to capture for each cluster.
+// The combinations of viewport size, theme and panel to capture for each cluster.
 import type { CLUSTERS } from './clusters';
 
 export const SIZES = {

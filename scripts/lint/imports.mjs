@@ -1,5 +1,5 @@
-// `npm run imports`: applies the rules of .dependency-cruiser.mjs to src and rejects import cycles between folders.
-// dependency-cruiser's own folder rule counts subfolders as part of their parent, so it cannot express the latter.
+// `npm run imports`: applies the rules of .dependency-cruiser.mjs to src and rejects import cycles between folders. The
+// cycle check is our own, because dependency-cruiser counts a subfolder as part of its parent.
 import { posix } from 'node:path';
 import { cruise } from 'dependency-cruiser';
 import config, { TESTS } from '../../.dependency-cruiser.mjs';
@@ -26,7 +26,7 @@ console.log(errors.length === 0 ? `No import errors in ${output.modules.length} 
 process.exitCode = errors.length === 0 ? 0 : 1;
 
 /**
- * Finds import cycles between folders, ignoring tests. Each cycle is listed as one example import per step.
+ * Finds import cycles between folders, ignoring tests. Returns each cycle as a list of imports that form it.
  * @param {import('dependency-cruiser').IModule[]} modules
  */
 function folderCycles(modules) {

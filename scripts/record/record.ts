@@ -1,5 +1,5 @@
-// `npm run record`: writes the README's pictures of the five views, then plays the demo for its recording and
-// screenshot. The page's clock is advanced frame by frame, so a slow machine drops no frames.
+// `npm run record`: takes the README's screenshots of the five views, then records the demo lesson as a GIF. The page's
+// clock is advanced frame by frame, so a slow machine drops no frames.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,12 +24,11 @@ async function createSiblings(lab: Lab): Promise<void> {
   await lab.runFor(7000);
 }
 
-/** Screenshots of the five views, each showing a real cluster with a fixed seed. */
 async function takePictures(browser: Browser, address: string, folder: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 860 }, reducedMotion: 'reduce' });
   const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
-    await page.waitForTimeout(1000); // inspections start after the first render
+    await page.waitForTimeout(1000); // the view starts fetching node data only after its first render
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
     await page.locator('[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
   };
@@ -98,7 +97,7 @@ function pixelsOf({ png }: Frame) {
 const FRAME_MS = 250;
 const MAX_FRAMES = 1000;
 const END_CARD_MS = 4000;
-/** The screenshot shows the end of this step, when both sides of the partition have been written to. */
+/** The demo step whose last frame becomes screenshot.png. By then both sides of the partition have taken a write. */
 const SCREENSHOT_STEP = 4;
 
 if (!ensureBuild()) process.exit(1);

@@ -1,5 +1,5 @@
-// Drives the built page in any browser. Playwright needs its own patched Firefox and WebKit, so instead a script in a copy of
-// index.html long-polls a second server for expressions to evaluate.
+// Drives the built page in any browser, because Playwright can drive only its own patched Firefox and WebKit. A script
+// injected into a copy of the page long-polls a second server for expressions to evaluate.
 import { EventEmitter, once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
@@ -74,7 +74,7 @@ export async function openRemotePage(launch: Launch) {
     evaluate,
     uncaughtErrors,
     classroom: { url: `http://localhost:${server.port}/`, key: classroom.key },
-    /** Reloads the page at `#hash`. The old page never responds, so the new page's first poll ends the call. */
+    /** Reloads the page at `path#hash`. Resolves when the new page first polls for a command. */
     load: (hash = '', path = '/') =>
       evaluate(
         (_, to) => {
@@ -84,10 +84,7 @@ export async function openRemotePage(launch: Launch) {
         },
         hash === '' ? path : `${path}#${hash}`,
       ),
-    /**
-     * Adds the service worker to the site. It is left out at first, so that short runs do not wait for it to cache
-     * everything.
-     */
+    /** Adds sw.js to the site. It is left out at first, so that short tests do not wait for precaching. */
     deployServiceWorker: () => cpSync(join(dist, 'sw.js'), join(site, 'sw.js')),
     stopServer: server.close,
     async close() {

@@ -1,5 +1,5 @@
-// The seeded fault schedule of a soak test: episodes that start and end in lab time. No fault destroys stored data, so
-// every guarantee must hold.
+// The seeded fault schedule of a soak test. An episode injects one fault and later undoes it. No fault destroys stored
+// data, so every guarantee must hold.
 import { pick, type RandomStream, randomStream } from '../../src/base/random';
 import type { Lab } from '../../src/lab/api/lab-api';
 
@@ -36,7 +36,7 @@ export class FaultSchedule {
     this.#atOnce = Math.ceil(nodes.length / 8);
   }
 
-  /** Returns the steps due at `labMs`: ends expired episodes and starts a replacement for each. */
+  /** Returns the API calls due at `labMs`: they end the expired episodes and start a new one for each. */
   dueSteps(labMs: number): readonly Step[] {
     const { random } = this.#scene;
     const over = this.#underWay.filter(({ until }) => until <= labMs);
@@ -51,7 +51,6 @@ export class FaultSchedule {
     return steps;
   }
 
-  /** Returns the steps that end all active faults. */
   endAllFaults(): readonly Step[] {
     const steps = this.#underWay.flatMap(({ end }) => end);
     this.#underWay = [];

@@ -26,21 +26,18 @@ type Send = (method: string, params?: object) => Promise<unknown>;
 const RESPONSE_TIMEOUT_MS = 30_000;
 
 class Target {
-  readonly #send: Send;
   readonly #workers = new Map<string, Target>();
   readonly #asked = new Map<number, (result: unknown) => void>();
   #calls = 0;
 
   constructor(
     readonly name: string,
-    send: Send,
-  ) {
-    this.#send = send;
-  }
+    private readonly send: Send,
+  ) {}
 
   /** Attaches to this target's current and future workers. */
   attachToWorkers(): Promise<unknown> {
-    return this.#send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
+    return this.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: false });
   }
 
   onMessage({ id, method, params, result }: CdpMessage): void {
@@ -56,7 +53,7 @@ class Target {
     if (method === 'Target.attachedToTarget') {
       const worker = new Target(targetInfo.title, (name, given) =>
         worker.#sendCommand(name, given, (text) =>
-          this.#send('Target.sendMessageToTarget', { sessionId, message: text }),
+          this.send('Target.sendMessageToTarget', { sessionId, message: text }),
         ),
       );
       this.#workers.set(sessionId, worker);
@@ -68,8 +65,8 @@ class Target {
   }
 
   async measure(): Promise<readonly Heap[]> {
-    await this.#send('HeapProfiler.collectGarbage');
-    const usage = (await this.#send('Runtime.getHeapUsage')) as Usage | undefined;
+    await this.send('HeapProfiler.collectGarbage');
+    const usage = (await this.send('Runtime.getHeapUsage')) as Usage | undefined;
     const below = await Promise.all([...this.#workers.values()].map((worker) => worker.measure()));
     const own = usage === undefined ? [] : [{ name: this.name, bytes: usage.usedSize + usage.backingStorageSize }];
     return [...own, ...below.flat()];

@@ -1,5 +1,4 @@
 // The in-page part of the soak test. These functions are serialised, so they must not capture outer variables.
-import type { CreateOptions } from '../../src/lab/api/lab-api';
 import type { LoadOptions } from '../../src/lab/api/load-options';
 import type { SettingsInput } from '../../src/protocol/settings';
 import type { LabEvent } from '../../src/trace/events/event';
@@ -18,18 +17,12 @@ export interface SoakStatus {
   readonly operations: number;
   /** The total number of trace events, including those the page has evicted. */
   readonly events: number;
-  /** The error that stopped the lab, if any. A stall on a slow node does not count. */
+  /** The error that stopped the lab, if any. Undefined while the lab is only waiting for a slow node. */
   readonly problem: string | undefined;
 }
 
-export async function startSoakCluster({
-  config,
-  options,
-}: {
-  config: SettingsInput;
-  options: CreateOptions;
-}): Promise<void> {
-  await window.ringside?.create(config, options);
+export async function startSoakCluster({ config, seed }: { config: SettingsInput; seed: number }): Promise<void> {
+  await window.ringside?.create(config, { seed });
   const lab = window.ringside;
   if (lab === undefined) throw new Error('the page has no cluster');
   const soaked: Window['soaked'] = { events: [], count: 0 };
@@ -73,7 +66,7 @@ export async function applySteps(steps: readonly Step[]): Promise<void> {
   await Promise.all(steps.map(({ call, given }) => lab[call]?.(...given)));
 }
 
-/** Stops the load and waits for pending work. All faults must have ended. */
+/** REQUIRES: all faults have ended. */
 export async function stopLoadAndSettle(): Promise<void> {
   await window.ringside?.stopLoad();
   await window.ringside?.whenIdle();

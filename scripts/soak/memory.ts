@@ -5,7 +5,6 @@ import type { Heap } from './heaps';
 const MAX_RISE = 0.1;
 /** Heap growth up to this size is always allowed, because a node's request cache and Merkle tree cache fill slowly. */
 const SLACK_MIB = 1;
-/** The minimum number of samples for a meaningful fit. */
 const MIN_SAMPLES = 10;
 const MIB = 1024 * 1024;
 

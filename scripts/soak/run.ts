@@ -1,6 +1,6 @@
-// Runs one soak test: full load under continuous faults, 30 progress lines, then memory and guarantee checks.
+// Runs one soak test: applies full load under continuous faults, then checks memory growth and the guarantees.
 import type { Page } from 'playwright';
-import { evaluateGuarantees, type GuaranteeState } from '../../src/checks/guarantee-status';
+import { evaluateGuarantees } from '../../src/checks/guarantee-status';
 import { affectsGuarantees } from '../../src/checks/relevant-events';
 import type { LabEvent } from '../../src/trace/events/event';
 import { MAX_EVENTS } from '../../src/trace/log/trace-log';
@@ -18,7 +18,7 @@ import {
 } from './in-page';
 import { MemoryMonitor } from './memory';
 
-/** The prefix of the keys that are checked. */
+/** The key prefix of the fully traced clients. Only their keys are checked, because the run has millions of events. */
 const WATCHED_PREFIX = 'watched:';
 
 export interface SoakPlan {
@@ -27,10 +27,8 @@ export interface SoakPlan {
   readonly seed: number;
 }
 
-/**
- * Short intervals and small buffers, so that gossip, failure detection, repair and flushes all occur repeatedly. Under
- * full load, a real minute covers only seconds of lab time.
- */
+// Under full load, a real minute covers only seconds of lab time. These settings make gossip, failure detection, repair
+// and flushes occur repeatedly even so.
 const FAST_SETTINGS = {
   gossipIntervalMs: 100,
   suspectAfterMs: 500,
@@ -56,20 +54,19 @@ const REPAIR_STEP_MS = 10_000;
 export class Soak {
   readonly #page: Page;
   readonly #plan: SoakPlan;
-  readonly #print: (line: string) => void;
   readonly #faults: FaultSchedule;
   readonly #memory: MemoryMonitor;
-  readonly #monitor = new GuaranteeMonitor();
+  /** The events that the guarantee checks need, in trace order from the start of the run. */
+  readonly #events: LabEvent[] = [];
   #begun = 0;
-  /** When the number of completed requests last increased, and its value then. */
+  /** The latest count of successful requests, and the time at which it last increased. */
   #progress = { at: 0, operations: 0 };
   /** The number of progress lines printed before the page's event buffer filled. */
   #linesToFill = 0;
 
-  constructor(page: Page, plan: SoakPlan, print: (line: string) => void) {
+  constructor(page: Page, plan: SoakPlan) {
     this.#page = page;
     this.#plan = plan;
-    this.#print = print;
     const nodes = Array.from({ length: plan.nodes }, (_, i) => `n${i + 1}`);
     const lasting = nodes.slice(0, Math.ceil(plan.nodes / 4));
     this.#faults = new FaultSchedule(plan.seed, nodes, lasting);
@@ -82,7 +79,7 @@ export class Soak {
     const heaps = await createHeapSampler(this.#page);
     await this.#page.goto(address);
     await this.#page.waitForFunction(() => window.ringside !== undefined);
-    await this.#runInPage(startSoakCluster, { config: { nodes, ...FAST_SETTINGS }, options: { seed } });
+    await this.#runInPage(startSoakCluster, { config: { nodes, ...FAST_SETTINGS }, seed });
     await this.#runInPage(startLoads, [
       { clients: nodes * CLIENTS_PER_NODE, keys: KEYS, durationMs: HALF_AN_HOUR_MS, trace: 'counts' },
       { clients: nodes, keys: WATCHED_KEYS, durationMs: HALF_AN_HOUR_MS, prefix: WATCHED_PREFIX }, // fully traced
@@ -109,7 +106,7 @@ export class Soak {
   }
 
   async #pollStatus(): Promise<SoakStatus> {
-    this.#monitor.observe(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
+    await this.#collectEvents();
     const now = await this.#runInPage(readStatus, undefined);
     const at = performance.now();
     if (now.operations > this.#progress.operations) this.#progress = { at, operations: now.operations };
@@ -120,9 +117,14 @@ export class Soak {
     return now;
   }
 
+  async #collectEvents(): Promise<void> {
+    const events = JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[];
+    for (const event of events) if (affectsGuarantees(event) && isCheckedEvent(event)) this.#events.push(event);
+  }
+
   #memoryFindings(): readonly string[] {
     if (this.#linesToFill <= LINES / 2) return this.#memory.growthFindings(['page', 'conductor', 'a node']);
-    this.#print('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
+    console.log('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
     return this.#memory.growthFindings(['conductor', 'a node']);
   }
 
@@ -131,11 +133,11 @@ export class Soak {
     await this.#runInPage(stopLoadAndSettle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
       await this.#runInPage(runFor, REPAIR_STEP_MS);
-      this.#monitor.observe(JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[]);
-      const guarantees = this.#monitor.check();
+      await this.#collectEvents();
+      const guarantees = evaluateGuarantees(this.#events);
       const open = guarantees.filter(({ state }) => state === 'not-yet');
       if (open.length > 0 && passedMs < MAX_REPAIR_MS) continue;
-      for (const { name, state } of guarantees) this.#print(`${name}: ${state}`);
+      for (const { name, state } of guarantees) console.log(`${name}: ${state}`);
       return guarantees
         .filter(({ state }) => state !== 'holds')
         .map(({ name, because, moments }) => `${name}: ${because ?? moments[0]?.sentence}`);
@@ -149,7 +151,7 @@ export class Soak {
   #printProgress({ operations, labMs, events }: SoakStatus, memory: string): void {
     const minutes = (performance.now() - this.#begun) / 60_000;
     const counts = `${operations} operations, ${this.#faults.count} faults, ${events} events`;
-    this.#print(`${minutes.toFixed(1)} min  ${(labMs / 1000).toFixed(1)} s of lab time, ${counts}; MiB: ${memory}`);
+    console.log(`${minutes.toFixed(1)} min  ${(labMs / 1000).toFixed(1)} s of lab time, ${counts}; MiB: ${memory}`);
   }
 
   #runInPage<Given, Answer>(work: (given: Given) => Answer | Promise<Answer>, given: Given): Promise<Answer> {
@@ -170,28 +172,7 @@ async function withTimeout<Answer>(answer: Promise<Answer>): Promise<Answer> {
   }
 }
 
-/**
- * Collects the events needed to check guarantees in a soak test. The run has millions of events and the page evicts
- * old ones, so only a few clients are fully traced and only their keys are checked.
- */
-class GuaranteeMonitor {
-  readonly #events: LabEvent[] = [];
-
-  get count(): number {
-    return this.#events.length;
-  }
-
-  /** Records events. They must arrive in trace order, from the start of the run. */
-  observe(events: readonly LabEvent[]): void {
-    for (const event of events) if (affectsGuarantees(event) && isCheckedEvent(event)) this.#events.push(event);
-  }
-
-  check(): readonly GuaranteeState[] {
-    return evaluateGuarantees(this.#events);
-  }
-}
-
-/** Excludes metrics-only load. It uses other keys, but its presence alone would make the checks inconclusive. */
+/** False for events of the metrics-only load, whose mere presence would make the guarantee checks inconclusive. */
 function isCheckedEvent(event: LabEvent): boolean {
   if (event.kind === 'LoadStarted') return event.trace === 'all';
   return !('key' in event) || event.key === undefined || event.key.startsWith(WATCHED_PREFIX);

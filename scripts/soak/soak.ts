@@ -8,7 +8,7 @@ import { Soak, type SoakPlan } from './run';
 
 const plan = planFromArguments();
 if (!ensureBuild()) process.exit(1);
-const runSoak = (address: string) => withProfile((page) => new Soak(page, plan, console.log).run(address));
+const runSoak = (address: string) => withProfile((page) => new Soak(page, plan).run(address));
 const problems = await withSite(dist, runSoak).catch((thrown: unknown) => [thrownMessage(thrown)]);
 for (const problem of problems) console.error(`FAILED: ${problem}`);
 if (problems.length === 0) console.log('Passed.');

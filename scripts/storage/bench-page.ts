@@ -23,7 +23,6 @@ type Level = BrowserLevel<Uint8Array, Uint8Array>;
 const text = new TextEncoder();
 const value = crypto.getRandomValues(new Uint8Array(VALUE_BYTES));
 
-/** The keys of a benchmark run, generated before timing starts. */
 interface Keys {
   /** Every key once, in a cache-unfriendly order. */
   readonly present: readonly Uint8Array<ArrayBuffer>[];
@@ -36,6 +35,9 @@ function makeKeys(count: number): Keys {
   return { present: names.map((name) => text.encode(name)), absent: names.map((name) => text.encode(`${name}x`)) };
 }
 
+const keySlice = <T>(keys: readonly T[], total: number, slice: number): readonly T[] =>
+  keys.slice((slice * total) / SLICES, ((slice + 1) * total) / SLICES);
+
 interface Contender {
   readonly name: string;
   /** The total number of operations across all slices. */
@@ -43,7 +45,7 @@ interface Contender {
   run(slice: number): Promise<unknown>;
 }
 
-/** Runs the contenders in alternating slices so that background load affects all equally. */
+/** Splits each benchmark into slices and interleaves them, so that background load affects all benchmarks equally. */
 async function measureInterleaved(slices: number, contenders: readonly Contender[]): Promise<Measured[]> {
   const ms = contenders.map(() => 0);
   for (let slice = 0; slice < slices; slice++) {
@@ -107,13 +109,11 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
   const packed = crypto.getRandomValues(new Uint8Array(PACKED_BYTES));
   const perTransaction = Math.ceil((IN_FLIGHT * (VALUE_BYTES + 16)) / PACKED_BYTES);
   const singles = 1_000;
-  const presentSlice = (slice: number): typeof present =>
-    present.slice((slice * count) / SLICES, ((slice + 1) * count) / SLICES);
   const writeInBatches = async (
     slice: number,
     write: (keys: typeof present, first: number) => Promise<unknown>,
   ): Promise<void> => {
-    const keys = presentSlice(slice);
+    const keys = keySlice(present, count, slice);
     for (let n = 0; n < keys.length; n += IN_FLIGHT) {
       await write(keys.slice(n, n + IN_FLIGHT), (slice * count) / SLICES + n);
     }
@@ -123,7 +123,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       name: 'raw: one put per transaction',
       count: singles,
       run: async (slice) => {
-        for (const key of presentSlice(slice).slice(0, singles / SLICES)) {
+        for (const key of keySlice(present, count, slice).slice(0, singles / SLICES)) {
           await writeRaw(raw, 'single', (store) => store.put(value, key));
         }
       },
@@ -151,7 +151,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
     {
       name: 'engine: durable writes, 1,000 in flight',
       count,
-      run: (slice) => writeConcurrently(engine, presentSlice(slice)),
+      run: (slice) => writeConcurrently(engine, keySlice(present, count, slice)),
     },
     {
       name: 'browser-level: batches of 1,000',
@@ -189,8 +189,6 @@ async function measureReads(
 ): Promise<Measured[]> {
   const count = present.length;
   const few = Math.min(count, 2_000);
-  const keySlice = <T>(keys: readonly T[], total: number, slice: number): readonly T[] =>
-    keys.slice((slice * total) / SLICES, ((slice + 1) * total) / SLICES);
   const cold = await openBenchEngine(name, { cacheBytes: 0 });
   const slow = await measureInterleaved(SLICES, [
     { name: 'engine: get, no cache', count: few, run: (i) => getMany(cold, keySlice(present, few, i), true) },

@@ -5,7 +5,7 @@ import { build } from 'vite';
 import { root } from '../install.mjs';
 
 const WORKER_FILE = /^([^?]+)\?(?:.*&)?worker_file\b/;
-/** Matches nested worker URLs, which must stay in a form that Vite can resolve. */
+/** Matches the URLs of nested workers. After bundling, these must still be in a form that Vite can resolve. */
 const WORKER_URL = /\bnew URL\('(\.[^']+)', import\.meta\.url\)/g;
 const SELF_URL_PLACEHOLDER = 'ADDRESS_OF_THIS_WORKER';
 

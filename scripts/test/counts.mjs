@@ -39,7 +39,7 @@ export function playwrightCounts(path) {
 export const totalsLine = ({ passed, failed }) => `${passed} passed, ${failed} failed`;
 
 /** @param {string} path */
-function readReport(path) {
+export function readReport(path) {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch {

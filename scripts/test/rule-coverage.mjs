@@ -1,8 +1,7 @@
 // Checks that every rule in docs/semantics.md is named by a passing test (“rule 12”, “rules 10, 12, 25–27”). Tests of
 // checkers, trace projections, the UI and scripts do not count, because they do not exercise the store.
-import { readFileSync } from 'node:fs';
+import { readReport } from './counts.mjs';
 
-/** The rules are numbered from 1. */
 export const RULE_COUNT = 45;
 
 const NUMBERS = /\brules?\s+(\d+(?:\s*(?:,\s*and|,|–|-|and)\s*\d+)*)/giu;
@@ -29,12 +28,8 @@ export function ruleNumbersIn(text) {
  * @returns {string[]}
  */
 export function passedTests(path) {
-  let report;
-  try {
-    report = JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    return []; // the stage that writes this report has already failed
-  }
+  const report = readReport(path);
+  if (report === undefined) return []; // the stage that writes this report has already failed
   return report.suites === undefined ? vitestNames(report) : report.suites.flatMap(playwrightNames);
 }
 
@@ -62,11 +57,7 @@ function playwrightNames({ title, specs = [], suites = [] }) {
   return inner.map((name) => `${title} ${name}`);
 }
 
-/**
- * Returns the rules that no passed test names.
- * @param {readonly string[]} names
- * @returns {number[]}
- */
+/** @param {readonly string[]} names the names of the passed tests */
 export function uncoveredRules(names) {
   const covered = new Set(names.flatMap(ruleNumbersIn));
   return Array.from({ length: RULE_COUNT }, (_, i) => i + 1).filter((rule) => !covered.has(rule));

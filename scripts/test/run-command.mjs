@@ -17,10 +17,7 @@ const DRAIN_MS = 5_000;
  * @property {(part: string) => void} onOutput
  */
 
-/**
- * Resolves to whether the command exited with code 0.
- * @param {Command} options
- */
+/** @type {(options: Command) => Promise<boolean>} resolves to true if the command exited with code 0 */
 export async function runCommand({ command, args, env = {}, silenceMs, signal, onOutput }) {
   const child = execa(command, args, {
     cwd: root,

@@ -1,4 +1,4 @@
-// Runs one stage and records its result, so that a later command can include the result without repeating the stage.
+// Runs one test stage and saves its result, so that a later run with the same `--results` folder can reuse it.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './run-command.mjs';
@@ -15,7 +15,7 @@ const SILENCE_MS = 15 * 60_000; // the longest test takes half a minute on two i
 const REPORT = '.report.json';
 
 /**
- * Returns the recorded result if the run's folder has one for this stage.
+ * Runs the stage, unless the run's folder already holds its result.
  * @param {Stage} stage
  * @param {Run} run
  * @returns {Promise<StageResult>}
@@ -71,7 +71,7 @@ async function executeStage(stage, run, print) {
 }
 
 /**
- * The path of a stage's output file. The colon in a stage name is replaced, because Windows forbids it in file names.
+ * Replaces the colon in the stage's name, because Windows forbids colons in file names.
  * @param {Stage} stage
  * @param {Run} run
  * @param {string} suffix

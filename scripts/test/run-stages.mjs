@@ -13,16 +13,15 @@ export async function runStages(stages, atOnce, run) {
   const running = new Map();
   let isFull = false; // an exclusive stage is running
   /** @returns {boolean} */
-  const runsAlone = (/** @type {Stage} */ { alone = false }) => alone;
-  /** @returns {boolean} */
   const isReady = (/** @type {Stage} */ stage) =>
-    !(runsAlone(stage) && running.size > 0) &&
+    !(stage.alone && running.size > 0) &&
     (stage.after ?? []).every((name) => !running.has(name) && !waiting.some((other) => other.name === name));
   while (waiting.length > 0 || running.size > 0) {
+    /** @type {number} */
     const next = running.size < atOnce && !isFull ? waiting.findIndex(isReady) : -1;
     if (next >= 0) {
       for (const stage of waiting.splice(next, 1)) {
-        isFull = runsAlone(stage);
+        isFull = stage.alone ?? false;
         running.set(
           stage.name,
           run(stage).finally(() => {

@@ -77,8 +77,8 @@ async function runRound(
   }
 }
 
-// Describes how `seen` differs from the expected state, if it does. An interrupted cluster change must be applied fully
-// or not at all, but any number of its puts may have completed.
+// Describes how `seen` differs from the expected state, if it does. An interrupted change must have been applied fully
+// or not at all. Each key may hold any of the values that the change writes.
 function describeDifference(seen: ClusterSnapshot, change: ChangeName, isOver: boolean): string | undefined {
   const after = CHANGES[change].after(BEFORE);
   const sides = isOver ? [after] : [BEFORE, after];

@@ -1,5 +1,4 @@
-// The durability checks that `npm run torture` runs in each browser. Each prints a summary or throws on the first
-// failure.
+// The durability checks that `npm run torture` runs in each browser. Each prints a summary or throws.
 
 import { detectStorageBackend, KINDS, type KindName } from '../browsers/browser-kinds.mjs';
 import type { BrowserKind } from '../browsers/plain-browser.mjs';
@@ -20,10 +19,7 @@ export interface Plan {
   readonly changes: Pick<ChangeSpec, 'changes' | 'delays' | 'rounds' | 'jobs'>;
   readonly writes: number;
   readonly seed: number;
-  /**
-   * Use the headless shell for the checks that kill a browser: it has the same storage at half the cost. The check that
-   * revisits the page always uses the full browser.
-   */
+  /** Run the SIGKILL and cluster-change checks in the headless shell, which has the same storage at half the cost. */
   readonly inShell: boolean;
 }
 

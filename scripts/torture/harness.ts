@@ -47,14 +47,12 @@ export class Harness {
     return harness;
   }
 
-  /** A folder for one browser's profile, which lives as long as the harness. */
+  /** Creates a folder for a browser profile. `close` deletes it. */
   freshProfile(): string {
     return mkdtempSync(join(this.#folder, 'profile-'));
   }
 
-  /**
-   * Launches a browser with this task. Messages go to the callback as they arrive, even after the browser is killed.
-   */
+  /** Launches a browser that runs `task`. `onMessage` may still be called after the browser is killed. */
   launchBrowser(
     kind: BrowserKind,
     profile: string,
@@ -66,7 +64,6 @@ export class Harness {
     return startPlainBrowser(kind, profile, this.taskUrl(task, token));
   }
 
-  /** Returns the URL of the page that runs this task. */
   taskUrl(task: Task, token = 0): string {
     const given: PageTask = { token, task };
     return `http://localhost:${this.#port}/index.html#${encodeURIComponent(JSON.stringify(given))}`;
@@ -89,7 +86,6 @@ export class Harness {
   }
 }
 
-/** One browser session on the test page. */
 export class BrowserSession {
   readonly #browser: PlainBrowser;
   readonly #heard: PageMessage[] = [];

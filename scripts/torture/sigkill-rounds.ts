@@ -26,7 +26,7 @@ export interface SigkillSpec {
 
 export interface SigkillResult {
   readonly killedBeforeWriting: number;
-  /** The number of acknowledged transactions checked after restarts. `landed` is the number found on disk. */
+  /** `acknowledged` counts the transactions acknowledged before a kill, and `landed` those found on disk after it. */
   readonly acknowledged: number;
   readonly landed: number;
 }
@@ -35,13 +35,13 @@ export interface SigkillResult {
 const RESPONSE_TIMEOUT_MS = 600_000;
 const EARLY = { share: 0.15, maxMs: 2_500 };
 const WRITING_MS = 1_500;
-/** The number of kills between deliberately torn records in Chromium's LevelDB log. */
+/** After one kill in this many, the test appends a torn record to Chromium's LevelDB log. */
 const TEAR_EVERY = 3;
 // After a torn record, the relaunched browser makes a few writes and then idles. Those writes survive the next kill
 // only if the browser repaired its log on recovery.
 const AFTER_TEAR = { most: 5, restMs: 1_000 };
 
-/** Runs the kill rounds. Throws on the first failure. */
+/** Throws on the first failure. */
 export async function runSigkillRounds(harness: Harness, spec: SigkillSpec): Promise<SigkillResult> {
   const { seed, rounds } = spec;
   const checkers = { disk: new KillChecker(seed, 'disk'), engine: new KillChecker(seed, 'engine') };
@@ -80,7 +80,7 @@ interface Round {
   readonly random: RandomStream;
 }
 
-/** Whether anything was acknowledged before the kill. */
+/** Launches the browser, checks its stored data and kills it. Returns true if a write was acknowledged first. */
 async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Promise<boolean> {
   const { generation, isLast, isTorn, checkers, random } = round;
   const { kind, profile, seed } = spec;

@@ -31,7 +31,7 @@ const plan = planFromArguments();
 let failures = 0;
 if (plan.writes > 0) {
   await runCheck('memory', async () => {
-    await checkWriteMemoryGrowth(plan.writes, plan.seed, console.log);
+    await checkWriteMemoryGrowth(plan.writes, plan.seed);
     console.log(`Memory stayed stable over ${plan.writes} in-process writes.`);
   });
 }

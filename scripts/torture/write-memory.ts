@@ -11,15 +11,11 @@ const KEYS = 20_000;
 const VALUE_BYTES = 100;
 const WRITES_PER_COMMIT = 10;
 const A_MILLION = 1_000_000;
-/** The growth allowed after the first million writes fill the levels; a running compaction holds a few tables. */
+/** The allowed growth after the first million writes. It covers the few SSTables that a running compaction holds. */
 const SLACK_BYTES = 8 * 1024 * 1024;
 
 /** Prints memory usage after garbage collection every million writes. Throws if it grows. */
-export async function checkWriteMemoryGrowth(
-  writes: number,
-  seed: number,
-  print: (line: string) => void,
-): Promise<void> {
+export async function checkWriteMemoryGrowth(writes: number, seed: number): Promise<void> {
   if (writes <= A_MILLION) throw new Error('The first million writes are warm-up: pass a larger --writes.');
   setFlagsFromString('--expose-gc');
   const gc: () => void = runInNewContext('gc');
@@ -44,7 +40,9 @@ export async function checkWriteMemoryGrowth(
     const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
     heaps.push(heapUsed + arrayBuffers);
     const [heap, resident] = [heapUsed + arrayBuffers, rss].map((bytes) => `${(bytes / 1024 / 1024).toFixed(1)} MiB`);
-    print(`  ${(n / A_MILLION).toFixed(1)} million writes: ${heap} in use, ${resident} resident, ${events} events`);
+    console.log(
+      `  ${(n / A_MILLION).toFixed(1)} million writes: ${heap} in use, ${resident} resident, ${events} events`,
+    );
   }
   await engine.close();
   const [first = 0, ...later] = heaps;

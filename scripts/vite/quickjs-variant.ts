@@ -1,5 +1,5 @@
-// The built page's QuickJS variant. Vite bundles each worker separately, so an imported engine would ship several times; as an
-// asset, it is one file that the page and all workers share.
+// Loads QuickJS from one asset that the page and all workers share. Vite bundles each worker separately, so a normal
+// import would ship QuickJS several times.
 /// <reference types="vite/client" />
 import engineUrl from '@jitl/quickjs-singlefile-mjs-release-sync/emscripten-module?url';
 import { QuickJSFFI } from '@jitl/quickjs-singlefile-mjs-release-sync/ffi';

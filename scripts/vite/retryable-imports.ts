@@ -1,16 +1,13 @@
-// Makes the page's dynamic imports retryable. Firefox caches a failed import() until the page reloads, and WebKit caches a failed
-// modulepreload. A failed fetch() is not cached, so a lazy chunk and its dependencies are fetched first, and imported only once
-// they have all arrived. This replaces Vite's preloading of lazy chunks.
+// Makes the page's dynamic imports retryable, replacing Vite's preloading. Until a reload, Firefox caches a failed
+// import() and WebKit a failed modulepreload. Neither caches a failed fetch(), so each lazy chunk and its dependencies
+// are fetched first and imported only once all have arrived.
 import { posix } from 'node:path';
 import { type Plugin, Visitor } from 'vite';
 
 /** Has the same length as the keyword `import`, which it replaces, so source maps stay valid. */
 const LOADER = '$fetch';
 
-/**
- * The source of the loader that replaces `import()`. It downloads each file once, however many chunks need it.
- * src/ui/browser/chunk-retry.ts depends on its error message.
- */
+/** The loader downloads each file only once. src/ui/browser/chunk-retry.ts depends on its error message. */
 const loaderSource = (filesBySpecifier: Readonly<Record<string, readonly string[]>>): string => `
 async function ${LOADER}(specifier) {
   const downloads = (globalThis[Symbol.for('ringside.chunkDownloads')] ??= {});

@@ -13,7 +13,7 @@ import { randomSecret } from '../../../src/classroom/wire/random-secret';
 
 const ROUNDS = 15;
 
-/** Starts `send` for every student, evenly over `spreadMs`, and returns the latencies. */
+/** Calls `send` once per student, spreading the calls evenly over `spreadMs`. Returns their latencies in ms. */
 const timeRound = (students: number, spreadMs: number, send: (index: number) => Promise<unknown>): Promise<number[]> =>
   Promise.all(
     Array.from({ length: students }, async (_, index) => {
@@ -30,16 +30,16 @@ export async function measureVotes(command: readonly string[], size: number) {
   const echoUrl = `http://127.0.0.1:${Number(String(await once(echo.stdout, 'data')))}`;
   const sockets = Array.from({ length: size }, () => io(echoUrl, { transports: ['websocket'], forceNew: true }));
   const awaited = new Map<string, () => void>();
-  const { promise: isOpen, resolve: onOpen } = deferred();
-  const teacher: TeacherClient = new TeacherClient(
-    server.url,
-    { secret: randomSecret(), key: server.key },
-    {
-      onChange: () => teacher.room && onOpen(),
-      onParticipant: ({ name, vote }) => awaited.get(`${name}/${vote?.poll}`)?.(),
-    },
-  );
-  await isOpen;
+  const teacher = await new Promise<TeacherClient>((resolve) => {
+    const client: TeacherClient = new TeacherClient(
+      server.url,
+      { secret: randomSecret(), key: server.key },
+      {
+        onChange: () => client.room && resolve(client),
+        onParticipant: ({ name, vote }) => awaited.get(`${name}/${vote?.poll}`)?.(),
+      },
+    );
+  });
   const students = Array.from({ length: size }, (_, i) => watchedStudent(server.url, teacher.room?.code ?? '', `${i}`));
   await Promise.all([...students.map(({ joined }) => joined), ...sockets.map((one) => one.emitWithAck('echo', 0))]);
 
@@ -52,10 +52,9 @@ export async function measureVotes(command: readonly string[], size: number) {
       await teacher.publish({ activity: lessonWith(poll) });
       await sleep(400);
       const votes = await timeRound(size, spreadMs, (index) => {
-        const counted = deferred();
-        awaited.set(`${index}/${poll.id}`, counted.resolve);
+        const counted = new Promise<void>((resolve) => awaited.set(`${index}/${poll.id}`, resolve));
         void students[index]?.client.vote(poll.id, index % 3);
-        return counted.promise;
+        return counted;
       });
       if (teacher.countVotes(poll).reduce((a, b) => a + b) !== size) throw new Error('The tally is wrong.');
       await sleep(400);
@@ -75,12 +74,4 @@ export async function measureVotes(command: readonly string[], size: number) {
   echo.kill();
   await server.kill();
   return { ...results, 'peak resident memory': `${peakMb.toFixed(0)} MB` };
-}
-
-function deferred() {
-  let resolve = (): void => undefined;
-  const promise = new Promise<void>((given) => {
-    resolve = given;
-  });
-  return { promise, resolve };
 }

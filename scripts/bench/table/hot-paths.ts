@@ -85,7 +85,7 @@ export function benchClockComparison(pairs: number): HotPath {
   return { name: 'comparing clocks', n: pairs, ...times, packageName: 'vectorclock' };
 }
 
-/** Measures the cost per write. The root is computed once per batch, because a node needs it only every few seconds. */
+/** Measures the cost per write. Computes the root hash once per batch, as a node needs it only every few seconds. */
 export function benchMerkleUpdate(keyCount: number): HotPath {
   const settings = settingsFrom({ nodes: 3 });
   const ring = createRing(settings);

@@ -12,7 +12,7 @@ declare global {
 }
 
 const FRAME_SECONDS = 4;
-/** With N = 3 and R = W = 2, an operation has three requests and three responses, of which one pair is local. */
+/** With N = 3, an operation has three requests and three responses. One pair stays on the coordinator. */
 const MESSAGES_PER_OPERATION = 4;
 
 export async function measureInBrowser(page: Page, address: string, limitsAddress: string): Promise<readonly Series[]> {
@@ -20,10 +20,10 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
   await page.waitForFunction(() => window.limits !== undefined);
   const bare: Point[] = [];
   for (const n of [5, 32, 64])
-    bare.push({ n, value: await page.evaluate((count) => window.limits.bareWorkers(count), n) });
-  const messages = await page.evaluate(() => window.limits.channelMessages(200_000));
-  const records = await page.evaluate(() => window.limits.databaseRecords(200_000));
-  const windows = await page.evaluate(() => window.limits.bareWindows(400));
+    bare.push({ n, value: await page.evaluate((count) => window.limits.timeWorkerStartup(count), n) });
+  const messages = await page.evaluate(() => window.limits.measureChannelThroughput(200_000));
+  const records = await page.evaluate(() => window.limits.measureIndexedDbThroughput(200_000));
+  const windows = await page.evaluate(() => window.limits.measureTimeWindowRate(400));
   const opening = await openPage(page, address);
   const created: Point[] = [];
   for (const { n, value } of bare) created.push({ n, value: (await timeCreateAndPut(page, n)) / 1000, limit: value });

@@ -18,20 +18,11 @@ import {
 } from './hot-paths';
 import type { Point, Series } from './series';
 
-interface ManyNodes {
-  readonly nodes: number;
-  /** CPU seconds to start all nodes. */
-  readonly openSeconds: number;
-  /** CPU seconds for one lab second, once every node has gossiped. */
-  readonly secondsASecond: number;
-  readonly events: number;
-  readonly megabytes: number;
-}
-
 const WARM_UP_SECONDS = 2;
+const LAB_SECONDS = 2;
 
 /** Benchmarks a large idle cluster in process: heartbeats, failure detection and the ring, with the trace discarded. */
-function runManyNodes(nodes: number, labSeconds: number): ManyNodes {
+function runManyNodes(nodes: number) {
   const started = cpuSeconds();
   const run = new ClusterRun(
     newClusterOptions(settingsFrom({ nodes }), 1, false),
@@ -42,35 +33,30 @@ function runManyNodes(nodes: number, labSeconds: number): ManyNodes {
   const opened = cpuSeconds();
   runFor(run, WARM_UP_SECONDS);
   const warm = cpuSeconds();
-  const events = runFor(run, labSeconds);
+  runFor(run, LAB_SECONDS);
   const done = cpuSeconds();
   return {
     nodes,
-    openSeconds: opened - started,
-    secondsASecond: (done - warm) / labSeconds,
-    events: events / labSeconds,
+    startupCpuSeconds: opened - started,
+    cpuPerLabSecond: (done - warm) / LAB_SECONDS,
     megabytes: process.memoryUsage().rss / 1e6,
   };
 }
 
-function runFor(run: ClusterRun, labSeconds: number): number {
+function runFor(run: ClusterRun, labSeconds: number): void {
   const end = addTime(run.now, labSeconds * 1_000_000);
-  let events = 0;
-  while (expectSync(run.advance(end))) events += run.takeEvents().length;
-  return events;
+  while (expectSync(run.advance(end))) run.takeEvents();
 }
 
-const LAB_SECONDS = 2;
-
 function measureNodeScaling(): readonly Series[] {
-  const runs = [100, 1000, 10_000].map((nodes) => runManyNodes(nodes, LAB_SECONDS));
+  const runs = [100, 1000, 10_000].map(runManyNodes);
   const common = { per: 'nodes', better: 'less' } as const;
   return [
     {
       ...common,
       name: 'one lab second of gossip in process',
       unit: 's of CPU',
-      points: runs.map(({ nodes, secondsASecond }) => ({ n: nodes, value: secondsASecond })),
+      points: runs.map(({ nodes, cpuPerLabSecond }) => ({ n: nodes, value: cpuPerLabSecond })),
       goal: { n: 10_000, value: 2 },
     },
     {
@@ -84,7 +70,7 @@ function measureNodeScaling(): readonly Series[] {
       ...common,
       name: 'nodes created in process',
       unit: 's of CPU',
-      points: runs.map(({ nodes, openSeconds }) => ({ n: nodes, value: openSeconds })),
+      points: runs.map(({ nodes, startupCpuSeconds }) => ({ n: nodes, value: startupCpuSeconds })),
     },
   ];
 }

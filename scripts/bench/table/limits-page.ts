@@ -16,8 +16,8 @@ const ECHO = `onmessage = ({ data }) => {
 };`;
 
 /**
- * A worker that does a node's minimum I/O per time window. If it writes, one strict transaction stores a log chunk, the
- * log's length and the watermark. It then sends a message to each of `peers` peers.
+ * A worker that does only a node's I/O for one simulation time window. It stores a log chunk, the log's length and a
+ * watermark in one strict transaction, and then sends a message to each peer.
  */
 const BARE_NODE = `let database, channels;
 onmessage = ({ data }) => {
@@ -29,15 +29,13 @@ onmessage = ({ data }) => {
     return;
   }
   const bytes = new Uint8Array(data.bytes);
-  const finish = () => {
-    for (const channel of channels.slice(0, data.peers)) channel.postMessage(bytes);
-    postMessage('ran');
-  };
-  if (!data.writes) { finish(); return; }
   const transaction = database.transaction('log', 'readwrite', { durability: 'strict' });
   transaction.objectStore('log').put(bytes, data.window);
   for (const name of ['length', 'watermark']) transaction.objectStore('log').put(new Uint8Array(8), name);
-  transaction.oncomplete = finish;
+  transaction.oncomplete = () => {
+    for (const channel of channels) channel.postMessage(bytes);
+    postMessage('ran');
+  };
   transaction.commit();
 };`;
 
@@ -51,7 +49,7 @@ const callWorker = (worker: Worker, request: unknown): Promise<unknown> =>
   });
 
 /** Returns the seconds until `count` new workers have responded. */
-async function bareWorkers(count: number): Promise<number> {
+async function timeWorkerStartup(count: number): Promise<number> {
   const started = performance.now();
   const workers = Array.from({ length: count }, () => newWorker());
   await Promise.all(workers.map((worker) => callWorker(worker, 'hello')));
@@ -61,7 +59,7 @@ async function bareWorkers(count: number): Promise<number> {
 }
 
 /** Returns the messages per second delivered to one worker, in batches. */
-async function channelMessages(count: number): Promise<number> {
+async function measureChannelThroughput(count: number): Promise<number> {
   const worker = newWorker();
   const name = `bench ${count}`;
   const channel = new BroadcastChannel(name);
@@ -84,8 +82,8 @@ async function channelMessages(count: number): Promise<number> {
   return (1000 * count) / (performance.now() - started);
 }
 
-/** Returns durable records (key plus 100 bytes) per second, packing many records into one value per transaction. */
-async function databaseRecords(count: number): Promise<number> {
+/** Returns the records stored durably per second. Each transaction writes many records packed into one value. */
+async function measureIndexedDbThroughput(count: number): Promise<number> {
   const name = `bench ${count}`;
   const opened = indexedDB.open(name, 1);
   opened.onupgradeneeded = () => opened.result.createObjectStore('log');
@@ -109,12 +107,8 @@ async function databaseRecords(count: number): Promise<number> {
   return count / seconds;
 }
 
-/**
- * Returns how many simulation time windows per second five workers complete when they do only I/O. In each window,
- * `writers` of them commit `bytes` to disk, and each sends `bytes` to `peers` others. The defaults match a saturated
- * cluster.
- */
-async function bareWindows(count: number, { writers = 5, peers = 4, bytes = 4096 } = {}): Promise<number> {
+/** Returns the simulation time windows per second that five I/O-only workers complete, as in a saturated cluster. */
+async function measureTimeWindowRate(count: number): Promise<number> {
   const names = ['a', 'b', 'c', 'd', 'e'];
   const startBareNode = async (name: string): Promise<Worker> => {
     const worker = newWorker(BARE_NODE);
@@ -125,15 +119,16 @@ async function bareWindows(count: number, { writers = 5, peers = 4, bytes = 4096
   const workers = await Promise.all(names.map(startBareNode));
   const started = performance.now();
   for (let window = 0; window < count; window++)
-    await Promise.all(
-      workers.map((worker, i) =>
-        callWorker(worker, { window, peers, bytes, writes: (window + i) % workers.length < writers }),
-      ),
-    );
+    await Promise.all(workers.map((worker) => callWorker(worker, { window, bytes: 4096 })));
   const seconds = (performance.now() - started) / 1000;
   for (const worker of workers) worker.terminate();
   return count / seconds;
 }
 
-export const limits = { bareWorkers, bareWindows, channelMessages, databaseRecords };
+export const limits = {
+  timeWorkerStartup,
+  measureTimeWindowRate,
+  measureChannelThroughput,
+  measureIndexedDbThroughput,
+};
 Object.assign(window, { limits });

@@ -7,7 +7,6 @@ import type { Point, Series } from './series';
 /** Long enough for most of the run to use fully optimised code. */
 const LOAD_MS = 12_000;
 
-/** Returns requests per CPU second, which equals a wall-clock second on one core. */
 async function requestsPerSecond(clients: number, durationMs = LOAD_MS): Promise<number> {
   const lab = await create({}, { seed: clients });
   const started = cpuSeconds();

@@ -1,9 +1,9 @@
-// Measures wall-clock throughput and frame rate of the built page under load.
+// Measures the built page's throughput (in wall-clock time) and frame rate under load.
 import type { Page } from 'playwright';
 import type { ExecutorName } from '../../../src/lab/api/lab-api';
 import type { Series } from './series';
 
-/** The browser's baseline rates, per second. */
+/** The rates per second that the browser reaches without any Ringside code. */
 export interface LoadLimits {
   readonly operations: number;
   readonly windows: number;
@@ -100,7 +100,7 @@ interface Plan {
   readonly warmUpMs: number;
 }
 
-/** Runs one load on a new cluster. A traced load runs during playback, as it does when started from the UI. */
+/** Runs one load test on a new cluster. A traced load runs during playback, as it does when started from the UI. */
 async function runInPage({ executor, warmUpMs, ...load }: Plan) {
   const lab = await window.ringside?.create({}, { executor });
   if (lab === undefined) throw new Error('the page has no cluster');

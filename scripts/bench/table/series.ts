@@ -10,7 +10,7 @@ export interface Point {
 export interface Series {
   readonly name: string;
   readonly unit: string;
-  /** The unit of n. */
+  /** What n counts, such as 'nodes'. */
   readonly per: string;
   readonly better: 'less' | 'more';
   readonly points: readonly Point[];

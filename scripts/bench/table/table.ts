@@ -16,7 +16,7 @@ import { type Series, tableText } from './series';
 const KEYS = 100_000;
 const ROUNDS = 3;
 
-/** The storage engine rows of the benchmark table. `npm run bench:storage` gives more detail. */
+/** `npm run bench:storage` gives more detail. */
 async function measureEngine(): Promise<readonly Series[]> {
   const rounds = await measureStorage(KEYS, ROUNDS);
   const buildSeries = (name: string, goal: number, ours: string, theirs?: string): Series => {

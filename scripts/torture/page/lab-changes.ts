@@ -5,7 +5,7 @@ import type { Lab, RingsideGlobal } from '../../../src/lab/api/lab-api';
 export interface ClusterSnapshot {
   readonly nodes: Readonly<Record<string, string>>;
   readonly members: readonly string[];
-  /** Cut links, in either direction. */
+  /** The cut links, one entry per direction, such as `n1>n2`. */
   readonly cut: readonly string[];
   readonly settings: { readonly r: number; readonly seed: number };
   readonly values: Readonly<Record<string, readonly unknown[]>>;
@@ -13,7 +13,6 @@ export interface ClusterSnapshot {
 
 interface Change {
   act(lab: RingsideGlobal): Promise<unknown>;
-  /** Returns the expected state after the change. */
   after(before: ClusterSnapshot): ClusterSnapshot;
   /** The values a key may hold if the change is interrupted; '' means no value. */
   readonly writes: readonly string[];

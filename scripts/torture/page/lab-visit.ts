@@ -41,7 +41,7 @@ class Visit {
     return lab;
   }
 
-  /** Opens the built page anew, and waits until it shows all nodes live. */
+  /** Loads the built page in a new iframe, and waits until it shows all nodes as live. */
   async load(): Promise<void> {
     this.#frame?.remove();
     const frame = document.createElement('iframe');

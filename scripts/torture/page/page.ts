@@ -13,10 +13,7 @@ import type { MessageBatch, PageMessage, PageTask } from './task';
 const TIMEOUT_MS = 600_000;
 const POLL_INTERVAL_MS = 20;
 
-/**
- * Loads the built page in an iframe, for browsers without an automation driver. Waits for the page's lab to open.
- * Throws with the page's alert text if startup fails.
- */
+/** Loads the built page in an iframe and waits for its lab. Throws with the page's alert text if startup fails. */
 async function openLab(): Promise<RingsideGlobal> {
   const frame = document.createElement('iframe');
   Object.assign(frame, { src: './lab/index.html', width: 1440, height: 900 });
@@ -37,7 +34,7 @@ const { token, task }: PageTask = JSON.parse(decodeURIComponent(location.hash.sl
 let pending: PageMessage[] = [];
 let isSending = false;
 
-/** Sends one request at a time; messages queued meanwhile are batched into the next. */
+/** Posts the message to the harness. Messages that arrive while a request is in flight go into the next request. */
 async function reportToHarness(message: PageMessage): Promise<void> {
   pending.push(message);
   if (isSending) return;

@@ -5,7 +5,6 @@ import { indexedDbDisk } from '../../../src/storage/indexeddb/indexeddb-disk';
 import { startTimer } from '../../../src/storage/indexeddb/testing/timers';
 import type { StorageEvent } from '../../../src/storage/storage-event';
 
-/** The result of a series of writes: completed, or rejected with an error code. */
 export interface FillResult {
   readonly ended: 'done' | { readonly code: string };
   /** The kinds of storage events emitted by the last write. */
@@ -26,7 +25,7 @@ export class RemoteEngine {
   #events: StorageEvent[] = [];
   #next = 0;
   #isMerging = false;
-  /** Key and value of every write that was acknowledged. */
+  /** The last acknowledged value of each key. */
   readonly #acknowledged = new Map<string, string>();
 
   constructor(
@@ -48,8 +47,8 @@ export class RemoteEngine {
       const n = this.#next++;
       const [key, value] = [`key ${n % KEYS}`, `${n} ${randomText(valueBytes)}`];
       const code = await errorCodeOf(async () => {
-        await this.#here.append([{ key: utf8(key), value: utf8(value) }]);
-        await this.#here.commit();
+        await this.#openedEngine.append([{ key: utf8(key), value: utf8(value) }]);
+        await this.#openedEngine.commit();
       });
       const lastEvents = this.#events.map(({ kind }) => kind);
       if (lastEvents.includes('CompactionStarted')) this.#isMerging = true;
@@ -62,29 +61,26 @@ export class RemoteEngine {
 
   /** Attempts a write. Returns its error code, or undefined on success. */
   tryWrite(): Promise<string | undefined> {
-    return errorCodeOf(() => this.#here.append([{ key: utf8('refused'), value: utf8('') }]));
+    return errorCodeOf(() => this.#openedEngine.append([{ key: utf8('refused'), value: utf8('') }]));
   }
 
   /** Commits pending writes. Returns the error code, or undefined on success. */
   commit(): Promise<string | undefined> {
-    return errorCodeOf(() => this.#here.commit());
+    return errorCodeOf(() => this.#openedEngine.commit());
   }
 
-  /**
-   * Returns the keys that lost an acknowledged value. A newer value is allowed, because a rejected write may be applied
-   * once space is available.
-   */
+  /** Returns keys that lost their acknowledged value. A newer value is fine: a rejected write may be applied later. */
   async findLostKeys(): Promise<readonly string[]> {
     const lost: string[] = [];
     for (const [key, value] of this.#acknowledged) {
-      const found = await this.#here.get(utf8(key));
+      const found = await this.#openedEngine.get(utf8(key));
       const isNewer = found !== undefined && Number.parseInt(textOf(found), 10) > Number.parseInt(value, 10);
       if (!isNewer && (found === undefined || textOf(found) !== value)) lost.push(key);
     }
     return lost;
   }
 
-  get #here(): Engine {
+  get #openedEngine(): Engine {
     if (this.#engine === undefined) throw new Error('open the engine first');
     return this.#engine;
   }

@@ -16,10 +16,7 @@ import { type Conflict, isArray, isObject, isPresent, propertyOf, textOf } from 
 import type { MergeCheck } from './check-input';
 import type { LoadedCode, MergeResult } from './user-code';
 
-/**
- * Returns the signature that the user chose, or else the default. For a function from a module, the default is inferred
- * from the function's parameter names.
- */
+/** Returns the user's signature if given, the inferred one for a module's function, or else the default. */
 export function initialSignature(
   { signature, siblings }: MergeCheck,
   { isDirect, isHandler, parameters, source }: LoadedCode,
@@ -48,10 +45,7 @@ export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode)
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
 }
 
-/**
- * Returns variants of `signature` with the `base` argument in the other positions. Returns none if the function's
- * parameter names confirm where `base` goes.
- */
+/** Returns `signature` with `base` in each other position, or nothing if the parameter names confirm its position. */
 export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
   const roles = positionalRoles(signature);
   const position = roles.indexOf('base');
@@ -62,7 +56,7 @@ export function otherArgumentOrders(signature: string, { parameters }: LoadedCod
   );
 }
 
-/** True if the function is written for two different sides, such as a client and a server. */
+/** True if the function treats its two siblings differently, such as a client's and a server's version. */
 export function distinguishesSides(signature: string, { parameters }: LoadedCode): boolean {
   const { framework, args = [] } = parseSignature(signature) ?? {};
   if (framework !== undefined) return framework !== 'pouchdb';
@@ -87,10 +81,7 @@ function resemblesUserData(value: OptionalJson, { base, siblings }: Conflict): b
   );
 }
 
-/**
- * Two conflicts for testing a signature: one sibling against itself, which any function should handle, and the first
- * two siblings.
- */
+/** Returns two conflicts for testing a signature: a sibling against itself, and the user's first two siblings. */
 function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [
@@ -99,7 +90,7 @@ function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Confl
   ];
 }
 
-/** Adds `with dates` to the signature if a module's function crashes on times as text, but not on Date objects. */
+/** Adds `with dates` to the signature if a module's function crashes on date strings but accepts Date objects. */
 export function* detectDateArguments(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
   if (!code.isDirect || signature.endsWith(WITH_DATES)) return signature;
   const [, own] = probeConflicts(conflict);

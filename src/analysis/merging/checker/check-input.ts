@@ -15,7 +15,7 @@ export interface MergeCheckInput {
   readonly siblings: readonly unknown[];
   /** Runs in the sandbox. Required unless the options name a module. */
   readonly mergeFunction?: UserFunction | undefined;
-  /** How to call the function, e.g. `(local, remote, base)` or `rxdb`. Inferred for modules, else `(base, siblings)`. */
+  /** Such as `(local, remote, base)` or `rxdb`. Inferred for a module; otherwise the default is `(base, siblings)`. */
   readonly signature?: string | undefined;
   readonly model?: ModelSpec<UserFunction> | undefined;
   /** The number of conflicts to generate. Default 1,000. */
@@ -23,7 +23,7 @@ export interface MergeCheckInput {
 }
 
 export interface MergeCheck extends Conflict {
-  /** The function's source, including its signature as a comment. */
+  /** The function's source. A comment in it declares the signature, if the user gave one. */
   readonly mergeFunction: string | undefined;
   readonly signature: string | undefined;
   readonly model: ModelSpec;
@@ -70,12 +70,12 @@ const parse = <T>(schema: z.ZodType<T>, input: unknown, name: string): T =>
     throw new LabError('bad-arguments', `Invalid ${issue.path.join('.') || name}: ${message}.`);
   });
 
-/** Validates the input of a merge check. Throws LabError `bad-arguments`. */
+/** Throws LabError `bad-arguments`. */
 export function parseMergeCheck(input: unknown): MergeCheck {
   const { base, signature, mergeFunction, ...rest } = parse(checkSchema, input, 'input');
   const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
   return { ...rest, base, mergeFunction: source, signature: declaredSignature(source ?? '') ?? signature };
 }
 
-/** Validates a data model. Throws LabError `bad-arguments`. */
+/** Throws LabError `bad-arguments`. */
 export const parseModel = (input: unknown): ModelSpec => parse(modelSchema, input, 'model');

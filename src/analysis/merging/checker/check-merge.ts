@@ -38,16 +38,13 @@ const KEY = 'conflict';
 const STEP_MS = 500;
 
 export interface MergeCheckOptions {
-  /**
-   * An imported module, an object or a function. It replaces `mergeFunction` and is called directly, outside the sandbox,
-   * so it may use imports and closures.
-   */
+  /** A module, object or function that replaces `mergeFunction`. It runs outside the sandbox, so imports work. */
   readonly module?: object | undefined;
   /** The function in `module`, such as `mergeCart` or `Resolver.resolve`. Default: the only plausible one. */
   readonly export?: string | undefined;
   /** Base URL for the counterexample's link. Default: the URL that the `ringside-lab` command serves. */
   readonly page?: string | undefined;
-  /** Receives a fraction from 0 to 1. It restarts if the checker tries another model. */
+  /** Receives the progress, from 0 to 1. It restarts from 0 if the checker tries another data model. */
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
 
@@ -95,7 +92,7 @@ export async function runMergeCheck(
 interface CallDecision {
   readonly signature: string;
   readonly decision: Decision;
-  /** True if `signature` is the checker's suggestion, not the one that the user chose or that a cluster would use. */
+  /** True if the checker suggests `signature` instead of the user's or the default signature. */
   readonly isCallSuggested: boolean;
 }
 
@@ -139,9 +136,9 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   );
   const decision = yield* trySignature(signature);
   if (fails || (signature !== search.signature && !code.isDirect)) return suggestSignature(signature, decision);
-  const isAccused =
+  const hasFailed =
     decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
-  for (const order of isAccused ? otherArgumentOrders(signature, code) : []) {
+  for (const order of hasFailed ? otherArgumentOrders(signature, code) : []) {
     const other = yield* trySignature(order);
     if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestSignature(order, other);
   }
@@ -217,7 +214,7 @@ async function toCounterexample(
   return { ...finding, logs, runFile: runText(replay), link };
 }
 
-/** Turns a counterexample into a run in which clients write the conflict and the nodes merge it. */
+/** Builds a replayable run in which clients write the counterexample's siblings and the nodes merge them. */
 function counterexampleRun({ base, siblings, law }: Finding, mergeFunction: string): Run {
   const settings = settingsFrom({ conflicts: 'merge', mergeFunction });
   const commands: Command[] = [];

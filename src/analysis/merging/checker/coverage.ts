@@ -1,4 +1,4 @@
-// Counts what the generated conflicts exercised, so that a verdict claims only what was checked.
+// Records which situations the generated conflicts covered, so that a verdict claims only what was checked.
 import { type Change, diff } from '../model/diff';
 import {
   allFields,
@@ -37,7 +37,7 @@ export class Coverage {
     this.#operations.add(name);
   }
 
-  /** Records why the invariant rejected an edit. */
+  /** Records why the user's invariant rejected an edit. Only the first reason is kept. */
   addRejection(message: string): void {
     this.#rejection ??= message;
   }

@@ -33,16 +33,13 @@ export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
 export interface EditContext {
   /** An index into CLIENTS. */
   readonly client: number;
-  /**
-   * Constant within one conflict. It varies generated data between conflicts, such as which counter entry a client
-   * owns.
-   */
+  /** A number that differs between conflicts. It varies details such as which counter entry a client owns. */
   readonly round: number;
-  /** The random stream that chooses the field or item. Clients with equal streams edit the same one. */
+  /** Chooses the field or item to edit. Clients whose streams have the same seed edit the same one. */
   readonly where: RandomStream;
-  /** The random stream that chooses the operation and the new value. */
+  /** Chooses the operation and the new value. */
   readonly what: RandomStream;
-  /** Favours additions, to reach large collections. */
+  /** If true, edits mostly add items, so that collections get large. */
   readonly grows: boolean;
   /** The tombstones of the collection being edited. Their items are never added again. */
   readonly tombstones?: OptionalJson;
@@ -197,10 +194,10 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   return advanceTimestamps(field, edited, name, context);
 }
 
-/** Once per this many conflicts, all clients use the same writer id, as two tabs of a browser do. */
+/** In one conflict out of this many, all clients share a writer id, as two tabs of a browser would. */
 const SHARED_WRITER_INTERVAL = 4;
 
-/** Advances the timestamps and sets the writer ids that follow an edit of the field `name`. */
+/** Updates the record's timestamps and writer ids after an edit of its field `name`. */
 function advanceTimestamps(field: Field, value: Json, name: string, context: EditContext): Json {
   const { spec, children } = field;
   if (!isObject(value)) return value;
@@ -235,7 +232,7 @@ function latestTime(record: Field, value: Json): OptionalJson {
   return times.sort((a, b) => compareFieldValues(record.spec, a, b)).at(-1);
 }
 
-/** Writes a tombstone in the same format as the user's. Its time, if it has one, is later than the item's last edit. */
+/** Adds a tombstone in the format of the user's data. Any timestamp in it is later than the item's last edit. */
 function addTombstone(record: Field, value: Json, list: Field, [id, item]: [string, Json], context: EditContext): Json {
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path) ?? record;

@@ -66,7 +66,7 @@ function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJso
   });
 }
 
-/** Compares values but ignores version fields, which a merge may raise but not lower. */
+/** True if `merged` equals `expected`, except that its version fields may be higher. */
 const matchesExpected = (field: Field, expected: OptionalJson, merged: OptionalJson): boolean =>
   isEquivalent(field, expected, merged) && (expected === merged || !lowersVersion(field, expected, merged));
 
@@ -84,10 +84,7 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
 }
 
-/**
- * Checks the merge result for one field. `policy` says who wins if one sibling removed the field and the other updated
- * it.
- */
+/** Checks one field of a merge result. `policy` says whether a removal or a concurrent update wins. */
 export function checkField(field: Field, at: string, merge: Merge, policy?: RemovalPolicy): FieldError | undefined {
   const { base, ours, theirs, merged } = merge;
   const { type } = field.spec;
@@ -106,7 +103,7 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
     return exists(kept)
       ? expectAllowed([kept], 'one sibling added it')
       : expectAllowed([ours, theirs], 'neither sibling has it');
-  // Without a removal policy, merging a deleted key may also give an empty value.
+  // If a sibling deleted the whole key and no policy applies, an empty value counts as deleted too.
   const empty = emptyValueOf(field, base);
   const canBeEmpty =
     type !== 'lww' && allFields(field).some(({ spec }) => isCollection(spec) || spec.type.endsWith('counter'));
@@ -213,7 +210,6 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
   }
 }
 
-/** Returns the sides that the model allows to win a tie. */
 function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): readonly OptionalJson[] {
   return winner === undefined ? [ours, theirs] : [winner === 'local' ? ours : theirs];
 }
@@ -243,10 +239,7 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
   );
 }
 
-/**
- * Leaves out the items that are not in the base but have a tombstone in a sibling. They cannot be checked, because they
- * could be either new or removed.
- */
+/** Drops items that are absent from the base but have a tombstone in a sibling: they may be either new or removed. */
 function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
   const isCheckableItem = ([id, item]: readonly [string, Json]) =>
@@ -257,7 +250,7 @@ function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merg
   );
 }
 
-/** A removed item must keep its tombstone, or it comes back from a replica that still has it. */
+/** The merge must keep a removed item's tombstone. Otherwise a replica that still has the item brings it back. */
 function checkTombstones(record: Field, at: string, merge: Merge, name: string, list: Field): FieldError | undefined {
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path);
