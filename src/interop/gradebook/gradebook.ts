@@ -148,12 +148,11 @@ function withFlags(assignment: Assignment, students: readonly StudentGrade[]): r
   const flagWithNames = (text: string, others: readonly StudentGrade[]) =>
     others.length === 0 ? [] : [`${text} ${truncatedNameList(others.map(studentLabel))}.`];
   return students.map((student) => {
-    const { items } = student;
     const flags = [
       ...student.flags,
       ...flagWithNames('Same student id as', sameId(student)),
       ...sameTiming.flatMap((others, i) =>
-        flagWithNames(`“${items[i]?.title}” has the same command timing as`, others(student)),
+        flagWithNames(`“${student.items[i]?.title}” has the same command timing as`, others(student)),
       ),
       ...[uploaderMismatchFlag(student) ?? []].flat(),
     ];

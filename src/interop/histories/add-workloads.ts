@@ -19,6 +19,13 @@ const MAX_LISTED = 5;
 const isCollection = (value: unknown): value is Iterable<unknown> => Array.isArray(value) || value instanceof Set;
 const isRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
 const endTimeOf = ({ to }: Call): number => to ?? Infinity;
+const validResult = (model: string, message: string): WorkloadResult => ({ valid: true, message, model, evidence: [] });
+const inconclusiveResult = (model: string, why: string): WorkloadResult => ({
+  valid: undefined,
+  message: `Inconclusive: ${why}.`,
+  model,
+  evidence: [],
+});
 
 /** Checks a set or counter history. Returns undefined for any other workload. */
 export function checkSetOrCounterHistory(paired: readonly Call[]): WorkloadResult | undefined {
@@ -27,8 +34,7 @@ export function checkSetOrCounterHistory(paired: readonly Call[]): WorkloadResul
     (call) => call.key === undefined && isPair(call.argument) && (!isRead(call) || isPair(call.result)),
   );
   const calls = hasTuples ? paired.map(splitKeyFromValues) : paired;
-  if (!calls.some(isRead))
-    return { valid: undefined, message: 'Inconclusive: no read succeeded.', model: 'set or counter', evidence: [] };
+  if (!calls.some(isRead)) return inconclusiveResult('set or counter', 'no read succeeded');
   const values = calls.filter(isRead).flatMap(({ result }) => (result === null ? [] : [result]));
   const isCounter =
     values.length > 0 &&
@@ -63,7 +69,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
       if (!adds.has(element)) unexpected.set(element, call);
       else if (endTimeOf(call) < (known.get(element)?.to ?? Infinity)) known.set(element, call);
   const last = reads.at(-1);
-  if (last === undefined) return { valid: undefined, message: 'Inconclusive: no read succeeded.', model, evidence: [] };
+  if (last === undefined) return inconclusiveResult(model, 'no read succeeded');
   const lost = [...known].filter(
     ([element, first]) => !last.elements.has(element) && endTimeOf(first) < last.call.from,
   );
@@ -72,16 +78,15 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     const absent = reads.findLast(({ elements }) => !elements.has(element));
     return absent !== undefined && absent.call.from > (known.get(element)?.to ?? Infinity);
   });
-  const problems = [
-    ...(lost.length === 0
-      ? []
-      : [
-          `${lost.length} of ${countOf(known.size, 'acknowledged or observed element')} lost (${elementListText(lost.map(([element]) => element))})`,
-        ]),
-    ...(unexpected.size === 0
-      ? []
-      : [`${countOf(unexpected.size, 'element')} read but never added (${elementListText([...unexpected.keys()])})`]),
-  ];
+  const problems: string[] = [];
+  if (lost.length > 0) {
+    const elements = elementListText(lost.map(([element]) => element));
+    problems.push(`${lost.length} of ${countOf(known.size, 'acknowledged or observed element')} lost (${elements})`);
+  }
+  if (unexpected.size > 0) {
+    const elements = elementListText([...unexpected.keys()]);
+    problems.push(`${countOf(unexpected.size, 'element')} read but never added (${elements})`);
+  }
   if (problems.length > 0) {
     const evidence = [
       ...lost.slice(0, MAX_LISTED).flatMap(([, first]) => [first, last.call]),
@@ -89,21 +94,17 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     ];
     return { valid: false, message: `Invalid set: ${problems.join('; ')}.`, model, evidence };
   }
-  if (stable.length === 0)
-    return { valid: undefined, message: 'Inconclusive: no added element was ever read.', model, evidence: [] };
+  if (stable.length === 0) return inconclusiveResult(model, 'no added element was ever read');
   const counts = `${stable.length} of ${countOf(adds.size, 'attempted element')} present, none lost, ${stale.length} missing from a stale read`;
-  return { valid: true, message: `Valid set: ${counts}.`, model, evidence: [] };
+  return validResult(model, `Valid set: ${counts}.`);
 }
 
 /** Checks a counter. A read must include every add acknowledged before it began, and may include concurrent adds. */
 function checkCounter(calls: readonly Call[]): WorkloadResult {
   const adds = calls.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
   const reads = calls.filter(isRead);
-  if (calls.some(({ isFinal }) => isFinal))
-    return checkFinalReads(
-      adds,
-      reads.filter(({ isFinal }) => isFinal),
-    );
+  const finalReads = reads.filter(({ isFinal }) => isFinal);
+  if (calls.some(({ isFinal }) => isFinal)) return checkFinalReads(adds, finalReads);
   const model =
     'counter starting at 0, as in Jepsen’s counter checker: every read includes the adds acknowledged before it';
   // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
@@ -135,14 +136,8 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
     .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))
     .filter(({ read, low, high }) => Number(read.result) < low || Number(read.result) > high);
   const [first] = wrong;
-  if (reads.length === 0) return { valid: undefined, message: 'Inconclusive: no read succeeded.', model, evidence: [] };
-  if (first === undefined)
-    return {
-      valid: true,
-      message: `Valid counter: ${countOf(reads.length, 'read')} within bounds.`,
-      model,
-      evidence: [],
-    };
+  if (reads.length === 0) return inconclusiveResult(model, 'no read succeeded');
+  if (first === undefined) return validResult(model, `Valid counter: ${countOf(reads.length, 'read')} within bounds.`);
   const hint =
     wrong.at(-1)?.read === reads.at(-1) ? '' : ' The last read is within bounds, so the others may only be stale.';
   const message = `Invalid counter: ${wrong.length} of ${countOf(reads.length, 'read')} out of bounds. Process ${first.read.process} read ${Number(first.read.result)}, but the value was between ${first.low} and ${first.high}.${hint}`;
@@ -158,13 +153,11 @@ function checkFinalReads(adds: readonly Call[], reads: readonly Call[]): Workloa
   const certain = adds.reduce((sum, { outcome, argument }) => sum + (outcome === 'ok' ? Number(argument) : 0), 0);
   let ranges: [number, number][] = [[certain, certain]];
   for (const { argument } of adds.filter(({ outcome }) => outcome !== 'ok')) {
-    const all = ranges.flatMap(
-      ([low, high]) =>
-        [
-          [low, high],
-          [low + Number(argument), high + Number(argument)],
-        ] as [number, number][],
-    );
+    const delta = Number(argument);
+    const all = ranges.flatMap(([low, high]): typeof ranges => [
+      [low, high],
+      [low + delta, high + delta],
+    ]);
     const gap = all.length > MAX_RANGES ? Infinity : 1;
     ranges = [];
     for (const range of all.sort(([a], [b]) => a - b)) {
@@ -177,15 +170,8 @@ function checkFinalReads(adds: readonly Call[], reads: readonly Call[]): Workloa
     ({ result }) => !ranges.some(([low, high]) => low <= Number(result) && Number(result) <= high),
   );
   const [first] = wrong;
-  if (reads.length === 0)
-    return { valid: undefined, message: 'Inconclusive: no final read succeeded.', model, evidence: [] };
-  if (first === undefined)
-    return {
-      valid: true,
-      message: `Valid counter: ${countOf(reads.length, 'final read')} correct.`,
-      model,
-      evidence: [],
-    };
+  if (reads.length === 0) return inconclusiveResult(model, 'no final read succeeded');
+  if (first === undefined) return validResult(model, `Valid counter: ${countOf(reads.length, 'final read')} correct.`);
   const possible = elementListText(ranges.map(([low, high]) => (low === high ? `${low}` : `${low} to ${high}`)));
   const message = `Invalid counter: ${wrong.length} of ${countOf(reads.length, 'final read')} wrong. Process ${first.process} read ${Number(first.result)}, but the adds sum to ${possible}.`;
   return { valid: false, message, model, evidence: wrong.slice(0, MAX_LISTED) };

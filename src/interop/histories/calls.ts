@@ -19,19 +19,10 @@ export const isPair = (value: unknown): value is readonly [unknown, unknown] =>
 export function pairCalls(events: readonly JepsenEvent[], spans: readonly Span[]): readonly Call[] {
   return spans.flatMap((span): Call | [] => {
     const { process, f, key, value, isFinal = false } = events[span.from] as JepsenEvent;
+    if (process === 'nemesis') return [];
     const end = span.to === undefined ? undefined : events[span.to];
-    return process === 'nemesis'
-      ? []
-      : {
-          ...span,
-          process,
-          f,
-          isFinal,
-          key: key ?? end?.key,
-          argument: value,
-          result: end?.value ?? null,
-          outcome: end?.type ?? 'info',
-        };
+    const [result, outcome] = [end?.value ?? null, end?.type ?? 'info'] as const;
+    return { ...span, process, f, isFinal, key: key ?? end?.key, argument: value, result, outcome };
   });
 }
 

@@ -26,16 +26,11 @@ const contextSchema = z.object({
 });
 
 /** Encodes a key's vector clock as a context token. Returns undefined for an empty clock. */
-export const encodeContext = (key: string, clock: Clock): string | undefined =>
-  clock.length === 0
-    ? undefined
-    : PREFIX +
-      toBase64Url(
-        JSON.stringify({
-          key: digestOf(key),
-          pairs: clock.map(({ actor, counter, timeMs }) => [actor, counter, timeMs]),
-        }),
-      );
+export function encodeContext(key: string, clock: Clock): string | undefined {
+  if (clock.length === 0) return undefined;
+  const pairs = clock.map(({ actor, counter, timeMs }) => [actor, counter, timeMs]);
+  return PREFIX + toBase64Url(JSON.stringify({ key: digestOf(key), pairs }));
+}
 
 /** Throws LabError `bad-context` unless the text came from `encodeContext` for the same key. */
 export function decodeContext(key: string, text: unknown): Clock {

@@ -7,18 +7,14 @@ import {
   openingEvents,
   type ReplaySession,
   replayEarlierSessions,
-  type SessionReplayPorts,
 } from '../../cluster/conductor/replay/replay-sessions';
-import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
-import { prepareBoot } from '../../protocol/boot';
 import type { LabEvent } from '../../trace/events/event';
+import { createInProcessExecutor } from '../conductor-client/in-process';
 import { checkJournal } from '../runs/command-schema';
 import { serveWorker } from '../workers/worker-rpc';
 
 /** Events per batch, few enough for the page to process within a frame. */
 const BATCH_SIZE = 500;
-
-const executorFor: SessionReplayPorts['executorFor'] = (diskOf) => new InProcessExecutor({ boot: prepareBoot, diskOf });
 
 const historyWorker = {
   /** Replays all sessions but the last, streaming their events to `take`. Returns the last one's start-up events. */
@@ -45,10 +41,12 @@ const historyWorker = {
       from = session;
       return flush(before, 0).then(() => append(waiting, fresh));
     };
-    const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events }));
+    const disks = await runSteps(
+      replayEarlierSessions(cluster, sessions, { executorFor: createInProcessExecutor, events }),
+    );
     await flush(from, 0);
     const last = sessions.at(-1);
-    return last === undefined ? [] : runSteps(openingEvents(cluster, last, disks, executorFor));
+    return last === undefined ? [] : runSteps(openingEvents(cluster, last, disks, createInProcessExecutor));
   },
 };
 

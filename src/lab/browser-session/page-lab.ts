@@ -6,7 +6,7 @@ import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { realClock } from '../../cluster/wall-clock';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { parseExecutor, parseSeed } from '../api/arguments';
-import type { CreateOptions, ExecutorName, Lab, ObservableLab } from '../api/lab-api';
+import type { CreateOptions, ExecutorName, ObservableLab } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
@@ -63,9 +63,8 @@ export function exposeDisplayedRun(run: ObservableLab | undefined): void {
 }
 
 function exposeGlobally(lab: ObservableLab | undefined): void {
-  const create = (config?: SettingsInput, options?: CreateOptions): Promise<Lab> => createPageLab(config, options);
   if (lab === undefined) delete window.ringside;
-  else window.ringside = Object.assign(lab, { create });
+  else window.ringside = Object.assign(lab, { create: createPageLab });
 }
 
 /** Resumes the page's cluster or creates the default one, and plays it. Calls `onOpening` once opening has begun. */
@@ -107,8 +106,8 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
 }
 
 async function cleanUpRunDisks(): Promise<void> {
-  const place = await import('./run-disks').catch(() => undefined); // on failure, the next run or visit cleans up
-  await place?.removeOrphanedRunDisks();
+  const runDisks = await import('./run-disks').catch(() => undefined); // on failure, the next run or visit cleans up
+  await runDisks?.removeOrphanedRunDisks();
 }
 
 /** Makes `createPageLab` calls run one at a time, because two concurrent clusters would share disks. */

@@ -44,7 +44,8 @@ export async function openPageRun(
   run: Run,
   { executor = 'workers', onProgress, signal, refusalOf }: PageRunOptions = {},
 ): Promise<PageRun> {
-  const { lab, close } = await openAtStart(run, executor);
+  const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
+  const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
   const end = endOf(run);
   const cancel = (): void => void lab.close();
   signal?.addEventListener('abort', cancel);
@@ -74,11 +75,6 @@ export async function openPageRun(
 
 type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: RingLab };
 
-async function openAtStart(run: Run, executor: ExecutorName): Promise<OpenedRun> {
-  const working = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
-  return working ?? openLab(run, 'run', 'in-process', async () => undefined);
-}
-
 /**
  * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is long,
  * has too many nodes or spans page reloads, or storage is unavailable.
@@ -88,8 +84,8 @@ async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
   try {
     settingsFrom({ ...run.settings, nodes: [...run.settings.nodes] }, 'workers');
     await removeOrphanedRunDisks();
-    const place = await allocateRunDisks();
-    return await openLab(run, place.name, 'workers', place.leave);
+    const disks = await allocateRunDisks();
+    return await openLab(run, disks.name, 'workers', disks.leave);
   } catch {
     return undefined; // the caller retries in process, which reports any error in the run itself
   }

@@ -44,8 +44,8 @@ export class ConductorService implements ConductorPort {
   ): Promise<ConductorService> {
     const { mergeFunction } = options.cluster.settings;
     if (options.resume === undefined && mergeFunction !== undefined) {
-      const { validateMergeFunction: checkMerge } = await import('../settings/validate-merge-function');
-      await checkMerge(mergeFunction);
+      const { validateMergeFunction } = await import('../settings/validate-merge-function');
+      await validateMergeFunction(mergeFunction);
     }
     const service = new ConductorService(feed, ports);
     service.opened = await service.conductor.open(options, {

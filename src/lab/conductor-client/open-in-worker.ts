@@ -16,8 +16,8 @@ export const openInWorker = (
   ConductorService.open(options, feed, {
     executorFor: async ({ executor }, lab, diskOf) => {
       if (executor === 'workers') return new WorkersExecutor({ lab, clock: realClock, spares });
-      const { createInProcessExecutor: inProcess } = await import('./in-process');
-      return inProcess(diskOf);
+      const { createInProcessExecutor } = await import('./in-process');
+      return createInProcessExecutor(diskOf);
     },
     journalDisk: (lab) =>
       indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),
@@ -26,7 +26,8 @@ export const openInWorker = (
   });
 
 async function freeBytes(): Promise<number> {
-  const storage = navigator.storage as Partial<StorageManager> | undefined; // undefined over plain http; has no estimate() before Safari 17
+  // navigator.storage is undefined over plain http, and has no estimate() before Safari 17.
+  const storage = navigator.storage as Partial<StorageManager> | undefined;
   const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await storage?.estimate?.()) ?? {};
   return quota - usage;
 }

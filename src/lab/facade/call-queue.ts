@@ -15,7 +15,7 @@ import { LabError } from '../../base/lab-error';
 import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
 import { LinkInterner } from '../../cluster/conductor/commands/link-interner';
 import type { WakeConditions } from '../../cluster/conductor/conductor-api';
-import type { WallClock } from '../../cluster/wall-clock';
+import { realClock } from '../../cluster/wall-clock';
 import type { CallName, CallResult, ConductorPort, FeedPosition } from '../conductor-client/conductor-port';
 import type { ClientPrograms } from './client-programs';
 import type { PendingOperations } from './pending-operations';
@@ -38,7 +38,6 @@ export interface CallQueuePorts {
   readonly isOnDemand: () => boolean;
   /** True if a caller awaits a response that is delivered only when the clock stops. */
   readonly hasHeldCallers: () => boolean;
-  readonly clock: Pick<WallClock, 'yieldToEventLoop'>;
   readonly operations: PendingOperations;
   readonly programs: ClientPrograms;
   /** Called after commands are appended to the log, which can be after their events were emitted. */
@@ -59,7 +58,6 @@ export class CallQueue {
   readonly #links = new LinkInterner();
   /** Returns the reason a command is not allowed, or undefined if it is allowed. */
   refusalOf: (command: Command) => string | undefined = () => undefined;
-  readonly #ports: CallQueuePorts;
   /** Resolves when the last queued call settles; never rejects. */
   #last: Promise<unknown> = Promise.resolve();
   /** Commands submitted in the same tick form one batch and share one lab time. */
@@ -70,9 +68,7 @@ export class CallQueue {
   #runs = 0;
   #runsForPrograms = false;
 
-  constructor(ports: CallQueuePorts) {
-    this.#ports = ports;
-  }
+  constructor(private readonly ports: CallQueuePorts) {}
 
   /** True while a call that advances the clock is running or queued. */
   get isRunning(): boolean {
@@ -95,9 +91,9 @@ export class CallQueue {
     work: (port: ConductorPort) => Promise<CallResult<Name>>,
   ): Promise<CallResult<Name>['value']> {
     await this.#last;
-    const { value, part } = await work(this.#ports.port());
+    const { value, part } = await work(this.ports.port());
     await this.progress.waitForPosition(part);
-    if (!this.isRunning) this.#ports.programs.wake(this.#ports.now());
+    if (!this.isRunning) this.ports.programs.wake(this.ports.now());
     return value;
   }
 
@@ -126,19 +122,19 @@ export class CallQueue {
   /** Submits a named client's request. If the clock is advancing, the request is sent when the clock next stops. */
   submitForNamedClient(command: RequestCommand): Promise<void> {
     if (this.#runs === 0) return this.submit(command);
-    this.#ports.programs.enqueue(command);
+    this.ports.programs.enqueue(command);
     return Promise.resolve();
   }
 
   /** Advances lab time. Without named clients, responses are delivered at each whole lab second and at the end. */
   advanceClock<Name extends RunName>(run: Run<Name>): Promise<RunResult<Name>> {
-    const { hasHeldCallers, now, programs, clock } = this.#ports;
+    const { hasHeldCallers, now, programs } = this.ports;
     return this.#enqueueClockRun(async (port, moments) => {
       if (moments !== undefined || !hasHeldCallers()) return run(port, moments);
       const result = await run(port, { answered: [], at: labTime((Math.floor(now() / SECOND_US) + 1) * SECOND_US) });
       await this.progress.waitForPosition(result.part);
       programs.wake(now());
-      await clock.yieldToEventLoop(); // let resumed callers run before the clock advances or this call resolves
+      await realClock.yieldToEventLoop(); // let resumed callers run before the clock advances or this call resolves
       return result;
     });
   }
@@ -171,12 +167,12 @@ export class CallQueue {
       return port.call('runUntilDone', [...awaited], 'closed', moments);
     });
     this.#awaited = awaited;
-    ran.catch((thrown: unknown) => this.#ports.abandon(thrown, awaited));
+    ran.catch((thrown: unknown) => this.ports.abandon(thrown, awaited));
   }
 
   /** In on-demand mode, keeps advancing the clock while a client program waits for a response or a timer. */
   async advanceWhileProgramsWait(): Promise<void> {
-    const { programs, isOnDemand, operations } = this.#ports;
+    const { programs, isOnDemand, operations } = this.ports;
     if (this.#runsForPrograms) return;
     this.#runsForPrograms = true;
     try {
@@ -195,7 +191,7 @@ export class CallQueue {
   }
 
   async #advanceWithPrograms<Name extends RunName>(port: ConductorPort, run: Run<Name>): Promise<CallResult<Name>> {
-    const { programs, now } = this.#ports;
+    const { programs, now } = this.ports;
     for (;;) {
       if (programs.active) await this.#runPrograms(port);
       const result = await run(port, programs.moments);
@@ -209,7 +205,7 @@ export class CallQueue {
 
   /** If advancing the clock fails, delivers the responses that arrived before the failure. */
   async #deliverArrivedResponses(): Promise<void> {
-    const { port, programs, now } = this.#ports;
+    const { port, programs, now } = this.ports;
     try {
       await this.progress.waitForPosition((await port().call('state')).part);
     } finally {
@@ -219,8 +215,8 @@ export class CallQueue {
 
   /** Lets client programs run until they block, then submits their requests. */
   async #runPrograms(port: ConductorPort): Promise<void> {
-    const { programs, clock, operations } = this.#ports;
-    await clock.yieldToEventLoop();
+    const { programs, operations } = this.ports;
+    await realClock.yieldToEventLoop();
     const requests = programs.takeQueued();
     if (requests.length === 0) return;
     try {
@@ -238,15 +234,15 @@ export class CallQueue {
     for (let last: unknown; last !== this.#last; ) {
       last = this.#last;
       await last;
-      await this.#ports.clock.yieldToEventLoop();
+      await realClock.yieldToEventLoop();
     }
   }
 
   // Submits named clients' requests that were queued after the clock last stopped. Nothing else would send them.
   #submitQueuedRequests(): void {
-    for (const command of this.#ports.programs.takeQueued()) {
+    for (const command of this.ports.programs.takeQueued()) {
       const { request } = command.request;
-      this.submit(command).catch((thrown: unknown) => this.#ports.operations.abandon(thrown, [request]));
+      this.submit(command).catch((thrown: unknown) => this.ports.operations.abandon(thrown, [request]));
     }
   }
 
@@ -271,14 +267,14 @@ export class CallQueue {
   async #send(port: ConductorPort, commands: readonly Command[]): Promise<CallResult<'submit'>> {
     const result = await port.call('submit', commands);
     for (const { at, command } of result.value) this.log.push({ at, command: this.#links.intern(command) });
-    this.#ports.onLogged();
+    this.ports.onLogged();
     return result;
   }
 
   #enqueue<Name extends CallName>(work: (port: ConductorPort) => Promise<CallResult<Name>>): Promise<CallResult<Name>> {
     this.#batch = undefined;
     this.#awaited = undefined;
-    const { port, programs, now } = this.#ports;
+    const { port, programs, now } = this.ports;
     const done = this.#last.then(async () => {
       const result = await work(port());
       await this.progress.waitForPosition(result.part);
@@ -306,7 +302,6 @@ class FeedProgress {
   advance(part: FeedPosition): void {
     this.#part = part;
     const reached = this.#waiting.filter((one) => one.part <= part);
-    if (reached.length === 0) return;
     this.#waiting = this.#waiting.filter((one) => one.part > part);
     for (const { resolve } of reached) resolve();
   }
@@ -322,8 +317,6 @@ class FeedProgress {
   /** Rejects all current and future waits for parts that have not arrived. */
   abandon(error: LabError): void {
     this.#ended = error;
-    const abandoned = this.#waiting;
-    this.#waiting = [];
-    for (const { reject } of abandoned) reject(error);
+    for (const { reject } of this.#waiting.splice(0)) reject(error);
   }
 }

@@ -15,7 +15,6 @@ interface Sleeper {
 }
 
 export class ClientPrograms {
-  readonly #operations: PendingOperations;
   /** Pending `client.wait` calls, sorted by wake-up time. */
   readonly #sleepers: Sleeper[] = [];
   /** Callbacks for responses that have arrived but are not yet delivered. */
@@ -25,17 +24,15 @@ export class ClientPrograms {
   /** True once a named client exists. */
   active = false;
 
-  constructor(operations: PendingOperations) {
-    this.#operations = operations;
-  }
+  constructor(private readonly operations: PendingOperations) {}
 
   /** The responses and the wake-up time at which the clock must stop; undefined if there are no named clients. */
   get moments(): WakeConditions | undefined {
-    return this.active ? { answered: this.#operations.byName, at: this.#sleepers[0]?.at } : undefined;
+    return this.active ? { answered: this.operations.byName, at: this.#sleepers[0]?.at } : undefined;
   }
 
   get waiting(): boolean {
-    return this.#sleepers.length > 0 || this.#operations.byName.length > 0;
+    return this.#sleepers.length > 0 || this.operations.byName.length > 0;
   }
 
   sleepUntil(at: LabTime): Promise<void> {

@@ -8,7 +8,6 @@ import { addTime, type LabTime, labTime, messageId, type NodeId, requestId, usFr
 import { LabError } from '../../base/lab-error';
 import type { Command, LoggedCommand, MessageFate, RequestCommand } from '../../cluster/conductor/commands/command';
 import type { OpenedSession, OpenOptions, WakeConditions } from '../../cluster/conductor/conductor-api';
-import { realClock, type WallClock } from '../../cluster/wall-clock';
 import type { Inspected, Query } from '../../cluster/wire/inspection';
 import { type LinkSettings, linkKey } from '../../cluster/wire/link';
 import { checkQuorum } from '../../protocol/quorum-levels';
@@ -76,11 +75,6 @@ const PAUSED =
 
 type CallName = Parameters<typeof warnOnUnknownOptions>[1];
 
-export interface LabEnvironment {
-  readonly clock: Pick<WallClock, 'yieldToEventLoop'>;
-  readonly warn: (message: string) => void;
-}
-
 /** Opens a conductor, which calls `feed` until it is closed. */
 export type OpenConductor = (options: OpenOptions, feed: (part: Feed) => void) => Promise<ConductorPort>;
 
@@ -104,7 +98,6 @@ export class RingLab implements ObservableLab {
   private constructor(
     private readonly port: ConductorPort,
     readonly trace: TraceLog,
-    { clock, warn }: LabEnvironment,
   ) {
     const { settings, seed, executor } = port.opening.value.cluster;
     this.config = settings;
@@ -123,7 +116,7 @@ export class RingLab implements ObservableLab {
       unsaved: undefined,
     };
     this.warnings = new Warnings((message) => {
-      warn(message);
+      warnInConsole(message);
       this.listeners.emit('warning', message);
     });
     this.ringWarnings = new RingChangeWarnings(this.warnings);
@@ -144,7 +137,6 @@ export class RingLab implements ObservableLab {
       },
       isOnDemand: () => this.current.transport === 'on-demand',
       hasHeldCallers: () => this.current.transport !== 'playing' && (this.operations.someOpen || this.loads.someOpen),
-      clock,
       operations: this.operations,
       programs: this.programs,
       abandon: (reason, asked) => {
@@ -156,11 +148,7 @@ export class RingLab implements ObservableLab {
   }
 
   /** Throws a LabError, leaving nothing running, if the nodes' storage cannot be opened. */
-  static async open(
-    options: OpenOptions,
-    openConductor: OpenConductor,
-    environment: LabEnvironment = { clock: realClock, warn: warnInConsole },
-  ): Promise<RingLab> {
+  static async open(options: OpenOptions, openConductor: OpenConductor): Promise<RingLab> {
     const early: Feed[] = []; // feed parts that arrive before the lab exists
     let lab: RingLab | undefined;
     const port = await openConductor(options, (part) => {
@@ -168,12 +156,12 @@ export class RingLab implements ObservableLab {
       else lab.handleFeed(part);
     });
     const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded });
-    lab = new RingLab(port, trace, environment);
+    lab = new RingLab(port, trace);
     for (const part of early) lab.handleFeed(part);
     await lab.queue.progress.waitForPosition(port.opening.part);
     for (const [name, { link }] of lab.view('links').changed) lab.links.set(name, link);
-    // Continue numbering after the replayed commands, so that new ids are unique.
     append(lab.queue.log, options.log ?? []);
+    // Continue numbering after the replayed commands, so that new ids are unique.
     lab.loads.skipUsedNames(options.log ?? []);
     lab.requests = (options.log ?? []).reduce((most, logged) => Math.max(most, requestNumberOf(logged)), 0);
     return lab;
@@ -265,16 +253,8 @@ export class RingLab implements ObservableLab {
 
   killDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.kill);
   startDatacenter = (dc: string): Promise<void> => this.forEachNodeIn(dc, this.start);
-  isolateDatacenter = (dc: string): Promise<void> =>
-    this.submitCommand(() => ({
-      kind: 'Cut',
-      links: linksAcrossGroups(this.nodes.names, [this.nodes.inDatacenter(dc)]),
-    }));
-  healDatacenter = (dc: string): Promise<void> =>
-    this.submitCommand(() => ({
-      kind: 'Heal',
-      links: linksAcrossGroups(this.nodes.names, [this.nodes.inDatacenter(dc)]),
-    }));
+  isolateDatacenter = (dc: string): Promise<void> => this.submitDatacenterLinks('Cut', dc);
+  healDatacenter = (dc: string): Promise<void> => this.submitDatacenterLinks('Heal', dc);
 
   setLink(a: string, b: string, link: LinkPatch, options: { readonly oneWay?: boolean } = {}): Promise<void> {
     warnOnUnknownOptions(this.warnings, 'setLink', options);
@@ -371,9 +351,8 @@ export class RingLab implements ObservableLab {
 
   async close(problem = 'This lab is closed.'): Promise<void> {
     if (this.current.phase === 'closed') return;
-    const port = this.requireOpenPort();
     this.current = { ...this.current, phase: 'closed', problem, pace: 0 };
-    await port.close();
+    await this.port.close();
     this.programs.wake(this.current.now);
     this.operations.abandon(closedError());
     this.loads.abandon(closedError());
@@ -464,6 +443,11 @@ export class RingLab implements ObservableLab {
 
   private submitNodeCommand(kind: 'Kill' | 'Start' | 'Wipe' | 'RemoveNode' | 'PauseNode' | 'ResumeNode', node: string) {
     return this.submitCommand(() => ({ kind, node: this.requireNode(node) }));
+  }
+
+  private submitDatacenterLinks(kind: 'Cut' | 'Heal', dc: string): Promise<void> {
+    const { nodes } = this;
+    return this.submitCommand(() => ({ kind, links: linksAcrossGroups(nodes.names, [nodes.inDatacenter(dc)]) }));
   }
 
   private requireOpenPort(): ConductorPort {

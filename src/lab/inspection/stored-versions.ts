@@ -1,11 +1,11 @@
 // Adds a key's on-disk versions to its version history. The trace lacks versions written by a metrics-only load.
-import { type LabTime, labTime, type NodeId } from '../../base/ids';
+import { type LabTime, labTime } from '../../base/ids';
 import type { NodeRecords } from '../../cluster/wire/inspection';
 import { summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
 import { versionId } from '../../trace/events/causality';
 import { hintKey } from '../../trace/projections/hints';
 import { parentsOf, untracedVersion } from '../../trace/projections/version-graph';
-import type { ClusterView, HintView, HolderView, KeyView, VersionNode } from '../../trace/views/views';
+import type { ClusterView, HolderView, KeyView, VersionNode } from '../../trace/views/views';
 
 /**
  * Returns a copy of `view` with only the versions and hints of key `name`, updated from the disk records read at `at`.
@@ -27,8 +27,11 @@ export function withStoredRecords(
     if (replica === undefined) holders.delete(node);
     else holders.set(node, buildHolderView(replica, addSet(replica), holders.get(node), at));
     for (const [id, hint] of held) if (hint.holder === node && hint.storedAt <= at) held.delete(id);
-    for (const { owner, storedAtMs, set } of hints)
-      held.set(hintKey(node, owner, name), buildHintView(node, owner, name, addSet(set), storedAtMs));
+    for (const { owner, storedAtMs, set } of hints) {
+      const storedAt = labTime(Math.round(storedAtMs * 1000));
+      const hint = { holder: node, owner, key: name, holds: addSet(set), storedAt, sentAttempts: 0 };
+      held.set(hintKey(node, owner, name), hint);
+    }
   }
   const key: KeyView = { key: name, seen: 0, notes: [], ...traced, versions, holders };
   return { ...view, versions: new Map(versions.size === 0 ? [] : [[name, key]]), hints: { ...view.hints, held } };
@@ -56,18 +59,3 @@ function buildHolderView(
   const hasValue = set.siblings.some(({ value }) => value !== undefined);
   return { clock: set.clock, holds, falseSiblings: [], hasValue, cause: 'replicated', since: at };
 }
-
-const buildHintView = (
-  holder: NodeId,
-  owner: NodeId,
-  key: string,
-  holds: readonly string[],
-  storedAtMs: number,
-): HintView => ({
-  holder,
-  owner,
-  key,
-  holds,
-  storedAt: labTime(Math.round(storedAtMs * 1000)),
-  sentAttempts: 0,
-});

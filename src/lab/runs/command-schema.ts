@@ -6,7 +6,6 @@ import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
-import type { ClientRequest } from '../../protocol/inputs';
 import { latencySchema, linkSchema, nodeSchema, nodeSettingsOf } from '../../protocol/settings';
 import { type Json, type Value, valueFrom } from '../../protocol/value';
 import { fateSchema } from '../api/fault-options';
@@ -113,17 +112,15 @@ export const loggedCommandSchema = exactObject('field', { at: wholeNumber.transf
 // Restores the undefined fields that JSON omits. The trace copies command fields, so a replay needs the same ones.
 function withAllFields(read: Command): Command {
   if (read.kind === 'SetClock') return { ...read, offsetMs: read.offsetMs, driftPpm: read.driftPpm };
-  if (read.kind !== 'Request') return read;
-  return { ...read, via: read.via, request: { ...read.request } as ClientRequest<never> };
+  return read.kind === 'Request' ? { ...read, via: read.via } : read;
 }
 
 /** Converts a command to JSON-safe form, with bytes as base64. */
 export function commandToJson({ at, command: logged }: LoggedCommand): unknown {
   if (logged.kind !== 'Request' || logged.request.op !== 'put' || logged.request.value.type !== 'bytes')
     return { at, command: logged };
-  const { request: put } = logged;
   const encoded = { type: 'bytes', bytes: toBase64(logged.request.value.bytes) };
-  return { at, command: { ...logged, request: { ...put, value: encoded } } };
+  return { at, command: { ...logged, request: { ...logged.request, value: encoded } } };
 }
 
 /** Validates the journal's commands before a replay. Throws LabError `unreadable`. */

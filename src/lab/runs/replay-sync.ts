@@ -4,11 +4,10 @@ import type { LabTime } from '../../base/ids';
 import { isPromise } from '../../base/maybe-promise';
 import { runLog } from '../../cluster/conductor/replay/run-log';
 import { newClusterOptions } from '../../cluster/conductor/run/cluster-state';
-import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
 import { loadMergeCompiler, loadOverrides } from '../../cluster/node/custom-function/load';
-import { prepareBoot } from '../../protocol/boot';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
+import { createInProcessExecutor } from '../conductor-client/in-process';
 import type { Run } from './run-file';
 
 type PlayedRun = Pick<Run, 'settings' | 'seed' | 'commands'> & { readonly until: LabTime };
@@ -22,7 +21,7 @@ export const prepareReplay = async ({ mergeFunction, customFunction }: Settings)
 /** Returns all events before `until`. REQUIRES: `prepareReplay` has finished for these settings. */
 export function replaySync({ settings, seed, commands, until }: PlayedRun): readonly LabEvent[] {
   const events: LabEvent[] = [];
-  const executor = new InProcessExecutor({ boot: prepareBoot });
+  const executor = createInProcessExecutor();
   const collectEvents = (some: readonly LabEvent[]): void => append(events, some);
   const run = runLog(newClusterOptions(settings, seed, false), executor, commands, until, { events: collectEvents });
   if (isPromise(run)) throw new Error('broken invariant: memory disks must be synchronous');

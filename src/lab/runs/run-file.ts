@@ -1,6 +1,7 @@
 // The run file format. Settings, seed and timed commands determine a run; the trace hash lets a replay verify it.
 
 import { z } from 'zod';
+import { omitUndefined } from '../../base/collections';
 import { dcField } from '../../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -17,20 +18,17 @@ import { RUN_FORMAT_DEFAULTS } from './format-defaults';
 import { sessionsSchema, sessionToJson } from './session-schema';
 
 export const RUN_FORMAT = 'ringside-run';
-const FIRST_VERSION = 1;
-/** The format version that added sessions. */
-const SESSIONS_VERSION = 2;
-/** The format version that added gets with `all`. */
-const GET_ALL_VERSION = 3;
-/** The format version that added generated load. */
-const LOAD_VERSION = 4;
-/** The format version that added initial disk snapshots. */
-const SNAPSHOT_VERSION = 5;
-/** The format version that added per-request quorums and datacenters. */
-const QUORUMS_VERSION = 6;
-/** The format version that added the protocol revision and `shown.stage`. */
-const REVISION_VERSION = 7;
-export const NEWEST_VERSION = REVISION_VERSION;
+/** The format version that introduced each feature. */
+const VERSIONS = {
+  first: 1,
+  sessions: 2,
+  getAll: 3,
+  load: 4,
+  diskSnapshots: 5,
+  quorumsAndDatacenters: 6,
+  protocolRevisionAndStage: 7,
+} as const;
+export const NEWEST_VERSION = VERSIONS.protocolRevisionAndStage;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -86,16 +84,8 @@ const shownSchema = exactObject('field', {
 const runSchema = exactObject('field', {
   format: z.literal(RUN_FORMAT),
   version: z.literal(
-    [
-      FIRST_VERSION,
-      SESSIONS_VERSION,
-      GET_ALL_VERSION,
-      LOAD_VERSION,
-      SNAPSHOT_VERSION,
-      QUORUMS_VERSION,
-      REVISION_VERSION,
-    ],
-    `is an unsupported version: this Ringside reads ${FIRST_VERSION} to ${NEWEST_VERSION}`,
+    Object.values(VERSIONS),
+    `is an unsupported version: this Ringside reads ${VERSIONS.first} to ${NEWEST_VERSION}`,
   ),
   name: z.string().max(200).optional(),
   settings: z.unknown().optional(),
@@ -212,21 +202,33 @@ export const hasInitialDiskData = ({ sessions: [first] = [] }: Pick<Run, 'sessio
   first?.disks.some(({ copy }) => copy !== undefined) ?? false;
 
 /** Converts a run to JSON-safe form, omitting default settings. */
-export const runToJson = (run: Run): Record<string, unknown> => ({
-  format: RUN_FORMAT,
-  version: formatVersionOf(run),
-  ...runJsonFields(run),
-});
+export function runToJson(run: Run): Record<string, unknown> {
+  const { name, settings, seed, commands, until, trace, protocol, shown, sessions } = run;
+  return omitUndefined({
+    format: RUN_FORMAT,
+    version: formatVersionOf(run),
+    name,
+    settings: nonDefaultSettings(settings),
+    seed,
+    until,
+    trace,
+    protocol,
+    shown,
+    sessions: sessions?.map(sessionToJson),
+    commands: commands.map(commandToJson),
+  });
+}
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
-  if (protocol !== undefined || shown?.stage !== undefined) return REVISION_VERSION;
+  if (protocol !== undefined || shown?.stage !== undefined) return VERSIONS.protocolRevisionAndStage;
   const logs = [commands, ...sessions.map((session) => session.commands)];
-  if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum))) return QUORUMS_VERSION;
-  if (hasInitialDiskData({ sessions })) return SNAPSHOT_VERSION;
-  if (logs.some((log) => log.some(({ command }) => command.kind === 'Load'))) return LOAD_VERSION;
-  if (logs.some((log) => log.some(isGetAll))) return GET_ALL_VERSION;
-  return sessions.length === 0 ? FIRST_VERSION : SESSIONS_VERSION;
+  if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum)))
+    return VERSIONS.quorumsAndDatacenters;
+  if (hasInitialDiskData({ sessions })) return VERSIONS.diskSnapshots;
+  if (logs.some((log) => log.some(({ command }) => command.kind === 'Load'))) return VERSIONS.load;
+  if (logs.some((log) => log.some(isGetAll))) return VERSIONS.getAll;
+  return sessions.length === 0 ? VERSIONS.first : VERSIONS.sessions;
 }
 
 const hasQuorum = ({ command }: LoggedCommand): boolean =>
@@ -235,18 +237,6 @@ const hasQuorum = ({ command }: LoggedCommand): boolean =>
 
 const isGetAll = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;
-
-const runJsonFields = ({ name, settings, seed, commands, until, trace, protocol, shown, sessions }: Run) => ({
-  ...(name === undefined ? {} : { name }),
-  settings: nonDefaultSettings(settings),
-  seed,
-  ...(until === undefined ? {} : { until }),
-  ...(trace === undefined ? {} : { trace }),
-  ...(protocol === undefined ? {} : { protocol }),
-  ...(shown === undefined ? {} : { shown }),
-  ...(sessions === undefined ? {} : { sessions: sessions.map(sessionToJson) }),
-  commands: commands.map(commandToJson),
-});
 
 /** Serialises a run as JSON with one command per line. */
 export function runText(run: Run): string {

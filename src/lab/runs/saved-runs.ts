@@ -2,6 +2,7 @@
 // and closes the database so that tabs never block each other.
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { z } from 'zod';
+import type { ErrorCode } from '../../base/error-code';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
 import { parseRun, type Run, runText } from './run-file';
@@ -112,25 +113,16 @@ async function withRunsDatabase<Result>(act: (runs: IDBPDatabase<RunsSchema>) =>
 
 function storageError(thrown: unknown): LabError {
   const name = thrown instanceof Error || thrown instanceof DOMException ? thrown.name : '';
-  const options = { cause: thrown };
-  switch (name) {
-    case 'QuotaExceededError':
-      return new LabError(
-        'no-room',
-        'This browser has no room left for the run: download it as a file, or delete runs that you no longer need.',
-        options,
-      );
-    case 'VersionError':
-      return new LabError(
-        'newer-runs',
-        'A newer Ringside has saved runs in this browser: reload this page to get it.',
-        options,
-      );
-    default:
-      return new LabError(
-        'no-saved-runs',
-        `This browser cannot save runs (${thrownMessage(thrown)}). Download them as files instead.`,
-        options,
-      );
-  }
+  const error = (code: ErrorCode, message: string): LabError => new LabError(code, message, { cause: thrown });
+  if (name === 'QuotaExceededError')
+    return error(
+      'no-room',
+      'This browser has no room left for the run: download it as a file, or delete runs that you no longer need.',
+    );
+  if (name === 'VersionError')
+    return error('newer-runs', 'A newer Ringside has saved runs in this browser: reload this page to get it.');
+  return error(
+    'no-saved-runs',
+    `This browser cannot save runs (${thrownMessage(thrown)}). Download them as files instead.`,
+  );
 }

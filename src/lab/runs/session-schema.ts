@@ -105,9 +105,9 @@ export const sessionsSchema = z
     }),
   );
 
-export const sessionToJson = ({ session, standing: snapshot, disks, commands }: ReplaySession): unknown => ({
+export const sessionToJson = ({ session, standing, disks, commands }: ReplaySession): unknown => ({
   session,
-  standing: snapshot,
-  disks: disks.map(({ node, reach: position, copy }) => ({ node, reach: position, copy: copy && toBase64(copy) })),
+  standing,
+  disks: disks.map(({ node, reach, copy }) => ({ node, reach, copy: copy && toBase64(copy) })),
   ...(commands.length === 0 ? {} : { commands: commands.map(commandToJson) }),
 });

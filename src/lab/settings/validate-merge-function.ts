@@ -4,8 +4,8 @@ import { formatMergeError } from '../../protocol/versions/custom-merge';
 import { validateMergeSource } from '../../sandbox/merge-function';
 
 /** Rejects with LabError `bad-config`. */
-export async function validateMergeFunction(mergeFunction: string | undefined): Promise<void> {
-  const error = mergeFunction === undefined ? undefined : await validateMergeSource(mergeFunction);
+export async function validateMergeFunction(mergeFunction: string): Promise<void> {
+  const error = await validateMergeSource(mergeFunction);
   if (error !== undefined)
     throw new LabError('bad-config', `Invalid configuration: mergeFunction: ${formatMergeError(error)}.`);
 }

@@ -27,11 +27,8 @@ const MAX_WARNINGS = 100;
 
 export class Warnings {
   readonly #emitted = new Set<string>();
-  readonly emit: (message: string) => void;
 
-  constructor(emit: (message: string) => void) {
-    this.emit = emit;
-  }
+  constructor(readonly emit: (message: string) => void) {}
 
   warnOnce(key: string, message: string): void {
     if (this.#emitted.has(key) || this.#emitted.size >= MAX_WARNINGS) return;
@@ -58,12 +55,9 @@ const changeKey = (change: RingChange): string =>
 
 /** Warns when adding or removing a node is blocked. The API call has already returned, so it cannot report this. */
 export class RingChangeWarnings {
-  readonly #warnings: Warnings;
   readonly #begun = new Set<string>();
 
-  constructor(warnings: Warnings) {
-    this.#warnings = warnings;
-  }
+  constructor(private readonly warnings: Warnings) {}
 
   applyEvents(events: readonly LabEvent[]): void {
     for (const event of events) {
@@ -71,7 +65,7 @@ export class RingChangeWarnings {
       if (event.kind !== 'RingChangeWaits' || event.change === undefined) continue;
       const name = changeKey(event.change);
       if (this.#begun.has(name)) continue; // the change has begun, so waiting for its data transfer is normal
-      this.#warnings.warnOnce(
+      this.warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
         `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.`,
       );

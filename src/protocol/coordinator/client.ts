@@ -24,7 +24,7 @@ import { coordinateWrite } from './write';
 
 export function onClientRequest(core: Core, request: ClientRequest): void {
   const { key, op } = request;
-  const rejected = { request: request.request, key, mayBeAt: [], origin: undefined };
+  const rejected = { request: request.request, op, key, mayBeAt: [], origin: undefined };
   // Strict quorums ignore the `all` option: in `cp` mode any R replicas include the newest version, and `ca` mode reads
   // all replicas anyway.
   const all = request.op === 'get' && request.all === true && !isStrict(core.settings);
@@ -44,11 +44,11 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     });
   const overload = overloadReason(core);
   if (overload !== undefined) {
-    rejectRequest(core, { ...rejected, op }, 0, overload);
+    rejectRequest(core, rejected, 0, overload);
     return;
   }
   if (!isMember(core)) {
-    rejectRequest(core, { ...rejected, op }, 0, reasonFor('not-a-member', core.self));
+    rejectRequest(core, rejected, 0, reasonFor('not-a-member', core.self));
     return;
   }
   const quorum = given && resolveQuorum(core.settings, op, given.quorum, datacenterOf(core, core.self));
@@ -71,7 +71,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
   if (coordinator === undefined)
     rejectUnavailable(
       core,
-      { ...rejected, op },
+      rejected,
       quorumSizeFor(core.settings, op, quorum),
       plan,
       noCoordinatorReason(core, plan, quorum),
