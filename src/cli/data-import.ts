@@ -11,7 +11,6 @@ import {
   type ImportOptions,
   type NumberFormat,
   type ParsedData,
-  type SkippedEntry,
 } from '../interop/data/data-file';
 import { putEntries } from '../interop/data/put-entries';
 import { type DetectedFile, detectFile } from '../interop/files/detect-file';
@@ -111,7 +110,7 @@ export async function putData(lab: Lab, files: readonly Data[]): Promise<readonl
     const { stored, rejected } = await putEntries(lab, CLIENT, file.entries);
     const missing = [...file.skipped, ...rejected];
     const details = [
-      ...missing.slice(0, MAX_REPORTED).map(skippedText),
+      ...missing.slice(0, MAX_REPORTED).map(({ location, reason }) => `  ${location}: ${reason}`),
       ...(missing.length > MAX_REPORTED ? [`  and ${missing.length - MAX_REPORTED} more`] : []),
       describeLayout(file.format, file),
       ...file.notes,
@@ -132,5 +131,3 @@ export async function putData(lab: Lab, files: readonly Data[]): Promise<readonl
   }
   return lines;
 }
-
-const skippedText = ({ location, reason }: SkippedEntry): string => `  ${location}: ${reason}`;

@@ -172,8 +172,7 @@ async function playInput(
   given: InputOptions,
 ): Promise<PlayResult> {
   const data = await Promise.all(given.data.map((file) => readDataFile(file, given)));
-  const playScriptText = (text: string) => playScript(parseScript(text), givenSeed, data);
-  if (path === undefined) return playScriptText(EMPTY);
+  if (path === undefined) return playScript(parseScript(EMPTY), givenSeed, data);
   if (file?.is === 'data')
     return playScript(parseScript(EMPTY), givenSeed, [await readData(path, file.data, given), ...data]);
   if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), givenSeed, data);

@@ -1,5 +1,6 @@
 // The HTTP server for the built page: finds a free port and listens on loopback, unless it is given a host.
 import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { staticFiles } from './static-files.mjs';
 
@@ -91,7 +92,8 @@ async function listenOnAllHosts(newServer, hosts, wanted) {
   for (const host of hosts) {
     const server = newServer();
     try {
-      port = await listen(server, port, host);
+      await once(server.listen({ port, host, exclusive: true }), 'listening');
+      port = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
       servers.push(server);
     } catch (thrown) {
       const { code, message } = /** @type {NodeJS.ErrnoException} */ (thrown);
@@ -106,21 +108,4 @@ async function listenOnAllHosts(newServer, hosts, wanted) {
     }
   }
   return { port, close };
-}
-
-/**
- * @param {import('node:http').Server} server
- * @param {number} port
- * @param {string} host
- * @returns {Promise<number>} the port it listens on
- */
-function listen(server, port, host) {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ port, host, exclusive: true }, () => {
-      server.off('error', reject);
-      const address = server.address();
-      if (typeof address === 'object' && address !== null) resolve(address.port);
-    });
-  });
 }

@@ -1,7 +1,7 @@
 // The `swarm` subcommand: generates a random cluster, workload and faults from each seed, then runs all checks. A
 // failure prints the command that reproduces it and sets exit code 1.
 import { existsSync } from 'node:fs';
-import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { LabError } from '../base/lab-error';
 import { PROBES, type ProbeName } from '../base/probe';
 import type { Finding } from '../swarm/finding';
@@ -74,11 +74,6 @@ function runSeeds(
   });
 }
 
-/** Worker thread entry point: runs each seed it receives and posts the report. */
-function serveSeeds(): void {
-  parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData as PlanOptions)));
-}
-
 function printFindings(findings: readonly Finding[], what: string, command: string): void {
   console.log(`FAILED ${what}: ${findings.length} findings`);
   for (const { check, rules, atUs, message } of findings.slice(0, MAX_PRINTED_FINDINGS)) {
@@ -129,7 +124,8 @@ async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
   }
 }
 
-if (!isMainThread) serveSeeds();
+// Worker thread entry point: runs each seed it receives and posts the report.
+parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData as PlanOptions)));
 
 class SwarmReport {
   readonly failed: number[] = [];

@@ -13,9 +13,6 @@ import { nodeOf, type Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
 
 interface RequestTally {
-  readonly key: string;
-  /** The node that the client contacted. */
-  readonly via: LabEvent['node'];
   readonly received: ReceivedEvent;
   readonly primaries: Set<NodeId>;
   /** Maps each contacted node to the home replica that it stands in for. A home replica maps to itself. */
@@ -105,8 +102,6 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
 }
 
 const newTally = (received: ReceivedEvent): RequestTally => ({
-  key: received.key,
-  via: received.node,
   received,
   responders: new Set(),
   primaries: new Set(),
@@ -157,10 +152,10 @@ function recordStored(
 function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): readonly Violation[] {
   const tally = all.get(event.request);
   // Check only the response that the client receives: from the node it contacted, or from the lab if that node died.
-  if (tally === undefined || tally.answer !== undefined || (event.node !== tally.via && event.node !== 'lab'))
+  if (tally === undefined || tally.answer !== undefined || (event.node !== tally.received.node && event.node !== 'lab'))
     return [];
   tally.answer = event;
-  open.get(tally.key)?.delete(tally);
+  open.get(tally.received.key)?.delete(tally);
   const wrong =
     (event.op === 'get' ? checkRead(tally, event) : checkWrite(tally, event)) ??
     checkPerRequestQuorum(run, tally, event);

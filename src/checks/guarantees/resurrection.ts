@@ -4,9 +4,9 @@
 
 import { getOrInsert } from '../../base/collections';
 import { covers, versionId } from '../../trace/events/causality';
-import type { Dot, SiblingSummary } from '../../trace/events/event';
+import type { SiblingSummary } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
-import type { KeyHistory } from '../trace-model/key-history';
+import { type KeyHistory, versionKey } from '../trace-model/key-history';
 import { findResurrections } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
@@ -33,7 +33,7 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
         const deletion = sibling.value === undefined ? undefined : findCoveringDeletion(sibling, deletions);
         if (held === undefined || deletion === undefined) return [];
         if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion)) return [];
-        if (exempt.has(versionKey(sibling.dot, history.key))) return [];
+        if (exempt.has(versionKey(history.key, sibling.dot))) return [];
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
         return [{ at: held.since, node, key: history.key, sentence }];
       });
@@ -42,9 +42,7 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
 }
 
 const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>
-  new Set(findResurrections(events).flatMap(({ key, dots }) => dots.map((dot) => versionKey(dot, key))));
-
-const versionKey = (dot: Dot, key: string): string => `${versionId(dot)} ${key}`;
+  new Set(findResurrections(events).flatMap(({ key, dots }) => dots.map((dot) => versionKey(key, dot))));
 
 const findCoveringDeletion = ({ dot }: SiblingSummary, deletions: readonly Deletion[]): Deletion | undefined =>
   deletions.find(({ context }) => covers(context, dot));

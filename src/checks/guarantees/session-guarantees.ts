@@ -18,8 +18,7 @@ interface Clients {
   readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
 }
 
-export const checkMonotonicReads = (run: Run): readonly Violation[] =>
-  checkSessions(run, (response) => returnedDots(response));
+export const checkMonotonicReads = (run: Run): readonly Violation[] => checkSessions(run, returnedDots);
 
 export function checkReadYourWrites(run: Run): readonly Violation[] {
   return checkSessions(run, (response) => {

@@ -7,6 +7,7 @@
 import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from './history';
 import { isReturn, operationAt, Timeline } from './timeline';
+import { writtenValue } from './window';
 
 export type SearchResult =
   | { readonly outcome: 'linearizable' }
@@ -67,7 +68,8 @@ export class LinearizationSearch {
       }
       const { done, value: choice } = frame.next.next();
       if (done) this.#popSearchStep();
-      else this.#pushSearchStep(choice, 'effect' in choice ? choice.effect.value : this.#valueWrittenBy(choice.closed));
+      else if ('effect' in choice) this.#pushSearchStep(choice, choice.effect.value);
+      else this.#pushSearchStep(choice, writtenValue(this.#operationAt(choice.closed)));
     }
     return { outcome: 'linearizable' };
   }
@@ -149,11 +151,6 @@ export class LinearizationSearch {
     }
   }
 
-  #valueWrittenBy(operation: number): RegisterValue {
-    const { input } = this.#operationAt(operation);
-    return input.kind === 'get' ? undefined : input.value;
-  }
-
   #operationAt(index: number): Operation {
     return this.#closed[index] as Operation;
   }
@@ -173,10 +170,6 @@ class OperationSet {
 
   constructor(capacity: number) {
     this.#words = new Uint32Array(Math.ceil(capacity / 32));
-  }
-
-  has(operation: number): boolean {
-    return ((this.#words[operation >>> 5] ?? 0) & (1 << (operation & 31))) !== 0;
   }
 
   add(operation: number): void {

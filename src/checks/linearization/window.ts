@@ -47,7 +47,7 @@ function relevantWrites(
   ];
 }
 
-const writtenValue = ({ input }: Operation): RegisterValue => (input.kind === 'get' ? undefined : input.value);
+export const writtenValue = ({ input }: Operation): RegisterValue => (input.kind === 'get' ? undefined : input.value);
 
 function observedValues({ input, output }: Operation): readonly RegisterValue[] {
   if (input.kind === 'compare-and-set') return [input.expected];

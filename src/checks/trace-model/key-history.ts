@@ -10,7 +10,6 @@ import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
 
 export interface KeyHistory {
   readonly key: string;
-  readonly minted: CreatedVersion[];
   readonly ancestry: Ancestry;
   /** The versions created for each request. A write that was forwarded to a second coordinator may have two. */
   readonly byRequest: Map<RequestId, CreatedVersion[]>;
@@ -45,7 +44,6 @@ export function keyHistories(events: readonly LabEvent[]): ReadonlyMap<string, K
 function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: ReplicaTracker, key: string): KeyHistory {
   return getOrInsert(histories, key, () => ({
     key,
-    minted: [],
     ancestry: new Ancestry(),
     byRequest: new Map(),
     reaped: [],
@@ -54,9 +52,8 @@ function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: Replic
   }));
 }
 
-function recordVersion({ minted, ancestry, byRequest }: KeyHistory, { dot, context, request }: CreatedVersion): void {
+function recordVersion({ ancestry, byRequest }: KeyHistory, { dot, context, request }: CreatedVersion): void {
   const version = { dot, context, request };
-  minted.push(version);
   ancestry.add(version);
   getOrInsert(byRequest, request, () => []).push(version);
 }
@@ -80,7 +77,7 @@ class PreexistingVersions {
   }
 }
 
-const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
+export const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;
 
 type StoredEvent = EventOf<'VersionStored'>;
 

@@ -2,6 +2,7 @@
 // last-write-wins, any later write supersedes it (rules 10, 13, 18).
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
+import { versionKey } from './key-history';
 import { hasSeen, type TrackedReplica } from './replica-tracker';
 import type { Run } from './run';
 
@@ -53,5 +54,3 @@ export class VersionCoverage {
     return held.actor === dot.actor ? held.counter >= dot.counter : held.actor > dot.actor;
   }
 }
-
-const versionKey = (key: string, dot: Dot): string => `${versionId(dot)} ${key}`;

@@ -61,13 +61,10 @@ export class RequestQueue {
         .catch((thrown: unknown): RequestResult => ({ outcome: 'unknown', message: thrownMessage(thrown) }))
         .then((result) => {
           this.#running -= 1;
-          this.#respond(number, request, result);
+          const message = result.message.slice(0, MAX_MESSAGE_LENGTH);
+          this.#options.respond({ ...result, message, student: number, seq: request.seq });
           this.#startWaitingRequests();
         });
     }
-  }
-
-  #respond(student: number, { seq }: CartRequest, result: RequestResult): void {
-    this.#options.respond({ ...result, message: result.message.slice(0, MAX_MESSAGE_LENGTH), student, seq });
   }
 }

@@ -201,7 +201,7 @@ export class Conductor {
     return this.#driver.state();
   }
 
-  /** Returns the hex SHA-256 of the trace so far (one JSON line per event), without messages from outside the lab. */
+  /** Returns the hex SHA-256 of the trace so far (one JSON line per event), without `ForeignMessageIgnored` events. */
   hash(): string {
     return this.#driver.run.hash();
   }

@@ -139,15 +139,9 @@ export class Journal {
    * Logs the line that `lineWith` builds. Its `put` argument saves a disk image separately and returns the file number.
    */
   #writeLineWithDisks(lineWith: (put: (disk: Uint8Array) => number) => string): void {
-    const disks: Uint8Array[] = [];
-    const { imports } = this.#head;
-    this.#appendLogLine(
-      lineWith((disk) => imports + disks.push(disk)),
-      disks,
-    );
-  }
-
-  #appendLogLine(line: string, imported: readonly Uint8Array[]): void {
+    const imported: Uint8Array[] = [];
+    let { imports } = this.#head;
+    const line = lineWith((disk) => imports + imported.push(disk));
     const bytes = utf8(`${line}\n`);
     const logBytes = [bytes, ...imported].reduce((sum, { length }) => sum + length, this.#head.logBytes);
     if (!this.#head.isLogging || this.#writer.hasDroppedLog || logBytes > this.#maxLogBytes) {
@@ -155,7 +149,6 @@ export class Journal {
       return;
     }
     this.#lines.push(bytes);
-    let { imports } = this.#head;
     for (const zip of imported) this.#writer.queueWrites(chunkWrites('sst', ++imports, 0, zip));
     this.#head = { ...this.#head, logBytes, imports };
   }

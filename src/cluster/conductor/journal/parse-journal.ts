@@ -33,8 +33,9 @@ function parsePages({ first: firstPage, now: storedHead, standing }: StoredPages
   const first = { settings: settingsFrom(settings, executor), seed, executor, created };
   const now: JournalHead = storedHead === undefined ? INITIAL_HEAD : JSON.parse(textOf(storedHead));
   if (standing === undefined) return { first, now, standing: undefined };
-  const storedSnapshot = JSON.parse(textOf(standing.subarray(0, now.standingBytes)));
-  return { first, now, standing: parseSnapshot({ ...storedSnapshot, at: now.at }) };
+  const snapshot = { ...JSON.parse(textOf(standing.subarray(0, now.standingBytes))), at: now.at };
+  snapshotSchema.parse(snapshot); // checks only the main fields, because only the lab writes snapshots
+  return { first, now, standing: snapshot };
 }
 
 const count = z.number().int().min(0);
@@ -46,8 +47,3 @@ const snapshotSchema = z.object({
   asked: z.array(z.unknown()),
   flips: count,
 });
-
-function parseSnapshot(given: unknown): ClusterSnapshot {
-  snapshotSchema.parse(given);
-  return given as ClusterSnapshot;
-}

@@ -1,6 +1,6 @@
 // Reconciles the saved snapshot with the nodes' disks when a session resumes. After a browser crash the disks may be
 // newer, because nodes write continuously while the lab saves only on commands and ring changes.
-import { type LabTime, labTime, type NodeId } from '../../../base/ids';
+import { labTime, type NodeId } from '../../../base/ids';
 import type { KnownRing } from '../../../protocol/membership/ring-events';
 import {
   initialConfiguration,
@@ -41,7 +41,7 @@ export function reconcileSnapshot(
   return {
     ...snapshot,
     session: Math.max(snapshot.session, ...watermarks.map(({ session }) => session)),
-    at: latestTime(snapshot.at, ...watermarks.map(({ until }) => until)),
+    at: labTime(Math.max(snapshot.at, ...watermarks.map(({ until }) => until))),
     hosts,
     ring,
     asked,
@@ -51,8 +51,6 @@ export function reconcileSnapshot(
 
 const distinctChanges = (changes: readonly RingChange[]): readonly RingChange[] =>
   changes.filter((change, i) => changes.findIndex((one) => sameChange(one, change)) === i);
-
-const latestTime = (...times: readonly LabTime[]): LabTime => labTime(Math.max(...times));
 
 function ringStoredOn({ ring }: DiskSummary): KnownRing | undefined {
   if (ring === undefined) return undefined;
@@ -110,10 +108,10 @@ export function inferSettings(disks: readonly DiskSummary[], defaults: Settings)
     ...changes.flatMap((change) => leavingNodeOf(change) ?? []),
   ]);
   const first = [...known].filter((node) => !added.has(node));
-  const inOrder = first.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  first.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const capAtNodeCount = (count: number): number => Math.min(count, first.length);
   const { n, r, w } = defaults;
-  const nodes = inOrder.map((id) => ({ id, capacity: 1, rack: undefined }));
+  const nodes = first.map((id) => ({ id, capacity: 1, rack: undefined }));
   return first.length === 0
     ? defaults
     : { ...defaults, nodes, n: capAtNodeCount(n), r: capAtNodeCount(r), w: capAtNodeCount(w) };
