@@ -1,4 +1,4 @@
-// Draws one of the five views. Each fills its parent, a flex column, and loads on demand.
+// Draws the selected main view: ring, versions, gossip, Merkle trees or storage. Each view fills a flex column.
 import type { ComponentType } from 'react';
 import { prefetchedComponent } from '../browser/lazy-component';
 import type { Stage } from '../state/ui-store';

@@ -8,24 +8,16 @@ import { summarizeKey } from '../../selectors/key-summary';
 import { isResponsive } from '../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-scene';
 
-/**
- * Whether a request on this side succeeds. 'yes' and 'no' hold whichever responsive node receives it. 'maybe' means
- * that the outcome depends on the node, timing or chance.
- */
+/** Whether a request on this side succeeds. 'maybe' means that it depends on the receiving node, timing or chance. */
 export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';
 
 export interface SideSummary {
   readonly key: string;
   readonly read: Availability;
   readonly write: Availability;
-  /**
-   * The cluster's default R and W, on which the `read` and `write` predictions are based. Set only if clients may be
-   * using other consistency levels.
-   */
+  /** The default R and W that `read` and `write` assume. Set only if clients may use other consistency levels. */
   readonly quorum?: Pick<Settings, 'r' | 'w'>;
-  /**
-   * The newest values in the side's replicas and hints. Undefined if they are unknown because the key is not tracked.
-   */
+  /** The newest values in the side's replicas and hints. Undefined if the trace does not cover the key. */
   readonly values: readonly string[] | undefined;
 }
 
@@ -64,10 +56,7 @@ export function summarizeSide(
   return { key, read: availability('get'), write: availability('put'), values };
 }
 
-/**
- * Whether a disk or link among `nodes` could fail a request even though enough replicas are reachable. RequestModel
- * does not account for such faults.
- */
+/** Whether a slow or faulty disk or link could fail a request. RequestModel does not account for these faults. */
 function hasUnmodelledFault(view: ClusterView, settings: Settings, nodes: readonly NodeId[]): boolean {
   const states = nodes.flatMap((node) => view.nodes.get(node) ?? []);
   const diskMs = Math.max(...states.map(({ disk }) => (disk ?? settings.disk).maxMs));

@@ -1,4 +1,4 @@
-// Computes a line for each open suspicion and for each node that has marked the focused node down.
+// Computes the lines from each node to the peers that it suspects, and to the focused node if it has marked that down.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { linkSegment, type Point } from './ring-geometry';

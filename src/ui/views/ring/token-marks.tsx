@@ -1,4 +1,4 @@
-// Marks the tokens on the band when there are few, and joins each node to its token if it has only one.
+// Marks the tokens on the ring if there are few. If each node has one token, a line joins the node to its token.
 import { memo } from 'react';
 import { nodeColour } from '../../format/node-colours';
 import { angleOf, polar, type Token, TURN } from './ring-geometry';

@@ -8,7 +8,7 @@ type Placement = Pick<Ring, 'tokens' | 'nodes' | 'slotOf'>;
 
 export const hasOneTokenPerNode = ({ tokens, nodes }: Placement): boolean => tokens.length === nodes.length;
 
-/** The distance between the centres of neighbours, in node radii. */
+/** The minimum distance between the centres of neighbouring nodes, in node radii. */
 const MIN_SPACING = 2.5;
 
 /**
@@ -34,8 +34,7 @@ export function tokenAngles(
     2 * Math.asin(Math.min(1, (MIN_SPACING * nodeRadius) / 2 / orbit)),
     (0.95 * TURN) / nodes.length,
   );
-  // Spread three consecutive copies of the ring and keep the middle one, so that neighbours on either side of twelve
-  // o'clock are separated too.
+  // The angles wrap around at twelve o'clock, so space out three consecutive copies and keep the middle one.
   const turns = [-TURN, 0, TURN].flatMap((turn) => exact.map(({ angle }) => angle + turn));
   const spread = spreadAngles(turns, gap).slice(exact.length);
   return new Map(exact.map(({ node, angle }, i) => [node, spread[i] ?? angle]));

@@ -94,10 +94,7 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   );
 }
 
-/**
- * Returns the SVG path of an arrow along the x axis. If `isPaired`, it is offset to clear an arrow in the opposite
- * direction.
- */
+/** Returns the SVG path of an arrow along the x axis. `isPaired` shifts it aside for an opposite arrow. */
 function arrowOutline(length: number, width: number, isPaired: boolean): string {
   const [half, wing] = [width / 2, width / 2 + 5];
   const y = isPaired ? wing : 0;

@@ -1,4 +1,4 @@
-// Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or lassoes nodes.
+// Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or encircles nodes.
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { pointerPosition } from '../common/canvas';
@@ -33,7 +33,6 @@ export interface RingGestureActions {
   /** False while viewing history, which disables drag gestures. */
   readonly canDraw: boolean;
   click(target: Target | undefined): void;
-  /** Called when the hovered target changes. */
   hover(target: Target | undefined): void;
   drawn(stroke: Stroke): void;
 }
@@ -105,8 +104,8 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
       onPointerUp: (event) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
-        // Ignore the second click of a double click on a link, because it would undo the cut.
         if (stroke !== undefined) drawn(stroke);
+        // Ignore the second click of a double click on a link, because it would undo the cut.
         else if (!start.again || start.target?.kind !== 'link') click(start.target);
         endGesture();
         updateHover(undefined);

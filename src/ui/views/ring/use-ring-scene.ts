@@ -46,11 +46,11 @@ type Ring = ReturnType<typeof ringOf>;
 export interface RingFrame {
   readonly ring: Ring;
   readonly nodes: readonly NodeId[];
-  /** A removed node that is still drawn, because a lesson step shows its transfers. */
+  /** A node that has left the cluster but is still drawn, because a lesson step shows its range transfers. */
   readonly departed: NodeId | undefined;
   /** The nodes' angles, in clockwise order. */
   readonly angles: ReadonlyMap<NodeId, number>;
-  /** Each node has one token and is drawn at it. Otherwise the nodes are evenly spaced. */
+  /** True if each node is drawn at the position of its only token. Otherwise the nodes are evenly spaced. */
   readonly isAtTokens: boolean;
   /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
   readonly hasBand: boolean;
@@ -66,7 +66,7 @@ export interface RingFrame {
   readonly cards: ReadonlyMap<NodeGroup, Box>;
   readonly indexOf: (node: NodeId) => number;
   readonly arcs: readonly RangeArc[];
-  /** Ranges being moved by the current ring change. */
+  /** The token ranges that the current node join or removal moves to a new owner. */
   readonly moves: readonly MovingArc[];
   readonly layout: RingLayout;
   readonly points: ReadonlyMap<NodeId, Point>;
@@ -88,18 +88,15 @@ export interface RingScene {
   readonly suspicions: readonly SuspicionLine[];
   readonly dots: readonly KeyDot[];
   readonly parts: ReadonlyMap<NodeId, Participation>;
-  /** Empty unless a lesson step highlights them. */
+  /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   readonly selectedKey: SelectedKeyScene | undefined;
-  /** Set only when there are too many nodes to draw individually. */
+  /** A heat map that replaces the nodes. Set only when there are too many nodes to draw individually. */
   readonly heat: readonly HeatSlice[] | undefined;
 }
 
 const MAX_KEY_DOTS = 400;
-/**
- * Nodes drawn at their tokens are unevenly spaced. To reduce collisions, they are sized as if the node count were
- * multiplied by this factor.
- */
+/** Nodes drawn at their tokens are unevenly spaced, so they are sized for a cluster this many times larger. */
 const PLACES_PER_TOKEN = 1.5;
 const COMPACT = { width: 400, height: 300 };
 
@@ -180,7 +177,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
   }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, cardCount, nodeScale]);
 }
 
-/** `focus` is the node whose links are drawn when there are too many to draw all. */
+/** If there are too many links to draw, only those of the `focus` node are drawn. */
 export function useRingScene(
   frame: RingFrame | undefined,
   view: ClusterView,
@@ -266,7 +263,6 @@ const tokenText = ({ slotOf, tokens }: Ring, token: bigint): string =>
 /** The longest name that fits on the summary card of a partition side. */
 const MAX_NAME_LENGTH = 12;
 
-/** Returns no groups unless there are several datacenters. */
 function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeGroup[] {
   const groups = datacenterNames(settings)
     .map((name) => ({ name, shortName: `${name.slice(0, 3)}…`, nodes: nodesOfDatacenter(view, name) }))

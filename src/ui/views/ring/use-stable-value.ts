@@ -1,4 +1,4 @@
-// Live views are mutated in place, so data derived from them is recomputed on each refresh and compared by content.
+// The live cluster view is mutated in place, so values derived from it must be compared by content, not identity.
 import { useMemo } from 'react';
 
 /** Returns the same object for as long as `value` has the same JSON text. */

@@ -15,7 +15,7 @@ interface EngineCardProps {
   readonly read: FollowedRead | undefined;
   /** Why the displayed read skipped this log, memtable or table, if it did. */
   readonly passedOver?: string | undefined;
-  /** A recent change, such as `just flushed`. */
+  /** A badge for a recent change, such as `latest flush`. */
   readonly tag?: string | undefined;
   /** A table's smallest and largest key. */
   readonly range?: readonly [string, string];
@@ -27,7 +27,7 @@ interface EngineCardProps {
 }
 
 const OPENED_LINES = 8;
-/** Cards with this many lines also have room for a large Bloom filter. */
+/** A card that lists at least this many entries also has room for a large Bloom filter. */
 export const ROOMY_LINES = 4;
 
 const LOOKS: Readonly<Record<ReadStep['outcome'], { frame: string; badge: string; text: string }>> = {
@@ -128,7 +128,7 @@ type Bloom = NonNullable<TableSearch['bloom']>;
 const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
 const WIDTHS = { featured: 'mx-auto max-w-[28em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
 
-/** The Bloom filter that a read probed: all of its bits, and the ones tested for the key. */
+/** Draws a Bloom filter's bits and highlights those that the read tested. */
 function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; readonly size: keyof typeof ASPECT }) {
   const columns = 8 * Math.ceil(Math.sqrt(ASPECT[size] * bits.length) / 8);
   const rows = Math.ceil(bits.length / columns);

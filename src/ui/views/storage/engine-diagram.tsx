@@ -37,8 +37,8 @@ type PartProps = Pick<EngineDiagramProps, 'storage' | 'picture' | 'onFollow'> & 
 // Approximate sizes in em, used only to decide how many cards and lines fit.
 const MIN_CARD_WIDTH = 18;
 /**
- * Widths of a compact card. The preferred width has room for the key range beside the title. Cards shrink towards
- * `least` so that all tables searched by a read fit in one row.
+ * Widths of a compact card. `preferred` fits the key range beside the title. Cards shrink towards `least` so that all
+ * tables that a read searched fit in one row.
  */
 const COMPACT_WIDTH = { preferred: 23, least: 13 };
 const LINE = 1.4;
@@ -281,7 +281,7 @@ function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly
   );
 }
 
-/** Returns every table that the read searched, plus tables near the selected key, up to `count` in total. */
+/** Returns every table that the read searched. If those are fewer than `count`, adds tables near the selected key. */
 function shownTables(tables: readonly TableCard[], { read, focus = '' }: StoragePicture, count: number): TableCard[] {
   const searched = tables.filter(({ table }) => read?.steps.some(({ place }) => place === table));
   const reaching = tables.findIndex(({ level, largest }) => level === 0 || largest >= focus);

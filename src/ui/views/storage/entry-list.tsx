@@ -1,4 +1,4 @@
-// The entries of a log, memtable or SSTable: as many as fit, around the key in focus.
+// Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
 import { useState } from 'react';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
@@ -9,13 +9,10 @@ import type { Card } from './storage-picture';
 
 export interface EntryListProps {
   readonly listing: Card['listing'];
-  /**
-   * The number of lines available, including the line that counts omitted entries. If 0, only the entry that the read
-   * found is listed.
-   */
+  /** The lines available, including the "+ N more" line. If 0, only the entry that the read found is listed. */
   readonly lines: number;
   readonly focus: string | undefined;
-  /** Whether the entries are a log's. A log lists its newest entries, with their sequence numbers. */
+  /** True for a write-ahead log, which lists its newest entries with their sequence numbers. */
   readonly isLog?: boolean;
   /** Whether the displayed read found the `focus` key in this list. */
   readonly isFound?: boolean;

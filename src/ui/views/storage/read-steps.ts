@@ -12,12 +12,12 @@ export type TracedRead = NonNullable<StorageView['lastRead']>;
 export type Entry = ListedEntry<RecordSummary>;
 
 export interface ReadStep {
-  /** `memtable`, `immutable` or a table's number. */
+  /** Where the read looked. A number identifies an SSTable. */
   readonly place: 'memtable' | 'immutable' | number;
   /** `miss`: the key is absent, and no Bloom filter was involved. */
   readonly outcome: 'miss' | 'filtered' | 'false-positive' | 'found' | Unlisted['unlisted'];
   readonly block?: number | undefined;
-  /** Known only for a real read, not a simulated one. */
+  /** Whether the block was in the block cache. Unknown for a simulated read. */
   readonly cache?: 'hit' | 'miss' | undefined;
   /** `probes` ends at the first zero bit, where the engine stops testing. */
   readonly bloom?: TableSearch['bloom'];
@@ -39,7 +39,7 @@ export const isClientTombstone = ({ value }: Entry): boolean =>
   value.versions === value.siblings.length &&
   value.siblings.every((sibling) => sibling.value === undefined);
 
-/** A read as the trace reports it, without Bloom bits. */
+/** Converts a read recorded in the trace into steps. The trace has no Bloom filter bits. */
 export function readFromTrace({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {
   const steps: ReadStep[] = [{ place: 'memtable', outcome: memtable === 'miss' ? 'miss' : 'found' }];
   if (immutable !== 'absent') steps.push({ place: 'immutable', outcome: immutable === 'miss' ? 'miss' : 'found' });
@@ -51,8 +51,8 @@ export function readFromTrace({ key, memtable, immutable, tables, found }: Trace
 }
 
 /**
- * Simulates a read of the inspected key. It is reported as the real, traced read only if both took the same steps. The
- * steps can differ because a metrics-only load changes the engine without emitting trace events.
+ * Simulates a read of the inspected key. Sets `tookPlace` only if the `traced` read took the same steps. They can
+ * differ, because a metrics-only load changes the engine without emitting trace events.
  */
 export function simulateRead(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
   const steps: ReadStep[] = [];
@@ -74,8 +74,7 @@ export function simulateRead(contents: StorageContents, traced: TracedRead | und
 
 const PASSED: readonly ReadStep['outcome'][] = ['miss', 'filtered', 'false-positive'];
 
-// Serialises the steps for comparison. A miss and a false positive are treated alike, because the trace does not
-// distinguish a table without a Bloom filter from one whose filter gave a false positive.
+// Counts a false positive as a miss: the trace does not show whether the table had a Bloom filter.
 const stepsComparisonKey = (steps: readonly ReadStep[]): string =>
   steps.map(({ place, outcome }) => `${place} ${outcome === 'false-positive' ? 'miss' : outcome}`).join();
 

@@ -98,10 +98,7 @@ export function buildStoragePicture(
 
 type Bounds = Pick<TableView, 'smallest' | 'largest'>;
 
-/**
- * Builds a key axis from 0 to 1, on which the tables' smallest and largest keys and the read's key are evenly spaced in
- * key order.
- */
+/** Places the tables' smallest and largest keys and the read's key evenly from 0 to 1, in key order. */
 function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
   const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
@@ -145,7 +142,6 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly str
   };
 }
 
-/** All listed entries. */
 export const entriesIn = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
   [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap((card) =>
     card?.listing && 'entries' in card.listing ? card.listing.entries : [],
@@ -165,7 +161,7 @@ function buildLogCard({ logBytes, olderLogBytes }: StorageView, contents: Storag
   if (logs === undefined || 'unlisted' in logs) {
     return { title, size: bytesText(logBytes + olderLogBytes), listing: logs };
   }
-  // The logs of the immutable and the current memtable are listed as one sequence.
+  // Show the immutable memtable's log and the current log as one list.
   const read = logs.toReversed().map(({ listing }) => listing);
   const size = bytesText(logs.reduce((sum, { bytes }) => sum + bytes, 0));
   const entries = read

@@ -1,13 +1,10 @@
-// Chooses the node and the key that the Storage view shows.
+// Chooses the node and the read that the Storage view shows.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import type { TracedRead } from './read-steps';
 import { dataKeyOf } from './record-text';
 
-/**
- * Returns the node's last storage read if it served a client's get and nothing was written since. The reads that puts
- * perform are ignored.
- */
+/** Returns the node's last storage read, but only if it served a client's get and nothing was written since. */
 export function currentRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {
   const { lastRead: read, isOpen } = storage.get(node) ?? {};
   if (read === undefined || read.isOutdated || !isOpen) return undefined;

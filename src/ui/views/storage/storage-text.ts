@@ -61,7 +61,6 @@ export function summarizeStorage(
   };
 }
 
-/** Whether a compaction, rather than a flush, was the latest change to the tables. */
 export const isCompactionLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
   lastMerge !== undefined && lastMerge.at >= (lastFlush?.at ?? 0);
 
@@ -99,7 +98,7 @@ function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: Followe
   }
 }
 
-/** The outcome of a step, and the reason for it. */
+/** Returns display text for one step of a read: the outcome, and the reason for it. */
 export function stepText({ place, outcome, block, cache, bloom }: ReadStep): readonly [string, string] {
   const read = `block ${block} ${cache === undefined ? 'is read' : cache === 'hit' ? 'from the cache' : 'read from disk'}`;
   const match = bloom ? `Bloom bits ${bloom.probes.join(', ')} are 1` : 'Bloom filter match';

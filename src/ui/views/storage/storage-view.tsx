@@ -184,7 +184,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
   );
 }
 
-/** Picks a live key from the oldest table that has one, so that reading the key also probes the newer tables. */
+/** Picks a non-deleted key from the oldest table that has one, so that reading the key also probes the newer tables. */
 function pickKeyFromOldestTable({ levels }: StoragePicture): string | undefined {
   const tables = levels.flatMap((level) => level.tables).reverse();
   const listed = tables.flatMap(({ listing }) => (listing && 'entries' in listing ? listing.entries : []));

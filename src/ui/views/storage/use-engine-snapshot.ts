@@ -1,5 +1,5 @@
-// Inspects one engine and pairs the result with its traced state at that moment. The previous snapshot stays on screen
-// until the next is complete, so that everything shown is for the same time, node and key.
+// Inspects a node's storage engine and pairs the result with the trace's view of it at that time. The old snapshot
+// stays on screen until the next is complete, so everything shown is for the same time, node and key.
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';

@@ -1,5 +1,5 @@
-// Animates a flush or compaction once, when its result is first drawn. The new table slides out of the memtable or the
-// input tables, whose outlines converge on it. The final picture never depends on the animation.
+// Animates a flush or compaction once: the new table slides out of the memtable or the input tables. The animation does
+// not affect the final layout.
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StoragePicture } from './storage-picture';

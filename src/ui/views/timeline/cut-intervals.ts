@@ -9,7 +9,7 @@ export interface CutInterval {
   readonly links: readonly CutBar[];
 }
 
-/** Clips the intervals to [from, to]. Unhealed cuts extend to `to`. */
+/** Splits the cuts into intervals within [from, to]. A cut that has not healed extends to `to`. */
 export function cutIntervals(cuts: readonly CutBar[], from: number, to: number): readonly CutInterval[] {
   const shown = cuts.filter((bar) => bar.since < to && (bar.until ?? to) > from);
   const edges = [...new Set(shown.flatMap((bar) => [Math.max(from, bar.since), Math.min(to, bar.until ?? to)]))].sort(
@@ -23,7 +23,7 @@ export function cutIntervals(cuts: readonly CutBar[], from: number, to: number):
   });
 }
 
-/** Labels a set of cut links: `n1–n5 cut` (both directions), `n1→n5 cut` (one direction) or `6 links cut`. */
+/** Labels a set of cut links: `n1 – n5 cut` (both directions), `n1 → n5 cut` (one direction) or `6 links cut`. */
 export function cutText(links: readonly CutBar[]): string {
   const pairs = groupBy(links, ({ from, to }) => [from, to].sort().join(' '));
   if (pairs.size > 2) return `${pairs.size} links cut`;

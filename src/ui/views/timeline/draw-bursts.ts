@@ -12,9 +12,7 @@ export interface BurstDrawOptions {
   readonly indexOf: (node: string) => number;
 }
 
-/**
- * The histogram's baseline and maximum height, as fractions of the lane height. They leave room above for request bars.
- */
+/** The histogram's baseline and maximum height, as fractions of the lane height. Request bars go above it. */
 const BASELINE = 0.48;
 const MAX_HEIGHT = 0.62;
 /** Sent messages are translucent, so that lost ones stand out even if the node's colour is red. */

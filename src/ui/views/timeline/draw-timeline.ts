@@ -13,7 +13,7 @@ import type { DrawnArrow, TimelineScene } from './timeline-scene';
 export interface TimelineDrawOptions extends BurstDrawOptions {
   /** While viewing history, everything after this time is dimmed. */
   readonly dimAfter: number | undefined;
-  /** Start of the retained trace. */
+  /** The time of the oldest event still in the trace. */
   readonly beginsAt: number;
   readonly selectedMessage: string | undefined;
   /** If set, messages of other requests are faded. */
@@ -25,13 +25,10 @@ type Context = CanvasRenderingContext2D;
 
 const OVERLAP_TOLERANCE_PX = 1.5;
 
-/** Adds a layer to the canvas, either by drawing it or from a cache. */
+/** Adds a layer to the canvas, either by drawing it or by copying a cached image. */
 export type CompositeLayer = (name: 'ground' | 'messages', layer: Layer, alpha: number) => void;
 
-/**
- * The two base layers can contain thousands of lines. They do not depend on the playhead, hover or selection, so they
- * can be cached.
- */
+/** Pass `composite` to cache the 'ground' and 'messages' layers, which can contain thousands of lines. */
 export function drawTimeline(
   context: Context,
   scene: TimelineScene,
@@ -284,7 +281,6 @@ function shadeDiscardedHistory(context: Context, { beginsAt, window, layout, the
   context.fillText(NOT_KEPT, x - 6, 4);
 }
 
-/** Dims everything after the playhead while viewing history. */
 function dimAfterPlayhead(context: Context, { dimAfter, window, layout, theme }: TimelineDrawOptions): void {
   if (dimAfter === undefined || dimAfter >= window.to) return;
   const x = Math.max(layout.plot.left, xAtTime(dimAfter, window, layout.plot));
@@ -294,10 +290,7 @@ function dimAfterPlayhead(context: Context, { dimAfter, window, layout, theme }:
   context.globalAlpha = 1;
 }
 
-/**
- * Removes arrows that lie within `tolerancePx` of another arrow of the same style, keeping the order of the rest. A
- * zoomed-out timeline has thousands of such duplicates.
- */
+/** Drops arrows within `tolerancePx` of an earlier arrow of the same style. A zoomed-out timeline has thousands. */
 export function dedupeArrows(arrows: readonly DrawnArrow[], tolerancePx: number): readonly DrawnArrow[] {
   const last = new Map<string, Map<number, DrawnArrow>>();
   return arrows.filter((drawn) => {

@@ -21,9 +21,9 @@ export interface Burst {
   readonly columns: readonly Column[];
 }
 
-/** Up to this many visible messages are all drawn individually. */
+/** Bursts are aggregated only if more than this many messages are visible. */
 const AGGREGATION_THRESHOLD = 1000;
-/** Smaller groups, such as one or two requests, are drawn individually. */
+/** A group with fewer messages, such as those of one or two requests, is drawn as individual arrows. */
 const MIN_BURST_SIZE = 50;
 /** A gap this wide ends a burst. */
 const GAP_PX = 12;
@@ -33,7 +33,7 @@ const DETAIL_WINDOW_US = 20_000;
 /** Whether the window is so short that every message is drawn individually, however many there are. */
 export const showsEveryMessage = ({ from, to }: TimeWindow): boolean => to - from <= DETAIL_WINDOW_US;
 
-/** Partitions the arrows into bursts and individual arrows. They must be sorted by send time. */
+/** Separates dense bursts from the arrows to draw individually. REQUIRES: `arrows` is sorted by send time. */
 export function findBursts(
   arrows: readonly Arrow[],
   window: TimeWindow,
@@ -44,7 +44,7 @@ export function findBursts(
   // A power-of-two bucket width keeps the buckets stable while panning and zooming.
   const columnUs = 2 ** Math.ceil(Math.log2(MIN_COLUMN_PX * usPerPx));
   const runs = splitAtGaps(arrows, GAP_PX * usPerPx);
-  // A group sent entirely before the window is not a burst: its histogram would be off screen, so its arrows are kept.
+  // If a group was sent entirely before the window, its histogram would be off screen, so draw its arrows instead.
   const isBurst = (run: readonly Arrow[]): boolean =>
     run.length >= MIN_BURST_SIZE && (run.at(-1)?.sentAt ?? 0) >= window.from;
   return {

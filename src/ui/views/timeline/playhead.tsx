@@ -7,7 +7,7 @@ interface PlayheadProps {
   readonly ref: Ref<HTMLDivElement>;
   readonly at: number;
   readonly now: number;
-  /** Start of the retained trace. */
+  /** The time of the oldest event still in the trace. */
   readonly beginsAt: number;
   readonly live: boolean;
   readonly height: number;

@@ -1,4 +1,4 @@
-// Draws the open runs as a branch graph above the timeline, on the same time scale.
+// Draws the open simulation runs and their branch points above the timeline, on the timeline's time scale.
 import { X } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../../components/icon-button';
@@ -18,7 +18,6 @@ interface Track {
   readonly fork: { readonly row: number; readonly at: number } | undefined;
 }
 
-/** Called whenever the timeline redraws. */
 export type DrawRunTracks = (window: TimeWindow, plot: Plot) => void;
 
 interface RunTracksProps {
@@ -114,7 +113,7 @@ export function RunTracks({ drawer }: RunTracksProps) {
   );
 }
 
-/** A diamond where a run first diverges from the comparison baseline. */
+/** Returns the diamond that marks where a run first diverges from the run that it is compared with. */
 const diamondPath = (x: number, row: number): string => `M${x} ${row * ROW + 5}l5 5l-5 5l-5 -5Z`;
 
 interface TrackScale {
@@ -123,7 +122,7 @@ interface TrackScale {
   place(time: number): number;
 }
 
-/** Path for a track, starting at its branch point or at the left edge if that is off screen. */
+/** Returns the SVG path of a run's line. It starts at the branch point, or at the left edge if that is off screen. */
 function trackPath(row: number, fork: Track['fork'], { left, end, place }: TrackScale): string {
   const y = row * ROW + ROW / 2;
   const start = fork === undefined ? place(0) : place(fork.at);

@@ -21,7 +21,7 @@ import { useTimelineGestures } from './use-timeline-gestures';
 interface TimelineBodyProps {
   readonly size: Size;
   readonly control: TimeWindowControl;
-  /** Callback that draws the run tracks on the same scale. */
+  /** Draws the branch graph of the open runs, on the timeline's time scale. */
   readonly drawBeside: RefObject<DrawRunTracks | undefined>;
 }
 
@@ -187,7 +187,7 @@ interface MoreLanesProps {
   scrollTo(top: number): void;
 }
 
-/** The button sits in the empty corner between the lane labels and the axis. */
+/** Scrolls to lanes that are out of view. The button sits in the empty corner between the lane labels and the axis. */
 function MoreLanesButton({ layout, scroll, scrollTo }: MoreLanesProps) {
   const { above, below } = countHiddenLanes(layout, scroll);
   if (above + below === 0) return null;
@@ -212,7 +212,6 @@ interface TimelineTooltipProps extends Hover {
   readonly scale: number;
 }
 
-/** Tooltip for the hovered item, kept within the timeline's bounds. */
 function TimelineTooltip({ target, x, y, size, scale }: TimelineTooltipProps) {
   const label = timelineTooltipText(target);
   const width = Math.min(size.width - 8, (label.length * 6.3 + 18) * scale);

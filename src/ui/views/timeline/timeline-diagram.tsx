@@ -63,7 +63,7 @@ export function TimelineDiagram() {
             className="shrink-0 text-xs"
             onClick={() => {
               control.zoom(Number.POSITIVE_INFINITY, 0, { now: lab.now(), playing: false });
-              forceRender(); // zoom() causes no re-render if the window was not following playback
+              forceRender(); // zoom() triggers a render only if the window was following playback
             }}
           >
             whole run

@@ -13,7 +13,7 @@ export type TimelineTarget =
 
 const BAR_HIT_RADIUS = 5;
 
-/** Priority: an exact arrow hit, a request bar, a nearby arrow, a fault bar, then gossip. */
+/** Returns the item at (x, y). Priority: a direct hit on an arrow, a request bar, a nearby arrow, a fault, gossip. */
 export function timelineTargetAt(
   scene: TimelineScene,
   x: number,
@@ -43,7 +43,6 @@ function nearestArrow(arrows: readonly DrawnArrow[], x: number, y: number, reach
   return drawn && { drawn, distance: distanceOf(drawn) };
 }
 
-/** Compares targets to avoid needless renders. */
 export function sameTimelineTarget(a: TimelineTarget | undefined, b: TimelineTarget | undefined): boolean {
   if (a?.kind === 'arrow' && b?.kind === 'arrow') return a.drawn.arrow === b.drawn.arrow;
   if (a?.kind === 'span' && b?.kind === 'span') return a.span === b.span;

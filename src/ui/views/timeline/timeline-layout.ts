@@ -68,7 +68,7 @@ export function countHiddenLanes(
   return { above: ys.filter((y) => y < 0).length, below: ys.filter((y) => y > lowest).length };
 }
 
-/** Lanes below this y are covered by the fault lane or the axis. */
+/** Returns the y below which the fault lane or the axis covers the node lanes. */
 export function lowestLaneY(layout: TimelineLayout, scroll: number): number {
   const faultsY = laneY(layout, FAULTS, scroll);
   return faultsY === undefined ? layout.axisY - AXIS / 2 : faultsY - layout.laneHeight * 0.9;

@@ -1,6 +1,6 @@
 // The timeline's scale: conversion between lab time and pixels, following, panning, zooming and ticks.
 
-/** µs of lab time, from the left edge to the right. */
+/** The visible time range, in µs of lab time. */
 export interface TimeWindow {
   readonly from: number;
   readonly to: number;
@@ -24,11 +24,11 @@ export const xAtTime = (time: number, window: TimeWindow, plot: Plot): number =>
 export const timeAtX = (x: number, window: TimeWindow, plot: Plot): number =>
   window.from + ((x - plot.left) / Math.max(1, plot.right - plot.left)) * (window.to - window.from);
 
-/** Returns the lab time that passes in eight wall seconds at this pace, clamped to between 60 ms and 60 s. */
+/** Returns the lab time that plays in eight real seconds at this pace, clamped to between 60 ms and 60 s. */
 export const windowLengthAtPace = (pace: number): number =>
   Math.min(60_000_000, Math.max(60_000, (Number.isFinite(pace) ? pace : 4) * 8_000_000));
 
-/** Returns a window with `now` at `NOW_AT`, never starting before zero. */
+/** Returns a window that shows `now` at the fraction `NOW_AT` of its width, but never starts before time zero. */
 export function windowFollowingNow(now: number, lengthUs: number): TimeWindow {
   const from = Math.max(0, now - NOW_AT * lengthUs);
   return { from, to: from + lengthUs };
@@ -46,15 +46,15 @@ export function pagedWindow(window: TimeWindow, now: number, lengthUs: number): 
   return { from, to: from + lengthUs };
 }
 
-/** Eases the window length one frame towards `wanted`, snapping when close. */
+/** Moves the window length one animation frame closer to `wanted`. Returns `wanted` once it is within 2 %. */
 export function easedLength(length: number, wanted: number): number {
   const ratio = wanted / length;
   return Math.abs(Math.log(ratio)) < 0.02 ? wanted : length * ratio ** 0.12;
 }
 
 /**
- * Zooms around the time `fixed`; a `factor` below 1 zooms in. The window never extends further past `now` than it does
- * during playback, and zooming out stops once the whole run is visible.
+ * Zooms around the time `fixed`; a `factor` below 1 zooms in. Zooming out stops once the whole run is visible. The
+ * window shows no more time after `now` than it does during playback.
  */
 export function zoomWindow(
   window: TimeWindow,

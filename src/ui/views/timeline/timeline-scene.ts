@@ -152,12 +152,11 @@ interface JoinedSpans {
   count: number;
 }
 
-/** Up to this many visible requests each get their own bar. */
+/** Request bars are joined only if more than this many requests are visible. */
 const JOIN_THRESHOLD = 300;
 /** In drawing order, so that failures appear on top. */
 const OUTCOMES: readonly Span['outcome'][] = ['ok', 'running', 'unknown', 'failed'];
 
-/** Returns a group that contains only this request. */
 const singleSpan = (first: Span): JoinedSpans => ({ first, to: first.to ?? Number.POSITIVE_INFINITY, count: 1 });
 
 /**

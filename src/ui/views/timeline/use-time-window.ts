@@ -30,10 +30,7 @@ export const DEFAULT_WINDOW_US = 8_000_000;
 const STEPPING_LENGTH_US = 150_000;
 const MIN_FITTED_US = 50_000;
 
-/**
- * Returns the length that the window should ease towards. During playback it depends on the pace. While paused it stays
- * the same, except that it shrinks to show a pending request in detail.
- */
+/** Returns the desired window length. While paused, it changes only to zoom in on a pending request. */
 function targetLength({ pace, busy }: { readonly pace: number; readonly busy: boolean }, before: number): number {
   if (pace > 0) return windowLengthAtPace(pace);
   return busy ? Math.min(before, STEPPING_LENGTH_US) : before;

@@ -37,12 +37,9 @@ const EMPTY_DRAWING: Drawn = {
   time: -1,
   seen: -1,
 };
-/** Shifts smaller than this skip the redraw. */
+/** A movement of fewer px than this is too small to see, so it causes no redraw. */
 const VISIBLE_PX = 0.4;
-/**
- * While no request is pending, the playhead moves in steps of this many px, so that most frames need not repaint the
- * timeline.
- */
+/** While no request is pending, the playhead moves in steps of this many px, so that most frames need no repaint. */
 const IDLE_STEP_PX = 10;
 /** After this much idle time, one more redraw caches the layers so that the next seek is fast. */
 const CACHE_DELAY_MS = 200;
@@ -142,15 +139,12 @@ export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
   return { drawn, redraw };
 }
 
-/**
- * Whether the scene has bursts or joined request bars. Only such scenes depend on the selection, because selected items
- * are drawn separately.
- */
+/** Whether the scene has bursts or joined request bars. If so, selecting an item must rebuild the scene. */
 const hasAggregatedItems = ({ bursts, joined }: TimelineScene): boolean => bursts.length + joined.length > 0;
 
 /**
- * Whether the change since the last drawing is too small to see. New events lie within the elapsed time, so they are
- * too small to see if that time is.
+ * Whether everything has moved by less than `VISIBLE_PX` since the last drawing. New events count as invisible if the
+ * playhead has advanced, because they lie within that tiny advance.
  */
 function isChangeInvisible(drawn: Drawn, next: Omit<Drawn, 'scene' | 'deps'>, { plot }: TimelineLayout): boolean {
   const usPerPx = (next.window.to - next.window.from) / (plot.right - plot.left);

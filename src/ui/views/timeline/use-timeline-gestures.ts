@@ -24,7 +24,7 @@ interface Press {
 
 const DRAG_THRESHOLD_PX = 4;
 
-/** Also handles wheel events on the playhead, which overlays the canvas. */
+/** Returns the canvas's pointer handlers. Also listens for the wheel on the canvas and on the playhead above it. */
 export function useTimelineGestures(
   canvas: RefObject<HTMLCanvasElement | null>,
   playhead: RefObject<HTMLElement | null>,

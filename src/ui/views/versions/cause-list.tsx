@@ -6,10 +6,7 @@ import { stepTimeText } from './lane-layout';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
-/**
- * If the user moved the playhead here by clicking a cause, returns that cause's explanation, so that the list stays
- * available for visiting the other causes.
- */
+/** Returns the cause list that the user last clicked, so that it stays visible while the playhead is at that cause. */
 export function useVisitedExplanation(name: string): Explanation | undefined {
   const visit = useVisit();
   const isThere = useUiStore((ui) => ui.viewPosition === visit.position);

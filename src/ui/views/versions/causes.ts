@@ -22,13 +22,10 @@ export interface Explanation {
   readonly causes: readonly Cause[];
 }
 
-/** The maximum number of history entries (`Frame` or `Clue`) that one search examines. */
+/** The maximum number of entries in the key's history that one search for a cause examines. */
 const MAX_SEARCH = 500;
 
-/**
- * Explains how two versions became siblings or why one was discarded. Returns undefined if one simply replaced the
- * other.
- */
+/** Explains how two versions became siblings or why one was discarded. Undefined if one simply replaced the other. */
 export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyModel): Explanation | undefined {
   if (kind === 'descends') return undefined;
   const writes = [a, b].map((version) =>
@@ -155,7 +152,7 @@ function discardCause(loser: VersionNode, winner: VersionNode, { key }: KeyModel
   return note && { at: note.at, text: `${note.node} kept ${winner.label} and discarded ${loser.label}.` };
 }
 
-/** Says why a node that answered the read did not have the version. */
+/** Finds the reason why `node` did not have `version` when it answered the read. */
 function delayCause(version: VersionNode, node: NodeId, read: Read, model: KeyModel): Cause | undefined {
   const { label, coordinator, mintedAt, request, id } = version;
   const { standsInFor } = read.request.replicas.find((replica) => replica.node === node) ?? {};

@@ -6,7 +6,9 @@ import { vectorClockText } from '../../format/values';
 import type { ShownClock } from './version-text';
 
 interface ClockTextProps extends ShownClock {
-  /** The available width. Entries that do not fit are replaced by a count, but the dot is always shown. */
+  /**
+   * The available width in characters. Entries that do not fit are replaced by a count, but the dot is always shown.
+   */
   readonly characters: number;
 }
 

@@ -47,8 +47,7 @@ export function headlineOf(model: KeyModel): Headline {
   }
   const lost = latestWriteLostTo(current, model);
   if (lost !== undefined) {
-    // The discard counts as pending only if a replica is behind. A hint alone may carry a write that all replicas have
-    // already discarded.
+    // Say "will discard" only if a replica is stale. A hint may still hold a write that all replicas have discarded.
     const isPending = summary.losing.includes(lost) && behind.length > 0;
     const by = model.settings.consistency === 'cp' ? 'The higher counter' : 'Last-write-wins';
     return {

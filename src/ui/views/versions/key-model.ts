@@ -25,9 +25,7 @@ export interface Read {
 
 interface MissedVersion {
   readonly id: string;
-  /**
-   * The earlier request that proves the read stale: the acknowledged write of this version, or a read that returned it.
-   */
+  /** The request that proves the read stale: this version's acknowledged write, or an earlier read that returned it. */
   readonly request: RequestView | undefined;
   readonly at: LabTime;
   readonly explanation: string;
@@ -50,7 +48,7 @@ export interface KeyModel {
   readonly past: KeyPast;
   /** The latest steps, oldest first. The last one is the state at the playhead. */
   readonly steps: readonly Step[];
-  /** The stale read to explain: the selected request if it is one, or else a stale read that no write has followed. */
+  /** The stale read to explain: the selected request if it was stale, or else a stale read with no write after it. */
   readonly staleRead: Read | undefined;
 }
 
@@ -60,11 +58,10 @@ interface StoredRecords {
   readonly at: LabTime;
 }
 
-/** The most steps to keep, which is more than the widest screen can show. */
+/** The maximum number of columns to keep in the replica lanes diagram. Even the widest screen shows fewer. */
 const MAX_STEPS = 24;
 /**
- * The maximum number of frames to scan for steps. It exceeds `MAX_STEPS` because repeated reads and unrelated faults
- * yield no step.
+ * The maximum number of frames to scan. Repeated reads and unrelated faults add no column, so it exceeds `MAX_STEPS`.
  */
 const MAX_FRAMES = 400;
 
@@ -180,10 +177,7 @@ function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): M
   return { id: versionId(missed.dot), request: view.requests.recent.get(missed.request), at: missed.at, explanation };
 }
 
-/**
- * Detects a read that misses a version that an earlier read returned. This can happen with a write that was never
- * acknowledged.
- */
+/** Finds a version that an earlier read returned but this read missed, which an unacknowledged write can cause. */
 function findMissedEarlierRead(
   request: RequestView,
   earlier: readonly Read[],
@@ -200,9 +194,7 @@ function findMissedEarlierRead(
   return { id, request: before.request, at: before.at, explanation };
 }
 
-/**
- * Appends a step for the current state if the replicas' versions or hints differ from the last step found in the trace.
- */
+/** Appends a step for the current state if the replicas or hints have changed since the last traced step. */
 function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
   const last = steps.at(-1);
   const present = new Map<string, Holding>();
@@ -231,10 +223,7 @@ function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeySu
 
 const CANDIDATES = { recent: 30, oldest: 100 } as const;
 
-/**
- * Picks the key to show when none is selected: one with siblings, else one whose replicas differ, else the latest.
- * `preferred` wins among equals.
- */
+/** Picks a key to show: one with siblings, else one whose replicas differ, else the latest. `preferred` wins ties. */
 export function pickKeyToShow({ versions, requests }: ClusterView, preferred?: string): string | undefined {
   const names = [...requests.recent.values()]
     .slice(-CANDIDATES.recent)

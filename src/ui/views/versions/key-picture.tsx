@@ -1,4 +1,4 @@
-// Arranges the parts of the Versions view: in two columns that fill a wide container, or else in one that scrolls.
+// Lays out the Versions view: two columns in a wide container, otherwise one scrolling column.
 import { useContext, useState } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
@@ -28,9 +28,7 @@ const TWO_COLUMNS = 760;
 /** In a container larger than this, the text is enlarged in proportion. */
 const ROOMY = { width: 880, height: 480 } as const;
 const MAX_ZOOM = 1.25;
-/**
- * If the version graph is hidden, the replica lanes are laid out at this width and then scaled to fill the container.
- */
+/** If the version graph is hidden, the replica lanes are laid out at this width and scaled to fill the container. */
 const LANES_WIDTH = 640;
 
 export function KeyVersionsLayout({ followed }: { readonly followed: FollowedKey }) {
@@ -81,7 +79,7 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
   const visited = useVisitedExplanation(model.name);
   const explanation = visited ?? stale ?? (pair && relation && explainPair(pair, relation, model));
   const isCauseFirst = (visited ?? stale) !== undefined;
-  // When space is short, omit the explanation of an ordinary update.
+  // In a narrow layout, omit the clock comparison if one version simply descends from the other.
   const isCompared = isWide || picked.length > 0 || relation?.kind !== 'descends';
   const compared = (isCompared && !hidden.includes('details') && pair) || picked;
   const hasGraph = !hidden.includes('graph');

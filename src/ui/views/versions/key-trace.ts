@@ -12,10 +12,7 @@ import type { ClusterView } from '../../../trace/views/views';
 /** How a replica or hint (one lane of the diagram) came to hold its versions, or how it lost them. */
 export type Arrival = StoreCause | 'hint' | 'purged' | 'moved' | 'lost' | 'wiped' | 'untraced';
 
-/**
- * The versions in one lane of the diagram: a node's own replica or, if `owner` is set, the hint that it holds for
- * `owner`.
- */
+/** The versions that a node holds in its own replica or, if `owner` is set, in a hint for `owner`. */
 export interface Holding {
   readonly node: NodeId;
   readonly owner: NodeId | undefined;
@@ -29,12 +26,12 @@ export interface Frame {
   /** The event's position in the trace. */
   readonly index: number;
   readonly at: LabTime;
-  /** The number of the diagram column. Related consecutive frames share one, such as a write reaching each replica. */
+  /** The diagram column that shows this frame. Related frames share a column, e.g. one write reaching each replica. */
   readonly step: number;
   readonly lanes: ReadonlyMap<string, Holding>;
   /** When each cut link (`n1>n2`) was cut. */
   readonly cut: ReadonlyMap<string, LabTime>;
-  /** When each node that is down or paused stopped. */
+  /** The nodes that are down or paused, and since when. */
   readonly stopped: ReadonlyMap<NodeId, { readonly at: LabTime; readonly how: 'down' | 'paused' }>;
   /** Set if the event was the response to a get. */
   readonly read: RequestId | undefined;
@@ -64,7 +61,7 @@ export const laneId = (node: NodeId, owner?: NodeId): string => (owner === undef
 export const sameIds = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((id, i) => id === b[i]);
 
-/** Changes further apart than this are separate steps. */
+/** Changes that are further apart in time than this go in separate diagram columns. */
 const STEP_US = 500_000;
 const NOTHING: Pick<Frame, 'lanes' | 'cut' | 'stopped'> = { lanes: new Map(), cut: new Map(), stopped: new Map() };
 /** A placeholder for the cluster view that `hintsProjection.apply` takes but never reads. */
@@ -80,7 +77,7 @@ export class KeyTrace {
   private state = NOTHING;
   private hints = hintsProjection.initial();
   private step = { number: 0, topic: '', at: 0, lanes: new Set<string>() };
-  /** The index of each session's first event. */
+  /** Maps each session number to the trace index of the session's first event. */
   private readonly sessions = new Map<number, number>();
   private readonly requests = new Map<RequestId, EventOf<'RequestReceived'>>();
   private readonly writesInFlight = new Map<MessageId, RequestId>();
@@ -249,8 +246,7 @@ export class KeyTrace {
     this.step.lanes.add(id);
   }
 
-  // Records a link cut or heal. A partition changes many links at one instant; they share one frame, so that the map of
-  // cut links is copied only once.
+  // A partition changes many links at one instant. They share one frame, so the map of cut links is copied only once.
   private recordLinkChange(link: string, isCut: boolean, at: LabTime): void {
     if (this.state.cut.has(link) === isCut) return;
     const last = this.frames.at(-1);
@@ -279,7 +275,7 @@ export class KeyTrace {
   }
 }
 
-/** Counts the entries whose `field` is below `limit`, by binary search. */
+/** Counts the entries whose `field` is below `limit`. REQUIRES: `entries` is sorted by `field`. */
 export function countBefore(entries: readonly (Frame | Clue)[], field: 'index' | 'at', limit: number): number {
   let [low, high] = [0, entries.length];
   while (low < high) {

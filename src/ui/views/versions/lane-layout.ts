@@ -1,4 +1,4 @@
-// Lays out the replica lanes. Each step is a column just wide enough for its labels, because a write takes milliseconds
+// Lays out the replica lanes. Columns are sized by their labels, not by duration, because a write takes milliseconds
 // and a partition lasts seconds. Lengths are in px at the default text size.
 import type { LabTime, NodeId } from '../../../base/ids';
 import { clockText, countText } from '../../format/numbers';
@@ -7,7 +7,7 @@ import type { KeyModel, Read, Step } from './key-model';
 import { type Arrival, type Holding, laneId } from './key-trace';
 import { labelsWithValue } from './version-text';
 
-/** A run of columns, from `from` up to but excluding `to`. */
+/** A range of columns, from `from` up to but excluding `to`. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -92,7 +92,7 @@ export function layoutLanes(model: KeyModel, width: number): LaneLayout {
   return { steps, edges, lanes, cuts, hasEarlier: steps.length < model.steps.length };
 }
 
-/** Clips the lanes to the steps from `first` on, and measures the columns. */
+/** Drops the columns before index `first` from every lane, and computes the widths of the remaining columns. */
 function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
   const steps = model.steps.slice(first);
   const clipSegment = (segment: Segment) =>
@@ -104,7 +104,7 @@ function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
     Math.max(widthOf(stepTimeText(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
-    // A label may spill into later columns of its segment, but only up to the first marker of a read.
+    // A label may extend into later columns of its segment, but must end before the first read marker.
     const mark = steps.findIndex(({ read }, i) => i >= from && i < to && read !== undefined);
     const room = widths
       .slice(from, mark < 0 ? to : mark + 1)

@@ -54,7 +54,7 @@ export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key'
   return { rows, title: `${a.label} and ${b.label} are concurrent`, ...explainConcurrency(a, b, rows) };
 }
 
-/** True if `late` descends from `early`, but clock truncation has made the two look concurrent. */
+/** True if `late` descends from `early`, but truncated or plain vector clocks make the two look concurrent. */
 function looksConcurrentAfterTruncation(
   early: VersionNode,
   late: VersionNode,
@@ -92,7 +92,6 @@ function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows
   return { kind: 'dots', explanation } as const;
 }
 
-/** Orders two versions by creation. */
 export const orderByCreation = (a: VersionNode, b: VersionNode): Pair =>
   a.mintedAt < b.mintedAt || (a.mintedAt === b.mintedAt && byNumber.compare(a.label, b.label) < 0) ? [a, b] : [b, a];
 

@@ -19,16 +19,14 @@ import {
 } from './lane-layout';
 import { CURRENT_LOOKS } from './version-status';
 
-/** Below this width, in px, the lane labels omit the word “home”. */
+/** Below this width, in px, the lane labels omit the node's role, such as "home". */
 const ROOMY = 480;
 const STATUS_WIDTH = 66;
 
 interface ReplicaLanesProps {
   readonly model: KeyModel;
   readonly width: number;
-  /**
-   * Whether the version graph is hidden. If so, a narrow diagram shows only the steps in which something was stored.
-   */
+  /** True if the version graph is hidden. A narrow diagram then omits columns in which no stored version changed. */
   readonly isAlone: boolean;
 }
 

@@ -15,16 +15,13 @@ import type { ValueText } from './value-change';
 
 const PREVIEW_CHARACTERS = 240;
 const MAX_INSPECTED_NODES = 64;
-/** Longer values are compared by their previews only. */
+/** Values larger than this are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
 
 /** Above this many events, the view avoids switching keys automatically, because each switch rescans the trace. */
 const LONG_TRACE = 20_000;
 
-/**
- * Returns the selected key, or else picks one automatically. The automatic choice stays fixed while the cluster is
- * busy.
- */
+/** Returns the selected key, or else picks one. The picked key does not change while the cluster is busy. */
 export function useShownKey(): string | undefined {
   const selected = useUiStore((ui) => ui.selectedKey);
   const picked = useRef<string>(undefined);
@@ -47,7 +44,7 @@ export interface FollowedKey {
   readonly model: KeyModel;
   /** Returns undefined for a tombstone. */
   readonly textOf: (version: VersionNode) => ValueText | undefined;
-  /** Set if the trace may lack changes to the key. */
+  /** A warning for the user. Set if the trace may lack changes to the key. */
   readonly caveat: string | undefined;
 }
 
@@ -79,10 +76,7 @@ export function useKeyModel(name: string): FollowedKey {
   return { model, textOf, caveat: isUntraced ? `The trace may lack changes to this key. ${source}` : undefined };
 }
 
-/**
- * Whether the trace may lack changes to the key: it belongs to a load that is not fully traced, or a node did not
- * report all of its keys at start-up.
- */
+/** True if the key belongs to a load that is not fully traced, or if a node's start-up events omitted some keys. */
 function mayBeUntraced({ nodes, loads, storage, versions }: ClusterView, name: string): boolean {
   const holders = versions.get(name)?.holders;
   const isUnreported = [...nodes.values()].some(
@@ -98,8 +92,8 @@ const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean
   type === 'bytes' ? preview.length < 2 * sizeBytes : preview.length === PREVIEW_CHARACTERS && preview.endsWith('…');
 
 /**
- * Whether the key has several versions and the oldest predates the trace and has a truncated preview. Its full value is
- * then not in the command log and must be read from a node.
+ * True if comparing the key's versions needs a value that must be read from a node. That is the case if the oldest
+ * version was written before the trace began and its preview is truncated.
  */
 function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean {
   const key = versions.get(name);

@@ -2,12 +2,10 @@
 import { findIdentityField, itemIdOf } from '../../../base/identity-field';
 
 export interface Change {
-  /**
-   * For the kind 'value', `text` is the new value itself, or the part that distinguishes it from the other versions.
-   */
+  /** For the kind 'value', `text` is the new value, or the excerpt that distinguishes it from other versions. */
   readonly kind: 'added' | 'removed' | 'changed' | 'value' | 'note';
   readonly text: string;
-  /** Identifies the item or field. */
+  /** The name of the JSON item or field that changed. */
   readonly part?: string;
 }
 
@@ -15,7 +13,7 @@ export interface Change {
 export interface ValueText {
   readonly text: string;
   readonly digest: string;
-  /** False if only the beginning is known. */
+  /** False if `text` is only the beginning of the value. */
   readonly isWhole: boolean;
 }
 
@@ -73,10 +71,7 @@ function structuralChanges(value: ValueText, parents: readonly ValueText[]): rea
 
 const knownParts = new WeakMap<ValueText, ReadonlyMap<string, string>>();
 
-/**
- * Splits a JSON array or object into its items and fields. Maps a name for each, which stays the same across versions,
- * to its text.
- */
+/** Flattens a JSON array or object. Maps each item's or field's name, which is stable across versions, to its text. */
 function jsonPartsOf(value: ValueText): ReadonlyMap<string, string> | undefined {
   if (!value.isWhole || !/^[[{]/.test(value.text)) return undefined;
   const known = knownParts.get(value);

@@ -19,16 +19,15 @@ interface VersionBoxProps {
   /** The full value, shown on its own line above the changes. Undefined if the box has no such line. */
   readonly value: string | undefined;
   readonly hasTimestamp: boolean;
-  /** Whether the value has two lines. */
+  /** Whether the value wraps onto a second line. */
   readonly wraps: boolean;
-  /** Undefined for a tombstone. */
+  /** How the value differs from the version's parents. Undefined for a tombstone. */
   readonly changes: readonly Change[] | undefined;
   /** Whether this version is the common ancestor of the last merge. */
   readonly isAncestor: boolean;
   readonly isCompared: boolean;
   readonly isPicked: boolean;
   readonly place: CSSProperties;
-  /** How many characters fit on a line. */
   readonly characters: number;
   readonly onPick: (version: VersionNode) => void;
 }
@@ -127,7 +126,7 @@ function lostWriteText(version: VersionNode, { key, summary }: KeyModel): string
   return lostWritesIn(key).get(version.id);
 }
 
-/** Shows the remaining grace period. It is the only part of the graph that re-renders as lab time passes. */
+/** Shows a tombstone's remaining grace period. Only this part of the graph re-renders as lab time passes. */
 function Tombstone({
   version,
   model,

@@ -1,4 +1,4 @@
-// A key's latest versions as a graph: ancestry, current siblings, lost writes and the prospective merge.
+// Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 import { type CSSProperties, useContext, useLayoutEffect, useState } from 'react';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
@@ -19,7 +19,7 @@ interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
   /** The available width before scaling; multiply by `unit` to get px. */
   readonly width: number;
   readonly unit: number;
-  /** Whether the graph takes the remaining height. Otherwise its height follows from its versions. */
+  /** Whether the graph fills the remaining height. Otherwise it is as tall as its content. */
   readonly fills: boolean;
   /** Whether time runs to the right instead of down. */
   readonly isSideways: boolean;
@@ -30,7 +30,7 @@ interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
 
 const BOX = { frame: 10, line: 16, minWidth: 108, sidewaysWidth: 140, maxWidth: 180 } as const;
 const CHARACTER = 7.25;
-/** A history within these limits shows each whole value as well as its changes. */
+/** If a key's version count and value lengths are within these limits, each box also shows the whole value. */
 const SHORT = { versions: 8, characters: 32 } as const;
 const GAP = { rank: 24, track: 8 } as const;
 /** Room for the outline of a selected box. */
@@ -136,7 +136,7 @@ export function VersionGraph(props: VersionGraphProps) {
   };
   const merge = findMergeNote(key, summary.siblings);
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
-  // Concurrent versions from one coordinator have clocks that look ordered, so show each dot apart from its context.
+  // The node that created each shown sibling. If one repeats, the clocks look ordered, so a caption explains dots.
   const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
   const hasDots = box.has.clock && model.settings.versioning !== 'plain';
   const splitsDot = hasDots && hasMisleadingClockOrder(shown.versions);
@@ -296,18 +296,15 @@ type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
 
 interface MergeBoxProps {
   readonly place: CSSProperties;
-  /** How many characters fit on a line. */
   readonly characters: number;
-  /** Whether the merged value has two lines. */
+  /** Whether the merged value wraps onto a second line. */
   readonly wraps: boolean;
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
   readonly merge: MergeNote | undefined;
 }
 
-/**
- * The box after a key's siblings. Shows the coordinator's merge result, or the context that a put needs to replace them.
- */
+/** The box after a key's siblings. Shows their merged value, or the context that a put needs to replace them. */
 function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) {
   const frame = 'absolute flex flex-col justify-center rounded-lg border border-dashed px-1 text-center text-xs';
   if (merge === undefined)

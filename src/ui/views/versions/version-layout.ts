@@ -1,5 +1,5 @@
-// Places a key's latest versions on a grid, like a commit graph: descendants in later ranks, and concurrent versions
-// on separate tracks. The number of versions placed depends on the room, not on the length of the history.
+// Places a key's latest versions on a grid, like a commit graph: descendants in later ranks, and concurrent versions on
+// separate tracks. The available space limits the number of versions shown.
 import type { VersionNode } from '../../../trace/views/views';
 
 export interface GraphNode {
@@ -9,7 +9,7 @@ export interface GraphNode {
 
 export interface Cell {
   readonly rank: number;
-  /** The position across the direction of time. Fractional if the version is centred between tracks. */
+  /** The position perpendicular to the time axis. Fractional if the version is centred between tracks. */
   readonly track: number;
 }
 
@@ -20,9 +20,8 @@ export interface VersionLayout {
 }
 
 /**
- * Assigns each graph node a rank (generation) and a track, giving those in `aligned` the same rank. Parents that are
- * not in `nodes` are ignored. An edge moves to its child's track right after the parent's rank, and that track is kept
- * free up to the child.
+ * Assigns each graph node a rank (generation) and a track. The nodes in `aligned` share a rank. Parents that are not in
+ * `nodes` are ignored. An edge that spans several ranks reserves its child's track in each of them.
  */
 export function layoutGraph(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): VersionLayout {
   const rankOf = ranksOf(nodes, aligned);
@@ -57,7 +56,7 @@ function ranksOf(nodes: readonly GraphNode[], aligned: ReadonlySet<string>): Rea
       const known = ranks.get(id);
       const node = byId.get(id);
       if (known !== undefined || node === undefined) return known ?? -1;
-      ranks.set(id, 0); // stops the recursion if guessed ancestry has a cycle
+      ranks.set(id, 0); // stops the recursion if the parents inferred from clocks form a cycle
       const rank = node.parents.reduce((most, parent) => Math.max(most, computeRank(parent) + 1), least(id));
       ranks.set(id, rank);
       return rank;
@@ -86,10 +85,10 @@ export interface ShownGraph extends VersionLayout {
   readonly nodes: readonly GraphNode[];
 }
 
-/** The graph's maximum size, however much room there is. */
+/** The most versions that the graph shows, however much space there is. */
 export const MAX_VERSIONS = 40;
 
-/** Places the latest versions in rows of `tracks`, without their ancestry. */
+/** Places the latest versions in a plain grid with `tracks` per row, and no edges. */
 export function tileVersions(all: readonly VersionNode[], tracks: number): ShownGraph {
   const versions = all.slice(-MAX_VERSIONS);
   const cells = new Map(versions.map(({ id }, i) => [id, { rank: Math.floor(i / tracks), track: i % tracks }]));

@@ -5,7 +5,7 @@ import type { KeySummary } from '../../selectors/key-summary';
 
 export type VersionStatus = 'current' | 'sibling' | 'false-sibling' | 'superseded' | 'overruled' | 'reaped' | 'unheld';
 
-/** Border and fill of a box or a lane segment that holds a current version. */
+/** CSS classes for a graph box or lane segment that holds a current version. */
 export const CURRENT_LOOKS = {
   current: 'border-ok bg-[color-mix(in_srgb,var(--node-6)_10%,var(--panel))]',
   sibling: 'border-warn bg-[color-mix(in_srgb,var(--node-1)_12%,var(--panel))]',

@@ -23,7 +23,7 @@ export function mergedClock(clocks: readonly Clock[]): Clock {
 export interface ShownClock {
   readonly clock: Clock;
   readonly dot?: VersionNode['dot'];
-  /** The actors whose entries truncation removed from the stored clock. */
+  /** The actors whose entries were dropped when the vector clock was truncated. */
   readonly dropped?: readonly string[];
   readonly note?: string;
 }
@@ -36,8 +36,8 @@ export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boole
   versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 
 /**
- * Returns the clock to display for a version, which is the one that replicas compare. With `splitsDot`, the dot is
- * shown apart from the context, provided that this fits in `characters`.
+ * Returns a version's clock as the replicas store it. With `splitsDot`, shows the dot and the context separately if
+ * they fit in `characters`.
  */
 export function shownClock(
   { id, clock, dot, context, mintedAt }: VersionNode,
@@ -79,7 +79,7 @@ export function labelsWithValue(key: KeyView, ids: readonly string[]): string {
     : shortLabels(key, ids);
 }
 
-/** Scales the spacing and text classes of a subtree, where 1 is the default size. */
+/** Returns CSS variables that scale an element's spacing and text sizes by `unit`. */
 export const scaledTextVariables = (unit: number) => ({
   '--spacing': `${4 * unit}px`,
   '--text-xs': `${12 * unit}px`,

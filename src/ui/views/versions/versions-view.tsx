@@ -101,10 +101,7 @@ function WallClock({ node }: { readonly node: NodeId }) {
   );
 }
 
-/**
- * Returns the action that creates a sample conflict: two clients change the same version of a cart through different
- * replicas.
- */
+/** Returns the action that creates a sample conflict: two clients update one cart through different replicas. */
 function useConflictAction(key: string) {
   const { config } = useLab();
   const actions = useActions();

@@ -24,7 +24,9 @@ const HEAD = 30;
 const FOOT = 16;
 const MAX_SCALE = 2.2;
 const CHARACTER = 6.2;
-/** In a drawing at least this wide, the outcomes have their own column. Otherwise they are below the names. */
+/**
+ * A drawing at least this wide, in px, shows each node's outcome in a column on the right instead of below its name.
+ */
 const WIDE = 480;
 const OUTCOME_WIDTH = 160;
 
@@ -224,7 +226,7 @@ function outcomeColour(marks: readonly Mark[]): string {
 
 /** A message on a cut link is lost instantly and needs a minimum width to be visible. */
 const MIN_LOSS_WIDTH = 30;
-/** How far a lost message is drawn towards its recipient. */
+/** The fraction of the way to its recipient at which a lost message's arrow ends. */
 const LOSS_SHARE = 0.7;
 const CAPTIONS: Partial<Readonly<Record<Leg['what'], string>>> = { forwarded: 'forward', repaired: 'read repair' };
 
@@ -248,7 +250,7 @@ function LegShape({ leg: { what, from, to, due, isLost, peer }, node, axes: { x,
   const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   const loss = x2 + 80 > right ? undefined : `${what === 'answers' ? 'response' : 'request'} lost`;
   const caption = isLost ? loss : CAPTIONS[what];
-  const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // keep the label clear of the lines that the arrow crosses
+  const share = Math.min(0.5, 24 / Math.abs(y2 - y1)); // keep the label near the arrowhead, clear of other nodes' lines
   const label = isLost
     ? { x: x2 + 8, y: y2 + 3.5 }
     : { x: Math.min(right - 26, x2 + share * (x1 - x2)), y: y2 + share * (y1 - y2) + 3.5 };

@@ -35,10 +35,10 @@ export interface WaterfallRow {
 }
 
 export interface Waterfall {
-  /** The entry node comes first, and the nodes of a datacenter are adjacent. */
+  /** The node that received the client's request comes first. Nodes in the same datacenter are adjacent. */
   readonly rows: readonly WaterfallRow[];
   readonly from: LabTime;
-  /** Late enough to include the arrival of messages in flight. */
+  /** The end of the time axis. It is late enough to show the arrival of messages still in flight. */
   readonly to: LabTime;
   readonly now: LabTime;
   /** When the required number of responses had arrived. */
@@ -47,7 +47,7 @@ export interface Waterfall {
   readonly isOk: boolean;
 }
 
-/** Messages that belong to the receiver's row. All others are responses, and belong to the sender's row. */
+/** Request messages, which are drawn in the receiver's row. All other messages are responses, drawn in the sender's. */
 const OUTWARD: Partial<Readonly<Record<MessageKind, Leg['what']>>> = {
   CoordinateWrite: 'forwarded',
   ReplicatePut: 'asked',
@@ -120,7 +120,7 @@ class WaterfallBuilder {
     this.inFlight.set(id, { row, leg });
   }
 
-  /** Whether a message only acknowledges a forwarded write or reports late responses after the quorum. */
+  /** True for messages that are not drawn: the ack of a forwarded write, and reports sent after the quorum. */
   private isBookkeeping(type: MessageKind, at: LabTime): boolean {
     return type === 'AcceptWrite' || (type === 'ReportWrite' && at > (this.quorumAt ?? at));
   }
@@ -197,7 +197,8 @@ class WaterfallBuilder {
   private recordOutcome(node: NodeId, mark: Mark): void {
     const row = this.rowFor(node);
     row.marks.push(mark);
-    if (mark.what !== 'timed-out') endWorkLeg(row, mark.at); // end processing here, as a local replica sends no message
+    // A local replica sends no response message, so end its processing bar here.
+    if (mark.what !== 'timed-out') endWorkLeg(row, mark.at);
   }
 
   private rowFor(node: NodeId): Row {
