@@ -117,7 +117,7 @@ function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; re
 
 interface ItemRowProps {
   readonly item: Item;
-  /** Undefined removes the item. */
+  /** Called with undefined to remove the item. */
   readonly onChange: (item: Item | undefined) => void;
 }
 

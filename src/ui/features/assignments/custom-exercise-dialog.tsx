@@ -87,8 +87,8 @@ function itemFromForm(run: Run, form: FormData, actions: readonly Action[]): Ite
 }
 
 /**
- * Lists the commands at which the solution can start. Of simultaneous commands only the first is offered, because they
- * cannot be split between the setup and the solution.
+ * Lists the commands at which the solution can start. Commands with the same timestamp cannot be split, so only the
+ * first of them is listed.
  */
 const solutionStartOptions = ({ commands }: Run) =>
   commands.flatMap(({ at, command }, i) =>
@@ -108,9 +108,7 @@ const CHECKS = [
   ...REUSABLE_GOALS.map((name) => [name, getExercise(name).line] as const),
 ];
 
-/**
- * The goal, allowed actions and starting point of a custom exercise. It is added only if the recorded solution passes.
- */
+/** Defines a custom exercise, and adds it to the draft only if the recorded solution passes. */
 function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAdded: () => void }) {
   const [actions, setActions] = useState<readonly Action[]>(['kill', 'cut']);
   const [isFormula, setFormula] = useState(true);

@@ -1,4 +1,4 @@
-// The assignment that the teacher is building. It is stored, because recording an exercise leaves the page.
+// The teacher's draft assignment. It is kept in localStorage, because the teacher leaves the builder to record a run.
 import { z } from 'zod';
 import { create } from 'zustand';
 import { hexOf } from '../../../base/bytes';

@@ -19,7 +19,9 @@ function withoutHintPolicy(link: string): string {
   return fields.toString();
 }
 
-/** Returns the task as it was assigned. A task that belongs to no stored assignment gets no hints. */
+/**
+ * Applies the stored assignment's hint policy to an assigned task. If that assignment is missing, removes all hints.
+ */
 export function assignedTask(task: Task): Task {
   if (task.assignment === undefined && task.personal === undefined) return task;
   const stored = storedAssignment(task.assignment ?? '');
@@ -30,7 +32,7 @@ export function assignedTask(task: Task): Task {
   return link === undefined ? { ...task, exercise: { ...task.exercise, hints: [] } } : requireTask(link);
 }
 
-/** Returns the `hide` parameter for the assignment at this URL fragment. */
+/** Returns which hints the assignment at this URL fragment hides. An unknown assignment hides all hints. */
 export function hintPolicyFor(fragment: string): string | null {
   const stored = storedAssignment(`#${fragment}`.replace(assignmentRoute(''), ''));
   return stored === undefined ? 'hints' : new URLSearchParams(hintParameter(stored.assignment)).get('hide');

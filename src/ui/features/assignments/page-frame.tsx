@@ -47,7 +47,6 @@ interface FieldProps {
   readonly children: (props: { readonly id: string; readonly className: string }) => ReactNode;
 }
 
-/** A labelled form control. */
 export function Field({ label, children }: FieldProps) {
   const id = useId();
   return (

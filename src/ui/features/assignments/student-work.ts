@@ -75,7 +75,7 @@ export async function enrol(assignment: Assignment, student: Student): Promise<v
   });
 }
 
-/** Merges a submission into this browser and returns its assignment's id. Rejects with a LabError. */
+/** Imports a submission file's work into this browser and returns the assignment's id. Rejects with a LabError. */
 export async function restoreSubmission(text: string, open?: Assignment): Promise<string> {
   const { link, student, work, savedAtMs } = parseSubmission(text);
   const saved = parseAssignmentLink(link);
@@ -88,8 +88,8 @@ export async function restoreSubmission(text: string, open?: Assignment): Promis
 const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: currentItemName(item), points: 0 });
 
 /**
- * Stores the work on items that are the same in both assignments. A newer attempt or a shorter solution already in this
- * browser is kept.
+ * Stores the work on items that are identical in `from` and `to`. Never overwrites a newer attempt or a shorter
+ * solution.
  */
 async function storeWork(
   from: Assignment,

@@ -1,4 +1,4 @@
-// Verifies an assignment in a worker, which stops when the component unmounts.
+// Verifies an assignment in a worker. Unmounting the component stops the worker.
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { type Assignment, assignmentText, parseAssignment } from '../../../course/assignments/assignment';

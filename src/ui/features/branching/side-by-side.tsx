@@ -1,5 +1,4 @@
-// Compares two or three runs at the same lab time, showing their rings, responses and points of divergence under one
-// playhead.
+// Shows two or three runs side by side, with a shared playhead and links to where they diverge.
 import { useShallow } from 'zustand/react/shallow';
 import { describeEvent } from '../../../trace/text/describe-event';
 import { Button } from '../../components/button';
@@ -19,7 +18,7 @@ export function SideBySide() {
   const leader = useLab();
   const ids = useRuns(useShallow(comparedRunIds));
   const [first = ''] = ids;
-  const isLesson = useShownLesson() !== undefined; // in short windows a lesson omits the timeline
+  const isLesson = useShownLesson() !== undefined; // lessons hide the timeline in short windows
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <HistoryBanner />
@@ -52,7 +51,6 @@ interface RunColumnProps {
   readonly first: string;
 }
 
-/** One column of the side-by-side comparison: a run's name, settings, ring and recent operations. */
 function RunColumn({ id, first }: RunColumnProps) {
   const { config } = useLab();
   const name = useRuns((runs) => runName(runs, id));

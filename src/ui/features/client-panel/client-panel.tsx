@@ -6,7 +6,6 @@ import { ClientTabs } from './client-tabs';
 import { OperationList } from './operation-list';
 import { RequestForm } from './request-form';
 
-/** `children` go below the form. */
 export function ClientPanel({ children }: { readonly children?: ReactNode }) {
   return (
     <div className="flex h-full flex-col overflow-y-auto bg-panel low:grid low:grid-cols-2 low:content-start low:*:max-h-none">

@@ -25,7 +25,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
     list.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
   }, [naming]);
   const finishRename = (byKey: boolean) => {
-    isNamedByKey.current ||= byKey; // keep true: unmounting the input calls this again, on blur
+    isNamedByKey.current ||= byKey; // stay true when the unmounting input's blur calls this again
     setNaming(undefined);
   };
   const addAndNameClient = () => {

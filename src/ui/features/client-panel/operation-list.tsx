@@ -19,15 +19,14 @@ export function OperationList() {
   const canAct = useCanAct();
   const [list, size] = useSize<HTMLElement>();
   const isScrolled = useRef(false);
-  // Each seek replaces the list, so render only the visible rows until the user scrolls.
+  // Moving the playhead re-renders every row, so render only the visible rows until the user scrolls.
   const [all, setAll] = useState(false);
   const rowLimit = all
     ? MAX_ROWS
     : Math.min(MAX_ROWS, ROW_BATCH * Math.ceil(((size?.height ?? 0) + 1) / (ROW_BATCH * MIN_ROW_HEIGHT)));
   const recent = [...view.requests.recent.values()].slice(-rowLimit).reverse();
   const newest = recent[0]?.request;
-  // Scroll anchoring would leave a new request hidden above the viewport. Skip `scrollTo` when already at the top,
-  // because it forces a page layout.
+  // Scroll to the top to show a new request. Skip this if already there, because `scrollTo` forces a page layout.
   useEffect(() => {
     if (newest !== undefined && isScrolled.current) list.current?.scrollTo({ top: 0 });
   }, [newest, list]);

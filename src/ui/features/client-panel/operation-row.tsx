@@ -72,7 +72,7 @@ function OperationLine({ request }: { readonly request: RequestView }) {
           onClick={() => {
             selectRequest();
             goTo({ at });
-            show({ phoneTab: 'ring' }); // the history banner is on this tab
+            show({ phoneTab: 'ring' }); // on phones, only this tab shows the history banner
           }}
         >
           {clockText(at)}
@@ -89,13 +89,13 @@ const ANOMALY_TONES: Readonly<Record<Anomaly['kind'], Tone>> = {
   undeleted: 'warn',
 };
 
-/** Returns the request's anomaly. It is selected as a JSON string, so that the row re-renders only when it changes. */
+/** Selects the anomaly as a JSON string, so that the row re-renders only if the anomaly's content changes. */
 function useAnomaly(request: RequestView): Anomaly | undefined {
   const json = useViewSelector(({ view }) => JSON.stringify(anomalyOf(request, view)));
   return json === undefined ? undefined : (JSON.parse(json) as Anomaly);
 }
 
-/** Advice for a failed request. Subscribes separately, because the advice depends on the current cluster state. */
+/** A separate component, so that a change in cluster state re-renders only the advice and not the whole row. */
 function AdviceLine({ request }: { readonly request: RequestView }) {
   const advice = useViewSelector(({ view }) => diagnoseMissedQuorum(request, view)?.advice);
   return advice === undefined ? null : <p className="mt-0.5 break-words">{advice}</p>;

@@ -85,7 +85,6 @@ interface ValueFieldProps {
   readonly onText: (text: string) => void;
 }
 
-/** The value input. Shows an error if its text is not valid for the chosen type. */
 function ValueField({ text, read, onText }: ValueFieldProps) {
   return (
     <div className="space-y-1">
@@ -111,7 +110,6 @@ function ValueField({ text, read, onText }: ValueFieldProps) {
   );
 }
 
-/** Menu for choosing the node that receives the client's requests. */
 function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
   return (
     <Menu
@@ -148,10 +146,7 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
   });
 }
 
-/**
- * The client form's options, shown on demand: the value's type, blind writes and request quorums. While closed, the
- * button names the options that are in use.
- */
+/** A collapsible section for the value type, blind writes and quorums. When collapsed, it lists the active options. */
 function RequestOptions({ client }: { readonly client: ReturnType<typeof useClient> }) {
   const { form, read, edit } = client;
   const isOpen = useUiStore((ui) => ui.showsOptions);

@@ -1,4 +1,4 @@
-// The verdict of the last check, with the failing run or the explanation.
+// The result of checking a student's code: details of the failing run, or the solution's explanation.
 
 import { Fragment } from 'react';
 import { errorText, valueText } from '../../../course/coding/call-text';
@@ -45,7 +45,6 @@ export function CheckResult({
   );
 }
 
-/** Explains a failing run: the consequence, the wrong call and the commands that lead to it. */
 function FailureDetails({ exercise, failure }: { readonly exercise: CodingExercise; readonly failure: Failure }) {
   const { consequence, call, wrongCalls, node, at, run } = failure;
   return (
@@ -77,7 +76,7 @@ interface CallDetailsProps {
   readonly call: Pick<CheckedCall, 'args' | 'expected'> & Partial<CheckedCall>;
 }
 
-/** The arguments of one call, the expected result and, once checked, what the student's function did. */
+/** Shows one call of the student's function: the arguments, the expected result and any wrong result or error. */
 export function CallDetails({
   parameters,
   call: { args, expected, output, error, isCorrect, logs = [] },

@@ -1,5 +1,5 @@
-// The page at `#code=<name>`. `hide=hints` or `hide=last-hint` removes hints. `back=<fragment>` links to an assignment,
-// whose policy applies instead.
+// The coding exercise page, at `#code=<name>`. The `hide` parameter (`hints` or `last-hint`) removes hints. If
+// `back=<fragment>` names an assignment, that assignment's hint policy overrides `hide`.
 import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../course/content/coding/index';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';

@@ -1,4 +1,4 @@
-// One coding exercise: the task and the editor, beside the result of the last check and its run or the examples.
+// A coding exercise: the task and editor on the left; the check result and a run or the examples on the right.
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { codeResultText } from '../../../course/coding/code-result';
@@ -164,7 +164,6 @@ function CodeText({ text }: { readonly text: string }) {
   );
 }
 
-/** The visible examples of a coding exercise, with the results of the last check. */
 function ExampleList({
   exercise,
   results,

@@ -1,4 +1,4 @@
-// Runs Check for a coding exercise and opens its runs. Leaving the page cancels the check and closes the run.
+// Checks a student's code and opens a run that uses it. Leaving the page cancels the check and closes the run.
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { CheckStage, CodeCheck } from '../../../course/coding/check';
@@ -15,7 +15,7 @@ export interface CheckedCode extends CodeCheck {
   readonly source: string;
 }
 
-/** Results are kept by exercise name, so that they are still there when the student returns to an exercise. */
+/** The last result by exercise name, shown again when the student returns to an exercise. */
 const lastResults = new Map<string, CheckedCode>();
 
 export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string) => Promise<void>) {
@@ -59,7 +59,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     const checked = { ...found, source };
     lastResults.set(exercise.name, checked);
     setResult(checked);
-    // Do not open the run for a failing example or an exception, which are easier to fix in the editor.
+    // Open the failing run automatically, unless an example failed or the code threw: the editor shows those better.
     if (
       !found.isPassed &&
       found.examples.every(({ isCorrect }) => isCorrect) &&

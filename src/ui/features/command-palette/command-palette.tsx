@@ -12,8 +12,8 @@ import { paletteGroups } from './palette-groups';
 import { paletteMatchScore } from './palette-item';
 
 /**
- * Whether Enter was pressed while no item matches. Such an Enter is buffered, because the search may name a lesson that
- * is still loading.
+ * Whether Enter was pressed while no item matches. The key is held back, because a matching lesson may still be
+ * loading.
  */
 const isEnterWithoutMatch = (input: BufferedInput): boolean =>
   typeof input !== 'string' && input.key === 'Enter' && document.querySelector('[cmdk-item]') === null;

@@ -176,7 +176,6 @@ const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX
 
 const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
-/** Command palette items for the active client and for each key. */
 function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const { client, clients, forms } = useUiStore.getState();
   const form = forms.get(client) ?? DEFAULT_FORM;
@@ -230,7 +229,6 @@ const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly P
     ];
   });
 
-/** Command palette items that open explanatory diagrams and glossary terms. */
 function explanationItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
   const { select, choose, selectedRequest } = useUiStore.getState();
   const recent = [...requests.recent.values()];

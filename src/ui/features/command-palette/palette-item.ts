@@ -1,4 +1,4 @@
-// Command palette items, the context they are built from, and how they match a search.
+// The command palette's item type and search ranking.
 
 import type { Lesson } from '../../../course/lessons/lesson';
 import type { ObservableLab } from '../../../lab/api/lab-api';
@@ -25,8 +25,8 @@ export interface PaletteContext {
 }
 
 /**
- * Command palette search. An item must contain every search term, and word-prefix matches rank higher. Fuzzy matching
- * would match almost anything among hundreds of items. Returns a score from 0 to 1, as cmdk expects.
+ * Scores an item from 0 to 1 for cmdk. The item must contain every search term, because fuzzy matching would match
+ * almost anything among hundreds of items. Matches at the start of a word rank higher.
  */
 export function paletteMatchScore(line: string, query: string, words: readonly string[] = []): number {
   const text = ` ${[line, ...words]
@@ -43,7 +43,7 @@ export function paletteMatchScore(line: string, query: string, words: readonly s
 
 const MAX_KEYS = 50;
 
-/** Returns the matching keys, shortest (closest match) first, followed by the newest keys. */
+/** Returns up to MAX_KEYS keys: those that match the search, shortest first, then the newest ones. */
 export function keysToOffer(keys: readonly string[], search: string): readonly string[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const matching = keys.filter((key) => words.some((word) => key.toLowerCase().includes(word)));

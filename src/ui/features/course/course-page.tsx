@@ -149,7 +149,6 @@ function AssignmentLinks() {
   );
 }
 
-/** Shows course progress, with buttons to export and import it as a file. */
 function ProgressFileControls({ done, of }: { readonly done: number; readonly of: number }) {
   const save = () => saveJson(serializeProgress(useProgress.getState()), 'ringside-progress.json');
   const importFile = ([file]: readonly [File, ...File[]]) =>

@@ -118,12 +118,11 @@ interface CourseRowProps {
   readonly about: string;
   readonly isDone: boolean;
   readonly isNext?: boolean;
-  /** The lesson's duration or the exercise's par. */
+  /** A short note beside the row, such as the lesson's duration or the exercise's target command count. */
   readonly measure: string;
   readonly children?: ReactNode;
 }
 
-/** A link to one lesson or exercise, marked as done, next or not started. */
 function CourseRow({ href, title, about, isDone, isNext = false, measure, children }: CourseRowProps) {
   return (
     <li className="flex items-start gap-2 border-t border-line py-2">

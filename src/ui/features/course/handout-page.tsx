@@ -33,7 +33,7 @@ export function HandoutPage({ name }: { readonly name: string }) {
   );
 }
 
-/** Runs the lesson and returns its narration. Returns a status message while loading or on failure. */
+/** Runs the lesson to fill in its narration. Returns a status message instead while loading or on failure. */
 function useNarratedLesson(name: string): PreparedLesson | string {
   const [loaded, setLoaded] = useState<PreparedLesson | string>('Running the lesson to prepare the handout…');
   useEffect(() => {

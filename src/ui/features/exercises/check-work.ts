@@ -28,7 +28,7 @@ export async function checkExercise(): Promise<void> {
     await checkAndGradeAttempt(lab, open).catch(showError);
 }
 
-/** If the exercise's check is waiting for a pending request, reruns it each time a request completes. */
+/** Reruns a check that is in the 'waiting' state whenever a request completes. */
 export function recheckAfterResponses(lab: ObservableLab, run: string): void {
   lab.on('events', (events) => {
     const { open } = useExercise.getState();
@@ -48,8 +48,7 @@ function pendingRequest(lab: ObservableLab, { commands }: StudentWork) {
 }
 
 /**
- * Checks the goal on the current trace and, if it is met, grades it on other seeds. Rejects with LabError
- * `grading-failed`.
+ * Checks the goal against the trace. If it is met, grades the attempt on other seeds. May reject with `grading-failed`.
  */
 async function checkAndGradeAttempt(lab: ObservableLab, open: OpenExercise): Promise<void> {
   const { run, task } = open;

@@ -27,7 +27,7 @@ interface PartProps {
   readonly open: OpenExercise;
 }
 
-/** While the user views history, only the header, the goal and the check result are shown. */
+/** While the playhead is in the past, the card shows only the header, the goal and the check result. */
 function OpenExerciseCard({ open }: PartProps) {
   const live = useViewSelector((shown) => shown.live);
   const card = useRef<HTMLElement>(null);
@@ -91,7 +91,7 @@ function CardHeader({ open }: PartProps) {
   );
 }
 
-/** The exercise's alternative settings. Choosing one restarts it in a new cluster. */
+/** Radio buttons for the exercise's alternative cluster settings. A change restarts the exercise. */
 function SettingsChoices({ open }: PartProps) {
   const { task, choice, variant, pendingChoice = choice } = open;
   const { choices = [] } = task.exercise;

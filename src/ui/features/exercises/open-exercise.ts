@@ -11,14 +11,14 @@ import { assignedTask } from '../assignments/hint-policy';
 import { captureWork, recheckAfterResponses } from './check-work';
 import { loadAttempt, loadSolution, saveAttempt } from './saved-work';
 
-/** Shows the exercise if it is open, and otherwise replays its saved attempt. Resolves and rejects like `openRun`. */
+/** Switches to the exercise if it is already open; otherwise replays the saved attempt. Settles like `openRun`. */
 export async function openExercise(linked: Task): Promise<boolean> {
   const task = assignedTask(linked);
   const { open } = useExercise.getState();
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
   showRun(open.run);
-  saveWork(lab, open); // navigation created a new history entry, so save the attempt in it
+  saveWork(lab, open); // copy the attempt into the new browser history entry
   return true;
 }
 
@@ -72,8 +72,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
       useExercise.setState({ open });
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
       if (task.personal?.key !== undefined) inspectKey(task.personal.key);
-      // Save only if an attempt was loaded. If none was, an unreadable saved attempt may exist and must not be
-      // overwritten.
+      // If no attempt was loaded, do not save yet: that could overwrite a stored attempt that failed to parse.
       if (attempt !== undefined) saveWork(lab, open);
       autosaveWork(lab, run);
       recheckAfterResponses(lab, run);

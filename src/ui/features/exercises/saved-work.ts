@@ -18,7 +18,7 @@ import {
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
 
-/** Also saves to `history.state`, which is synchronous and survives a reload even if storage is blocked or full. */
+/** Stores the attempt. A copy in `history.state` survives a reload even if browser storage is blocked or full. */
 export function saveAttempt(work: StudentWork, hints: number): void {
   const last = work.commands.at(-1);
   const until = last === undefined || last.at < work.until ? work.until : addTime(last.at, 1);
@@ -44,7 +44,7 @@ export async function loadAttempt(
     })[0];
 }
 
-/** Resolves when the solution is on disk, or the user has been warned that it is not. */
+/** Never rejects: shows a warning if the solution cannot be stored. */
 export const saveSolution = ({ work, grade }: Solution): Promise<void> =>
   writeSolution(work.task.link, {
     name: work.task.exercise.name,

@@ -137,7 +137,6 @@ function useParsedFile(options: ImportOptions): ParsedData | string | undefined 
 
 const MAX_ROWS = 8;
 
-/** Previews the first entries of an import as they will be stored. */
 function EntryTable({ entries }: { readonly entries: readonly Entry[] }) {
   if (entries.length === 0) return null;
   return (
@@ -178,7 +177,6 @@ interface SkippedRowsProps {
   readonly open?: boolean;
 }
 
-/** Lists the rows that an import skipped, with reasons. */
 function SkippedRows({ title, all, open = false }: SkippedRowsProps) {
   if (all.length === 0) return null;
   return (
@@ -244,10 +242,7 @@ interface RejectedEntries {
   readonly all: readonly SkippedEntry[];
 }
 
-/**
- * Writes imported entries to the cluster, with progress, cancellation and a list of rejected keys. Calls `onStored`
- * once every entry has been stored.
- */
+/** Writes imported entries to the cluster. Calls `onStored` only if none was rejected and the user did not cancel. */
 function useBulkPut(client: string, onStored: () => void) {
   const lab = useLab();
   /** Number of entries written so far; undefined when idle. */

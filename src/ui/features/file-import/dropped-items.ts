@@ -1,9 +1,8 @@
-// Files and folders dropped on the page. Folder entries must be obtained during the drop event; their files are read
-// later.
+// Files and folders dropped on the page.
 
 export type DroppedItems = readonly (File | FileSystemDirectoryEntry)[];
 
-/** Must be called synchronously in the drop handler. */
+/** Call this synchronously in the drop handler: the browser invalidates `data` after the event. */
 export const getDroppedItems = (data: DataTransfer): DroppedItems =>
   [...data.items].flatMap((item) => {
     const entry = item.webkitGetAsEntry?.();

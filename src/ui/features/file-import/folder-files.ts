@@ -4,7 +4,7 @@ import type { DroppedItems } from './dropped-items';
 
 type NamedFile = [path: string, bytes: Uint8Array];
 
-/** Throws LabError `bad-data` if their total size exceeds the import limit. */
+/** Throws LabError `bad-data` if the files' total size exceeds the import limit. */
 export async function readDroppedFiles(dropped: DroppedItems): Promise<NamedFile[]> {
   const files: NamedFile[] = [];
   let size = 0;

@@ -1,4 +1,4 @@
-// Shows an imported log or history as a space-time diagram, with its linearizability verdict if it has one.
+// Shows an imported log or history as a space-time diagram. A history also gets a linearizability verdict.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
@@ -81,7 +81,6 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
   );
 }
 
-/** Shows a history's verdict, its assumptions and the progress of minimisation. */
 function CheckStatus({ verdict, minimisation, cancel }: CheckState & { readonly cancel: () => void }) {
   const outcome = `${verdict?.valid}` as const;
   return (
@@ -103,10 +102,7 @@ function CheckStatus({ verdict, minimisation, cancel }: CheckState & { readonly 
   );
 }
 
-/**
- * Lets the user set the initial value of a history's registers. `onSubmit` receives EDN text, or undefined for the
- * default.
- */
+/** Asks for the initial value of a history's registers, as EDN text. An empty field submits undefined. */
 function InitialValueForm({ onSubmit }: { readonly onSubmit: (initial: string | undefined) => void }) {
   const [text, setText] = useState('');
   return (

@@ -1,4 +1,4 @@
-// A graded class: how each item went, each student's points, and what happened to each file.
+// Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
 import { sumPoints } from '../../../course/assignments/assignment';
 import { runFromResultFile } from '../../../course/grading/grading-job';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from '../../../interop/gradebook/gradebook';
@@ -56,9 +56,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   );
 }
 
-/**
- * The id of the student run opened last. It is closed before the next one opens, because only a few runs can be open.
- */
+/** The id of the last student run opened. Only a few runs can be open, so it is closed before the next opens. */
 let lastRun = '';
 
 async function showStudentRun(student: StudentGrade, { title, result = '', seed }: ItemGrade): Promise<void> {
@@ -75,7 +73,7 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
   });
 }
 
-/** One student's points. It expands to the flags, the feedback and the run of each exercise. */
+/** One student's points. The row expands to show warnings, feedback and links to the student's runs. */
 function StudentRow({ student, total }: { readonly student: StudentGrade; readonly total: number }) {
   const { name, id, participant, points, items, flags, problem, file } = student;
   return (

@@ -1,4 +1,4 @@
-// The teacher's files and their grades. They are kept only in memory, and survive a visit to a student's run.
+// The grading page's files and grades. They are kept in memory only, and persist while the teacher views a run.
 import { create } from 'zustand';
 import { thrownMessage } from '../../../base/lab-error';
 import { formatOf } from '../../../base/text/parse-file';
@@ -61,8 +61,8 @@ async function openSheet(file: File): Promise<void> {
 }
 
 /**
- * Classifies dropped items as the assignment, the grade sheet or student uploads. A file named like a Canvas or Moodle
- * upload always counts as a student's.
+ * Sorts dropped files into the assignment, the grade sheet and student uploads. A file with a Canvas or Moodle upload
+ * name is always a student upload.
  */
 export async function loadDroppedInputs(dropped: DroppedItems): Promise<void> {
   const uploads: NamedBlobs[number][] = [];

@@ -2,7 +2,6 @@
 import { useCacheStatus } from '../../browser/offline';
 import { DialogFrame } from '../../components/dialog-frame';
 
-/** The keyboard shortcuts listed in the help dialog. */
 const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
   { keys: ['Space'], does: 'Play or pause' },
   { keys: ['→'], does: 'Step forward one event' },

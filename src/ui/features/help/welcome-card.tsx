@@ -1,4 +1,4 @@
-// The first visit's card: what Ringside is, its three uses, and a first experiment.
+// The card shown on a first visit: what Ringside is, three ways to start, and a suggested experiment.
 import { Bug, GraduationCap, type LucideIcon, Play } from 'lucide-react';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { Button } from '../../components/button';
@@ -89,10 +89,7 @@ function UseCaseButton({ icon: Icon, label, detail, open }: Use) {
   );
 }
 
-/**
- * Suggests cutting the link between two replicas of the key in the client form. Cutting most other links would not
- * affect the put.
- */
+/** Suggests a link between two replicas of the client form's key, because most other cuts would not affect the put. */
 function SuggestedCut() {
   const { config } = useLab();
   const { key } = useActiveClientForm();

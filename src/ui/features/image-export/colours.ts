@@ -2,9 +2,7 @@
 import { getOrInsert } from '../../../base/collections';
 
 export interface HexColour {
-  /** The colour as `#rrggbb`. */
   readonly hex: string;
-  /** The opacity, from 0 to 1. */
   readonly alpha: number;
 }
 

@@ -16,7 +16,7 @@ export async function fontRules(drawing: Element): Promise<string> {
 
 const stripQuotes = (family: string): string => family.trim().replace(/^["']|["']$/g, '');
 
-/** Groups the characters used by their first font family, ignoring fallback families. */
+/** Maps each font family to the code points drawn in it. Only the first family of a `font-family` list counts. */
 function charactersByFamily(drawing: Element): ReadonlyMap<string, ReadonlySet<number>> {
   const used = new Map<string, Set<number>>();
   for (const text of drawing.querySelectorAll('text, tspan')) {

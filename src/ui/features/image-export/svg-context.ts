@@ -1,5 +1,4 @@
-// Records canvas drawing calls as SVG elements. Implements only the subset of CanvasRenderingContext2D that the
-// diagrams use.
+// Implements the subset of CanvasRenderingContext2D that the diagrams use, and records the calls as SVG elements.
 import { toHexColour } from './colours';
 
 export const SVG = 'http://www.w3.org/2000/svg';

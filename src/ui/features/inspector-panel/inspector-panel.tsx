@@ -1,5 +1,4 @@
-// The right panel: cards for the selection, and the inspector tabs. Both share one scroll area so that no card is
-// clipped.
+// The right panel: selection cards and inspector tabs. They share one scroll area, so that no card is clipped.
 import { Tabs } from 'radix-ui';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { INSPECTOR_TABS, type InspectorTab, parseInspectorTab, STAGE_NAMES, useUiStore } from '../../state/ui-store';

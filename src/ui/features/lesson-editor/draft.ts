@@ -33,7 +33,7 @@ export function mergeIntoPreviousStep({ steps, ...rest }: LessonFile, index: num
   return { ...rest, steps: steps.toSpliced(index - 1, 2, both) };
 }
 
-/** Unwraps a `begin` action, so that background requests are treated like awaited ones. */
+/** Returns the action inside a `begin` wrapper, which only makes a request run in the background. */
 const unwrapBeginAction = (action: unknown): object => {
   const given = typeof action === 'object' && action !== null ? action : {};
   return 'begin' in given ? unwrapBeginAction(given.begin) : given;
@@ -48,7 +48,7 @@ export function actionText(action: unknown): string {
 
 const partText = (part: unknown): string => (typeof part === 'string' ? part : JSON.stringify(part));
 
-/** Builds a question about the step's first named request. Returns undefined if there is none. */
+/** Builds a question about the step's first request that has an `as` name. Returns undefined if there is none. */
 export function defaultQuestion({ do: actions = [] }: StepDefinition): QuestionDefinition | undefined {
   for (const action of actions) {
     const request = unwrapBeginAction(action);

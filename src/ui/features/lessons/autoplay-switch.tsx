@@ -1,4 +1,4 @@
-// Advances the demo after each step, with a checkbox to step through it manually instead.
+// Automatically advances the demo after each step. A checkbox turns this off.
 
 import { useEffect } from 'react';
 import { Checkbox } from '../../components/fields';

@@ -18,7 +18,7 @@ export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): L
 export const loadLessonSource = async (name: string): Promise<string | undefined> =>
   (await withChunkRetry(() => import('./built-in-lessons'))).LESSON_SOURCES.get(name);
 
-/** Undefined while loading; empty if the user cancels a failed load. */
+/** Returns undefined while the lessons load, and an empty list if loading fails. */
 export function useLessons(): readonly Lesson[] | undefined {
   const [lessons, setLessons] = useState<readonly Lesson[]>();
   useEffect(() => {

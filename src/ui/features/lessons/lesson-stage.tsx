@@ -1,4 +1,4 @@
-// The view that a lesson step is about, highlighting the parts that its text mentions. Drawn once per compared cluster.
+// Draws a lesson step's diagram once for each compared cluster, and highlights the parts that the text mentions.
 
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
@@ -36,7 +36,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
   const [frame, size] = useSize<HTMLElement>();
   const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
-  // The ring's labels scale with the available space, and grow larger if the band of ranges is hidden.
+  // Scale the ring's labels to the available space. They can be larger if the token ranges are hidden.
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const inRows = isNarrow || stage === 'waterfall';
   const hasHistory =

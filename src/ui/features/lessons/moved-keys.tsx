@@ -1,11 +1,11 @@
-// How many keys the latest ring change has moved. The ring draws the transfers themselves.
+// Shows how many keys the latest membership change moved, and to which nodes.
 import { sum } from 'd3';
 import { useLab, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 
 export function MovedKeys() {
   const { transfers, ring } = useView().view;
-  const isReplicated = useLab().config.n > 1; // with N > 1, transfers count copies of keys
+  const isReplicated = useLab().config.n > 1; // with N > 1, a key counts once for each replica sent
   const all = [...transfers.values()];
   const total = sum(all, ({ keys }) => keys);
   const change = ring.change ?? ring.changes.at(-1);

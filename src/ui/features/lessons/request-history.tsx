@@ -112,7 +112,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   );
 }
 
-/** `fullMs` is the latency of a full bar. It comes from a setting, so that compared clusters share a scale. */
+/** `fullMs` is the latency that fills the bar. Compared clusters use the same setting for it, and so share a scale. */
 const LatencyBar = ({ ms, fullMs }: { readonly ms: number; readonly fullMs: number }) => (
   <p className="mt-[0.3em] flex items-center gap-[0.4em] text-[1.3em] font-semibold whitespace-nowrap">
     <span className="h-[1em] rounded-sm bg-accent" style={{ width: `${75 * Math.min(1, ms / fullMs)}%` }} />
@@ -129,8 +129,8 @@ export function valueText({ op, value, outcome, siblings = [], merged }: Request
 }
 
 /**
- * Returns the label for a request's outcome. A read is also flagged if it misses a version that an earlier read saw,
- * even if that version was never acknowledged.
+ * Labels a request's outcome. A read that returns older data than an earlier read is labelled "not linearizable", even
+ * if the newer write was never acknowledged.
  */
 function outcomeLabel(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
   const missed = all.find(({ request: id }) => id === request.missed?.request);

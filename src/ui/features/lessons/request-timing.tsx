@@ -1,5 +1,4 @@
-// The full-size waterfall diagram of the selected request. If the lesson step highlights 'earlier', the previous
-// request is shown too.
+// A full-size waterfall diagram of the selected request, and of the previous one if the step highlights 'earlier'.
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';

@@ -1,4 +1,4 @@
-// The teacher's bar: the join code, the current activity's controls and moderation.
+// The teacher's toolbar in a live class: the join code, the current activity's controls and moderation.
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { assignedSideAndNode, CART_KEY } from '../../../classroom/wire/cart';
@@ -133,7 +133,7 @@ function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly 
   );
 }
 
-/** The class bar outside lessons: open the shared cart, split the room, heal it and show the siblings. */
+/** The class bar's controls when no lesson is open. They run the shared shopping cart activity. */
 function CartControls({ live }: { readonly live: LiveClass }) {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <OpenCartControls live={live} />;
@@ -200,7 +200,7 @@ interface LessonProps {
 
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
-/** The class bar during a lesson: send this step to students' phones, count and reveal votes, and run the cluster. */
+/** The class bar's controls during a lesson: send the step to students' phones, reveal the votes and play the step. */
 function LessonControls({ live, lesson }: LessonProps) {
   const { teacher } = live;
   const poll = publishedPoll(lesson, teacher);
@@ -271,7 +271,6 @@ function PollResults({ live, lesson }: LessonProps) {
   );
 }
 
-/** The list of students, from which the teacher removes a student or closes the class to new ones. */
 function StudentsDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
   const { teacher } = live;
   const { isLocked = false, hidesText = false } = teacher.state ?? {};

@@ -14,7 +14,7 @@ const FOLLOW_MS = 250;
 
 let stop: (() => void) | undefined;
 
-/** Rejoins this browser's class. If it no longer exists, opens a new one, given the `key` of a teacher link. */
+/** Reconnects to the class saved in this browser. If that class is gone, a teacher link's `key` opens a new one. */
 export function openClass(key?: string): void {
   stop?.();
   let refreshTimer: ReturnType<typeof setTimeout> | undefined;
@@ -56,10 +56,7 @@ export function openClass(key?: string): void {
   refresh();
 }
 
-/**
- * Keeps the students' phones up to date: publishes the current lesson step or, for the shared cart, the partition's
- * sides.
- */
+/** Publishes the current lesson step, or the shared cart's partition sides, to the students' phones. */
 function publishCurrentActivity(teacher: TeacherClient): void {
   const { state, status } = teacher;
   const lesson = shownLesson();

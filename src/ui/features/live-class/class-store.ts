@@ -11,7 +11,7 @@ export interface LiveClass {
 }
 
 interface ClassStore {
-  /** The class's contents are mutated in place, so this wrapper object is replaced to trigger a re-render. */
+  /** `teacher` and `requests` change in place, so this object is replaced to trigger a re-render. */
   readonly live: LiveClass | undefined;
   readonly dialog: 'join' | 'students' | 'end' | undefined;
 }
@@ -20,6 +20,5 @@ export const useClass = create<ClassStore>()(() => ({ live: undefined, dialog: u
 
 export const showClassDialog = (dialog: ClassStore['dialog']): void => useClass.setState({ dialog });
 
-/** Shows a failure as a toast. */
 export const showErrorOnFailure = (action: Promise<unknown>): void =>
   void action.catch((thrown: unknown) => toast.error(thrownMessage(thrown), { id: 'live-class' }));

@@ -1,4 +1,4 @@
-// The projected invitation: the student page's address, the join code and a QR code.
+// The dialog that the teacher projects so that students can join: an address, the join code and a QR code.
 import { useMemo } from 'react';
 import { encode } from 'uqr';
 import { Button } from '../../components/button';

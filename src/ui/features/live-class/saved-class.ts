@@ -34,7 +34,7 @@ export async function emptyCartOncePerRoom(code: string, empty: () => Promise<vo
   if (saved !== undefined) writeStored(STORAGE_KEY, { ...saved, cartOf: code });
 }
 
-/** Records that a request starts. Returns false if this or another tab has already started it. */
+/** Marks a student's request as started. Returns false if any tab has already started it. */
 export function claimRequest(code: string, student: number, seq: number): boolean {
   const saved = readStored(STORAGE_KEY, schema);
   const started = saved?.code === code ? saved.started : {};

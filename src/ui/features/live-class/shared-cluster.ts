@@ -46,7 +46,7 @@ export function cartActivity(): Activity | undefined {
   return mainLab && { kind: 'cart', sides: studentPartitionSides(mainLab) };
 }
 
-/** Waits for the main cluster to open. After a reload, students' requests can arrive before it has. */
+/** After a reload, students' requests can arrive before the main cluster has opened. */
 const whenMainLabOpens = (): Promise<ObservableLab> => waitFor(useRuns, () => useRuns.getState().mainLab);
 
 export async function executeOnMainCluster(student: Participant, request: CartRequest): Promise<RequestResult> {
@@ -62,8 +62,8 @@ export async function executeOnMainCluster(student: Participant, request: CartRe
 let realTimeLab: ObservableLab | undefined;
 
 /**
- * Plays the cluster in real time. A reloaded or replaced cluster starts at automatic speed, at which students would
- * wait for minutes. The speed is set only once per cluster, so that the teacher can still change it.
+ * Sets real-time playback, because a new or reloaded cluster starts at 'auto' speed and students would wait minutes.
+ * Runs once per cluster, so that the teacher can still change the speed.
  */
 export async function setRealTimeSpeedOnce(): Promise<void> {
   const { mainLab } = useRuns.getState();
@@ -72,7 +72,7 @@ export async function setRealTimeSpeedOnce(): Promise<void> {
   await mainLab?.speed(1);
 }
 
-/** Deletes an earlier class's cart through every node that students use, because a partition may hide siblings. */
+/** Deletes the previous class's cart. Each side of a partition may hold different siblings, so delete on every side. */
 async function emptyCart(lab: ObservableLab): Promise<void> {
   for (const via of studentPartitionSides(lab).flatMap(({ nodes }) => nodes)) {
     const { siblings = [], context } = await lab.get(CART_KEY, { via });

@@ -1,4 +1,4 @@
-// Notices about a running load that appear with the stage.
+// Notices about generated load, shown next to the main diagram.
 import { useEffect, useState } from 'react';
 import { isLoadRunning } from '../../../trace/projections/loads';
 import { ignoreDoubleClick } from '../../browser/single-click';
@@ -11,10 +11,7 @@ const SAMPLE_MS = 3000;
 /** A load counts as falling behind when it runs at less than this fraction of the playback speed. */
 const BEHIND_SHARE = 0.8;
 
-/**
- * Warns that a load running on workers cannot keep up with the playback speed, and offers to continue it as an
- * in-process simulation.
- */
+/** Offers to switch to an in-process simulation when the workers cannot run a load at the playback speed. */
 export function SlowLoadNotice() {
   const isLoading = useViewSelector(
     ({ view }, { executor, transport }) =>
@@ -53,7 +50,7 @@ function SlowLoadNoticeBody() {
   );
 }
 
-/** A notice below the ring, saying that keys written by a metrics-only load are missing from the diagrams. */
+/** Warns that the diagrams omit keys written by a load that is not fully traced. */
 export function UntracedLoadNotice() {
   const names = useViewSelector(({ view }) =>
     [...view.loads.all.values()].flatMap(({ plan }) => (plan.trace === 'all' ? [] : plan.load)).join(', '),

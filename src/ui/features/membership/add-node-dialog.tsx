@@ -12,7 +12,6 @@ import { datacenterNames } from '../../selectors/datacenters';
 import { describeKeyMovement, nextNodeName } from '../../selectors/ring-change-summary';
 
 interface AddNodeDialogProps {
-  /** The member to replace, if any. */
   readonly replaces: NodeId | undefined;
   readonly onClose: () => void;
 }

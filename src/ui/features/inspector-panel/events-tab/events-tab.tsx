@@ -105,7 +105,7 @@ interface FeedItem {
 const MAX_ITEMS = 300;
 const MAX_SCANNED_EVENTS = 20_000;
 
-/** Returns at most 300 events before the index `end`, oldest first. */
+/** Returns the last MAX_ITEMS events before index `end` that pass the filter, oldest first. */
 function recentEventItems(
   trace: ObservableLab['trace'],
   end: number,
@@ -137,7 +137,6 @@ const TONES: Readonly<Record<Severity, string>> = {
 const truncateLongWords = (description: string): string =>
   description.replace(/\S{81,}/g, (word) => `${word.slice(0, 60)}…${word.slice(-12)}`);
 
-/** One row of the event log: its time, node and description, as plain text. */
 const EventRow = memo(EventLine, (a, b) => a.event === b.event && a.selected === b.selected);
 
 function EventLine({ event, selected, onSelect }: EventRowProps) {

@@ -7,7 +7,7 @@ import { IconButton } from '../../../components/icon-button';
 interface DetailCardProps {
   readonly title: ReactNode;
   readonly label: string;
-  /** Fields by name. Those that are undefined or false are omitted. */
+  /** Values by property name. Falsy values are omitted. */
   readonly facts: Readonly<Record<string, ReactNode>>;
   readonly onClose: () => void;
   readonly children?: ReactNode;

@@ -61,7 +61,6 @@ export function MessageCard() {
   );
 }
 
-/** Buttons to deliver, drop, delay or duplicate an in-flight message. */
 function MessageActionButtons({ id }: { readonly id: MessageId }) {
   const { meddle } = useActions();
   const canAct = useCanAct();

@@ -86,7 +86,7 @@ function storedDataText({ nodes, storage }: ClusterView, node: NodeId): string {
     : `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`;
 }
 
-/** Rows for non-default properties: ring role, datacenter, capacity, rack, clock skew and disk latency. */
+/** Returns the card's optional rows. A property with its default value is falsy, so the card omits it. */
 function nonDefaultNodeFields(view: ClusterView, node: NodeId) {
   const role = ringRole(view, node);
   const { capacity = 1, rack, dc, clock, disk } = view.nodes.get(node) ?? {};

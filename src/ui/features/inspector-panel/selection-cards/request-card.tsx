@@ -64,7 +64,6 @@ const timeText = ({ startedAt, answeredAt }: RequestView): string =>
     ? `${clockText(startedAt)}, no response yet`
     : `${clockText(startedAt)}, response after ${durationText((answeredAt - startedAt) / 1000)}`;
 
-/** Explains a missed quorum: each replica's status, required and actual responses, and advice. */
 function MissedQuorumNote({ shortfall: { nodes, needed, reached, advice } }: { readonly shortfall: Shortfall }) {
   return (
     <div className="mt-1 space-y-0.5 text-xs">
