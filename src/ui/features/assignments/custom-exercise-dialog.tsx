@@ -95,7 +95,7 @@ const solutionStartOptions = ({ commands }: Run) =>
     at === commands[i - 1]?.at ? [] : [[at, `${i + 1}. ${commandText(command)}`] as const],
   );
 
-function keyOptions({ commands }: Run) {
+function variantKeyOptions({ commands }: Run) {
   const keys = new Set(commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])));
   return [
     ...[...keys].map((key) => [key, `Vary the nodes and the key ${key}`] as const),
@@ -150,7 +150,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
           </Field>
         )}
         <Field label="Up to three hints, one per line">{(props) => <TextArea {...props} name="hints" />}</Field>
-        <Field label="Variants">{(props) => <Select {...props} name="key" options={keyOptions(run)} />}</Field>
+        <Field label="Variants">{(props) => <Select {...props} name="key" options={variantKeyOptions(run)} />}</Field>
       </div>
       <div>
         <CheckboxGroup

@@ -19,9 +19,7 @@ function withoutHintPolicy(link: string): string {
   return fields.toString();
 }
 
-/**
- * Applies the stored assignment's hint policy to an assigned task. If that assignment is missing, removes all hints.
- */
+/** Applies the stored assignment's hint policy to an assigned task. If no stored item matches, removes all hints. */
 export function assignedTask(task: Task): Task {
   if (task.assignment === undefined && task.personal === undefined) return task;
   const stored = storedAssignment(task.assignment ?? '');

@@ -105,14 +105,14 @@ async function storeWork(
     if (item.kind === 'code') await storeCode(item.name, { solution, attempt, hints });
     if (item.kind === 'lesson' || item.kind === 'code') continue;
     const link = studentTaskLink(to, item, studentId);
-    const resultOf = (answer: Answer): string => resultFileFromAnswer(to, item, studentId, answer);
+    const resultFileOf = (answer: Answer): string => resultFileFromAnswer(to, item, studentId, answer);
     if (solution !== undefined) {
-      const result = resultOf(solution);
+      const result = resultFileOf(solution);
       await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
     }
     const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
     if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)
-      await writeAttempt(link, { exercise: resultOf(attempt), hints, savedAtMs: editedAtMs });
+      await writeAttempt(link, { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs });
   }
 }
 

@@ -16,13 +16,11 @@ import { TONE_CLASSES } from '../request-details/tone-classes';
 import { WaterfallButton } from '../request-details/waterfall-button';
 
 /** Memoised: the trace replaces a request object only when the request changes. */
-export const OperationRow = memo(OperationLine);
+export const OperationRow = memo(UnmemoisedOperationRow);
 
-function OperationLine({ request }: { readonly request: RequestView }) {
+function UnmemoisedOperationRow({ request }: { readonly request: RequestView }) {
   const selected = useUiStore((ui) => ui.selectedRequest === request.request);
-  const select = useUiStore((ui) => ui.select);
-  const goTo = useUiStore((ui) => ui.goTo);
-  const show = useUiStore((ui) => ui.choose);
+  const { select, goTo, choose } = useUiStore.getState();
   const anomaly = useAnomaly(request);
   const verdict =
     anomaly === undefined ? verdictOf(request) : { text: anomaly.label, tone: ANOMALY_TONES[anomaly.kind] };
@@ -72,7 +70,7 @@ function OperationLine({ request }: { readonly request: RequestView }) {
           onClick={() => {
             selectRequest();
             goTo({ at });
-            show({ phoneTab: 'ring' }); // on phones, only this tab shows the history banner
+            choose({ phoneTab: 'ring' }); // on phones, only this tab shows the history banner
           }}
         >
           {clockText(at)}
@@ -110,23 +108,18 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
     select({ selectedKey: request.key, selectedRequest: request.request });
     choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
   };
+  const resolveLink = (className: string) => (
+    <Button look="link" className={className} disabled={!canAct} onClick={openResolveDialog}>
+      Resolve…
+    </Button>
+  );
+  const found = countReturnedValues(request);
   if (request.op !== 'get') {
-    if (
-      request.outcome === 'ok' &&
-      request.op === 'put' &&
-      request.merged === undefined &&
-      countReturnedValues(request) > 1
-    ) {
-      return (
-        <Button look="link" className="relative z-10 mt-0.5" disabled={!canAct} onClick={openResolveDialog}>
-          Resolve…
-        </Button>
-      );
-    }
+    if (request.outcome === 'ok' && request.op === 'put' && request.merged === undefined && found > 1)
+      return resolveLink('relative z-10 mt-0.5');
     if (request.given === undefined) return null;
     return <p className="mt-0.5 text-xs break-words text-ink-2">with context {vectorClockText(request.given)}</p>;
   }
-  const found = countReturnedValues(request);
   if (request.outcome !== 'ok' || found === 0) return null;
   const values = request.siblings?.filter((sibling) => sibling.value !== undefined) ?? [];
   const text =
@@ -138,11 +131,7 @@ function OutcomeLine({ request }: { readonly request: RequestView }) {
       <span className="min-w-0 flex-1 truncate font-mono text-xs text-ink-2" title={text}>
         {text}
       </span>
-      {(found > 1 || hasDeletion(request)) && request.merged === undefined && (
-        <Button look="link" className="relative z-10" disabled={!canAct} onClick={openResolveDialog}>
-          Resolve…
-        </Button>
-      )}
+      {(found > 1 || hasDeletion(request)) && request.merged === undefined && resolveLink('relative z-10')}
     </p>
   );
 }

@@ -14,7 +14,6 @@ import { useLab, useView } from '../../context/lab-context';
 import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { useIsFirstScreen } from '../../context/use-first-screen';
-import type { ParsedValue } from '../../format/values';
 import { KEY_INPUT_ID } from '../../state/clients';
 import { useShownExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
@@ -54,7 +53,7 @@ export function RequestForm() {
         spellCheck={false}
       />
       {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
-      <ValueField text={form.text} read={read} onText={(text) => client.edit({ text })} />
+      <ValueField client={client} />
       <div className="flex flex-wrap items-center gap-1.5">
         <Button look="primary" size="narrow" type="submit" disabled={!canAct || noKey || !read.ok}>
           Put
@@ -79,13 +78,11 @@ export function RequestForm() {
   );
 }
 
-interface ValueFieldProps {
-  readonly text: string;
-  readonly read: ParsedValue;
-  readonly onText: (text: string) => void;
+interface ClientProps {
+  readonly client: ReturnType<typeof useClient>;
 }
 
-function ValueField({ text, read, onText }: ValueFieldProps) {
+function ValueField({ client: { form, read, edit } }: ClientProps) {
   return (
     <div className="space-y-1">
       <TextArea
@@ -93,8 +90,8 @@ function ValueField({ text, read, onText }: ValueFieldProps) {
         aria-invalid={!read.ok}
         placeholder="value"
         rows={2}
-        value={text}
-        onChange={onText}
+        value={form.text}
+        onChange={(text) => edit({ text })}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -147,7 +144,7 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
 }
 
 /** A collapsible section for the value type, blind writes and quorums. When collapsed, it lists the active options. */
-function RequestOptions({ client }: { readonly client: ReturnType<typeof useClient> }) {
+function RequestOptions({ client }: ClientProps) {
   const { form, read, edit } = client;
   const isOpen = useUiStore((ui) => ui.showsOptions);
   const choose = useUiStore((ui) => ui.choose);

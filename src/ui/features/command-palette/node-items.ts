@@ -13,7 +13,11 @@ const MAX_NODES = 64;
 export const nodeItems = (context: PaletteContext): readonly PaletteItem[] => [
   ...currentNodes(context.lab)
     .slice(0, MAX_NODES)
-    .flatMap((node) => [...lifecycleItems(context, node), ...diskItems(context, node), ...ringItems(context, node)]),
+    .flatMap((node) => [
+      ...lifecycleItems(context, node),
+      ...diskItems(context, node),
+      ...membershipItems(context, node),
+    ]),
   ...datacenterNames(context.lab.config).flatMap((dc) => datacenterItems(context, dc)),
 ];
 
@@ -77,15 +81,11 @@ function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): rea
   ];
 }
 
-const ringItems = ({ canAct }: PaletteContext, selectedNode: NodeId): readonly PaletteItem[] => [
-  {
-    label: `Remove ${selectedNode} from the ring…`,
-    disabled: !canAct,
-    run: () => openDialog('remove-node', { selectedNode }),
-  },
-  {
-    label: `Replace ${selectedNode} with a new node…`,
-    disabled: !canAct,
-    run: () => openDialog('replace-node', { selectedNode }),
-  },
-];
+function membershipItems({ canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
+  const disabled = !canAct;
+  const selection = { selectedNode: node };
+  return [
+    { label: `Remove ${node} from the ring…`, disabled, run: () => openDialog('remove-node', selection) },
+    { label: `Replace ${node} with a new node…`, disabled, run: () => openDialog('replace-node', selection) },
+  ];
+}

@@ -22,11 +22,6 @@ import { keysToOffer, type PaletteContext, type PaletteItem } from './palette-it
 const MAX_KEYS = 50;
 const MAX_CHARACTERS = 24;
 
-export interface PaletteGroup {
-  readonly title: string;
-  readonly items: readonly PaletteItem[];
-}
-
 const SPEEDS: readonly Speed[] = [0.01, 0.1, 0.25, 1, 10, 100, 'auto', 'max'];
 const STEP_MODES: readonly (readonly [stride: StepMode, each: string])[] = [
   ['event', 'event'],
@@ -38,7 +33,7 @@ const STEP_MODES: readonly (readonly [stride: StepMode, each: string])[] = [
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
-export const paletteGroups = (context: PaletteContext): readonly PaletteGroup[] =>
+export const paletteGroups = (context: PaletteContext) =>
   [
     { title: 'Client', items: clientItems(context) },
     { title: 'Time', items: playbackItems(context) },
@@ -46,9 +41,9 @@ export const paletteGroups = (context: PaletteContext): readonly PaletteGroup[] 
     { title: 'Selected message', items: messageItems(context) },
     { title: 'Nodes', items: nodeItems(context) },
     { title: 'Keys', items: keyItems(context) },
-    { title: 'Analysis', items: explanationItems(context) },
+    { title: 'Analysis', items: analysisItems(context) },
     { title: 'Page', items: pageItems() },
-    { title: 'Glossary', items: termItems() },
+    { title: 'Glossary', items: glossaryItems() },
     { title: 'Lessons', items: lessonItems(context) },
     { title: 'Exercises', items: EXERCISE_ITEMS },
   ].filter((group) => group.items.length > 0);
@@ -68,7 +63,7 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
   { label: 'Play from the beginning', run: () => void actions.playFromStart() },
   { label: 'Back to now', key: 'Esc', run: () => actions.backToNow() },
   { label: 'Branch from here', key: 'b', run: () => void actions.branchHere() },
-  ...runItems(),
+  ...sideBySideItems(),
   { label: 'Rerun with other settings…', run: () => openDialog('branch') },
   ...STEP_MODES.map(([stride, each]) => ({
     label: `Step by ${each}`,
@@ -78,15 +73,10 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
   ...SPEEDS.map((speed) => ({ label: `Speed ${speedText(speed)}`, run: () => void actions.setSpeed(speed) })),
 ];
 
-function runItems(): readonly PaletteItem[] {
+function sideBySideItems(): readonly PaletteItem[] {
   const { runs, compares } = useRuns.getState();
-  if (runs.length === 0) return [];
-  return [
-    {
-      label: compares ? 'Show runs one at a time' : 'Show runs side by side',
-      run: () => useRuns.setState({ compares: !compares }),
-    },
-  ];
+  const label = compares ? 'Show runs one at a time' : 'Show runs side by side';
+  return runs.length === 0 ? [] : [{ label, run: () => useRuns.setState({ compares: !compares }) }];
 }
 
 function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
@@ -229,7 +219,7 @@ const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly P
     ];
   });
 
-function explanationItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
+function analysisItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
   const { select, choose, selectedRequest } = useUiStore.getState();
   const recent = [...requests.recent.values()];
   const request = recent.find((each) => each.request === selectedRequest) ?? recent.at(-1);
@@ -260,7 +250,7 @@ function explanationItems({ view: { requests, versions } }: PaletteContext): rea
   ];
 }
 
-const termItems = (): readonly PaletteItem[] =>
+const glossaryItems = (): readonly PaletteItem[] =>
   TERMS.map(({ name, forms = [] }) => ({
     label: `Definition of ${name}`,
     words: forms,

@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { decodeText } from '../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../course/content/coding';
 import { EXERCISES } from '../../../course/content/exercises';
-import type { Lesson } from '../../../course/lessons/lesson';
 import { saveJson } from '../../browser/download';
 import { lazyComponent } from '../../browser/lazy-component';
 import { withErrorToast } from '../../browser/toast';
@@ -77,7 +76,7 @@ export function CoursePage() {
             <StartCard
               href={lessonRoute(next.name)}
               title={next === lessons[0] ? 'Take the first lesson' : `Continue: ${next.title}`}
-              about={`${minutesText(next)}: ${next.about}`}
+              about={`${next.minutes} min: ${next.about}`}
               isFirst
             />
           )}
@@ -121,8 +120,6 @@ function StartCard({ href, title, about, isFirst = false, onClick }: StartCardPr
     </a>
   );
 }
-
-const minutesText = ({ minutes }: Lesson): string => `${minutes} min`;
 
 const AssignDialog = lazyComponent(async () => (await import('../exercises/assign-dialog')).AssignDialog);
 

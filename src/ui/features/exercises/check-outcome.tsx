@@ -90,12 +90,12 @@ function GoalFeedback({
         size="1.125rem"
         className={`mr-1.5 inline align-text-bottom ${isGood ? 'text-ok' : 'text-warn'}`}
       />
-      <strong className="font-semibold">{title}</strong> {finding.says} <SeekLink finding={finding} />
+      <strong className="font-semibold">{title}</strong> {finding.says} <SeekToFindingLink finding={finding} />
     </p>
   );
 }
 
-function SeekLink({ finding: { at, request, node } }: { readonly finding: GoalResult }) {
+function SeekToFindingLink({ finding: { at, request, node } }: { readonly finding: GoalResult }) {
   const { goTo, select } = useUiStore.getState();
   if (at === undefined) return null;
   const seekToFinding = () => {
@@ -109,12 +109,7 @@ function SeekLink({ finding: { at, request, node } }: { readonly finding: GoalRe
   );
 }
 
-interface FailingSeedProps {
-  readonly miss: Miss;
-  readonly work: StudentWork;
-}
-
-function FailingSeedNotice({ miss: { seed, finding }, work }: FailingSeedProps) {
+function FailingSeedNotice({ miss: { seed, finding }, work }: { readonly miss: Miss; readonly work: StudentWork }) {
   const { openRun } = usePage();
   const openFailingRun = async (): Promise<void> => {
     const run = buildAttemptRun(work, seed);

@@ -23,12 +23,12 @@ export function ExerciseCard() {
   return open === undefined ? null : <OpenExerciseCard open={open} />;
 }
 
-interface PartProps {
+interface OpenExerciseProps {
   readonly open: OpenExercise;
 }
 
 /** While the playhead is in the past, the card shows only the header, the goal and the check result. */
-function OpenExerciseCard({ open }: PartProps) {
+function OpenExerciseCard({ open }: OpenExerciseProps) {
   const live = useViewSelector((shown) => shown.live);
   const card = useRef<HTMLElement>(null);
   const { run, isNew } = open;
@@ -62,7 +62,7 @@ function OpenExerciseCard({ open }: PartProps) {
   );
 }
 
-function CardHeader({ open }: PartProps) {
+function CardHeader({ open }: OpenExerciseProps) {
   const { task, run, variant, choice, pendingChoice = choice } = open;
   const { title, par } = task.exercise;
   const lab = useLab();
@@ -92,7 +92,7 @@ function CardHeader({ open }: PartProps) {
 }
 
 /** Radio buttons for the exercise's alternative cluster settings. A change restarts the exercise. */
-function SettingsChoices({ open }: PartProps) {
+function SettingsChoices({ open }: OpenExerciseProps) {
   const { task, choice, variant, pendingChoice = choice } = open;
   const { choices = [] } = task.exercise;
   if (choices.length === 0) return null;
@@ -117,7 +117,7 @@ function SettingsChoices({ open }: PartProps) {
   );
 }
 
-function Hints({ open: { task, hints } }: PartProps) {
+function Hints({ open: { task, hints } }: OpenExerciseProps) {
   if (hints === 0) return null;
   return (
     <ol aria-label="Hints" className="list-decimal pl-5 text-ink-2">
@@ -128,7 +128,7 @@ function Hints({ open: { task, hints } }: PartProps) {
   );
 }
 
-function ExerciseButtons({ open }: PartProps) {
+function ExerciseButtons({ open }: OpenExerciseProps) {
   const { task, run, hints, check } = open;
   const lab = useLab();
   const hasMoreHints = hints < task.exercise.hints.length && !task.hides.includes('hints');

@@ -39,7 +39,7 @@ export async function loadAttempt(
     .filter((attempt) => attempt !== undefined)
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .flatMap(({ exercise, hints }) => {
-      const work = parseResult(exercise)?.work;
+      const work = parseResultOrWarn(exercise)?.work;
       return work?.task.link === task.link ? { work, hints } : [];
     })[0];
 }
@@ -54,11 +54,11 @@ export const saveSolution = ({ work, grade }: Solution): Promise<void> =>
 
 export async function loadSolution(task: Task): Promise<Solution | undefined> {
   const [stored] = await readSolutions(task.link);
-  const result = stored && parseResult(stored.result);
+  const result = stored && parseResultOrWarn(stored.result);
   return result && { work: result.work, grade: { held: result.held, tried: result.tried, miss: undefined } };
 }
 
-function parseResult(text: string): Result | undefined {
+function parseResultOrWarn(text: string): Result | undefined {
   try {
     return parseResultFile(text);
   } catch (thrown) {

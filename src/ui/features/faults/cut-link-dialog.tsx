@@ -20,13 +20,14 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
   });
   const [target, setTarget] = useState<readonly NodeId[]>([]);
   const [[from], [to]] = [source, target];
-  const isKnownNode = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node); // a node may leave while the dialog is open
+  // A node may leave the cluster while the dialog is open.
+  const isKnownNode = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node);
   const chosen = isKnownNode(from) && isKnownNode(to) && from !== to ? { from, to } : undefined;
   const isForwardCut = chosen !== undefined && view.links.cut.has(`${chosen.from}>${chosen.to}`);
   const isReverseCut = chosen !== undefined && view.links.cut.has(`${chosen.to}>${chosen.from}`);
-  const applyToLink = (action: (ends: { readonly from: NodeId; readonly to: NodeId }) => Promise<void>) => {
+  const applyToLink = (action: (from: NodeId, to: NodeId) => Promise<void>) => {
     if (chosen === undefined) return;
-    void action(chosen);
+    void action(chosen.from, chosen.to);
     onClose();
   };
   const state =
@@ -42,20 +43,20 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
             {chosen === undefined ? 'Choose two different nodes.' : `${chosen.from} – ${chosen.to} ${state}.`}
           </span>
           {(isForwardCut || isReverseCut) && (
-            <Button disabled={!canAct} onClick={() => applyToLink(({ from: a, to: b }) => healLink(a, b))}>
+            <Button disabled={!canAct} onClick={() => applyToLink(healLink)}>
               Heal
             </Button>
           )}
           <Button
             disabled={!canAct || chosen === undefined || isForwardCut}
-            onClick={() => applyToLink(({ from: a, to: b }) => cutLink(a, b, true))}
+            onClick={() => applyToLink((a, b) => cutLink(a, b, true))}
           >
             Cut {chosen === undefined ? 'one way' : `${chosen.from} → ${chosen.to}`}
           </Button>
           <Button
             look="primary"
             disabled={!canAct || chosen === undefined || (isForwardCut && isReverseCut)}
-            onClick={() => applyToLink(({ from: a, to: b }) => cutLink(a, b))}
+            onClick={() => applyToLink(cutLink)}
           >
             Cut both ways
           </Button>

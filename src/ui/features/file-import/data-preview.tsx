@@ -79,7 +79,7 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
     >
       {rejected !== undefined && (
         <div role="alert" className="mb-4">
-          <SkippedRows title={rejected.title} all={rejected.all} open />
+          <SkippedRows {...rejected} open />
         </div>
       )}
       <fieldset disabled={done !== undefined} className="mb-4 flex flex-wrap gap-x-4 gap-y-2">
@@ -216,7 +216,7 @@ function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: T
         <Labelled small label="Column headers" className="min-w-32">
           <Select
             value={header}
-            options={headerOptions(Math.max(10, header))}
+            options={headerRowOptions(Math.max(10, header))}
             onChange={(value) => onChange({ header: Number(value), key: undefined })}
           />
         </Labelled>
@@ -234,27 +234,21 @@ function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: T
   );
 }
 
-const headerOptions = (lastRow: number) =>
+const headerRowOptions = (lastRow: number) =>
   Array.from({ length: lastRow + 1 }, (_, row) => [row, row === 0 ? 'none' : `in row ${row}`] as const);
-
-interface RejectedEntries {
-  readonly title: string;
-  readonly all: readonly SkippedEntry[];
-}
 
 /** Writes imported entries to the cluster. Calls `onStored` only if none was rejected and the user did not cancel. */
 function useBulkPut(client: string, onStored: () => void) {
   const lab = useLab();
   /** Number of entries written so far; undefined when idle. */
   const [done, setDone] = useState<number>();
-  const [rejected, setRejected] = useState<RejectedEntries>();
+  const [rejected, setRejected] = useState<SkippedRowsProps>();
   const controller = useRef<AbortController>(undefined);
   useEffect(() => () => controller.current?.abort(), []);
 
   const put = async (entries: readonly Entry[]): Promise<void> => {
-    const cancel = new AbortController();
-    const { signal } = cancel;
-    controller.current = cancel;
+    controller.current = new AbortController();
+    const { signal } = controller.current;
     setRejected(undefined);
     setDone(0);
     let shownAt = 0;

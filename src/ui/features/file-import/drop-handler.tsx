@@ -5,17 +5,6 @@ import { getDroppedItems } from './dropped-items';
 import { openDropped } from './open-dropped';
 
 export function DropHandler() {
-  const isOver = useDroppedFile();
-  if (!isOver) return null;
-  return (
-    <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-xl border-2 border-dashed border-accent bg-stage/85">
-      <p className="text-base font-semibold">Drop the file to open it</p>
-    </div>
-  );
-}
-
-/** Handles file drops. Returns whether a file is being dragged over the page. */
-function useDroppedFile(): boolean {
   const { openRun } = usePage();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
@@ -41,5 +30,10 @@ function useDroppedFile(): boolean {
     window.addEventListener('drop', onDrop, { signal });
     return () => listening.abort();
   }, [openRun]);
-  return isOver;
+  if (!isOver) return null;
+  return (
+    <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-xl border-2 border-dashed border-accent bg-stage/85">
+      <p className="text-base font-semibold">Drop the file to open it</p>
+    </div>
+  );
 }

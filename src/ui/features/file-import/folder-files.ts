@@ -19,7 +19,7 @@ export async function readDroppedFiles(dropped: DroppedItems): Promise<NamedFile
       await addFile(next.name, next);
       continue;
     }
-    for (const entry of await entriesOf(next)) {
+    for (const entry of await listDirectory(next)) {
       if (entry.isDirectory) pending.push(entry as FileSystemDirectoryEntry);
       else await addFile(entry.fullPath.replace(/^\//, ''), await fileOf(entry as FileSystemFileEntry));
     }
@@ -30,8 +30,8 @@ export async function readDroppedFiles(dropped: DroppedItems): Promise<NamedFile
 const fileOf = (entry: FileSystemFileEntry): Promise<File> =>
   new Promise((resolve, reject) => entry.file(resolve, reject));
 
-/** Lists a directory. `readEntries` returns batches of up to 100 and ends with an empty batch. */
-async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
+/** `readEntries` returns batches of up to 100 and ends with an empty batch. */
+async function listDirectory(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
   for (;;) {

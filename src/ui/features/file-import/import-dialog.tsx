@@ -81,12 +81,7 @@ function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; read
   return (
     <DialogFrame title={name} onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
       <p role="alert">This file cannot be read: {opened.problem}.</p>
-      {!opened.asksEncoding && (
-        <div className="mt-3 flex">
-          <FormatField />
-        </div>
-      )}
-      {opened.asksEncoding && (
+      {opened.asksEncoding ? (
         <Labelled label="Encoding" className="mt-3 block">
           <Select
             value={encoding}
@@ -99,6 +94,10 @@ function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; read
             </option>
           </Select>
         </Labelled>
+      ) : (
+        <div className="mt-3 flex">
+          <FormatField />
+        </div>
       )}
     </DialogFrame>
   );

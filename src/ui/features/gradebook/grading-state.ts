@@ -52,9 +52,9 @@ export function changeGradingInputs(change: Partial<Inputs>): void {
 export const chooseAssignment = (files: readonly File[]): void =>
   void openTextFile(files, (text) => changeGradingInputs({ assignment: parseAssignment(text) }));
 
-export const chooseGradeSheet = ([file]: readonly File[]): void => void (file && openSheet(file).catch(showError));
+export const chooseGradeSheet = ([file]: readonly File[]): void => void (file && loadGradeSheet(file).catch(showError));
 
-async function openSheet(file: File): Promise<void> {
+async function loadGradeSheet(file: File): Promise<void> {
   checkSheetSize(file.size);
   const content = parseSheet(new Uint8Array(await file.arrayBuffer()));
   useGrading.setState({ sheet: { name: file.name, content } });
@@ -73,11 +73,11 @@ export async function loadDroppedInputs(dropped: DroppedItems): Promise<void> {
     }
     const mayBeTeachers = dropped.length <= 3 && participantOf(item.name) === undefined;
     if (mayBeTeachers && /\.csv$/i.test(item.name)) chooseGradeSheet([item]);
-    else if (mayBeTeachers && (await isAssignment(item))) chooseAssignment([item]);
+    else if (mayBeTeachers && (await isAssignmentFile(item))) chooseAssignment([item]);
     else uploads.push([item.name, item]);
   }
   if (uploads.length > 0) changeGradingInputs({ uploads });
 }
 
-const isAssignment = async (file: File): Promise<boolean> =>
+const isAssignmentFile = async (file: File): Promise<boolean> =>
   /\.json$/i.test(file.name) && formatOf(await file.slice(0, 4096).text()) === 'assignment';

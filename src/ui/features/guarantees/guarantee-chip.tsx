@@ -36,22 +36,15 @@ export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeStat
         <>
           <p className="font-medium">{guarantee.meaning}</p>
           {guarantee.because !== undefined && <p className={`mt-1 break-words ${ink}`}>{guarantee.because}</p>}
-          <RelatedEvents guarantee={guarantee} onGo={close} />
+          <RelatedEvents moments={guarantee.moments} onGo={close} />
         </>
       )}
     </Popover>
   );
 }
 
-function RelatedEvents({
-  guarantee: { moments },
-  onGo,
-}: {
-  readonly guarantee: GuaranteeState;
-  readonly onGo: () => void;
-}) {
-  const select = useUiStore((ui) => ui.select);
-  const goTo = useUiStore((ui) => ui.goTo);
+function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { readonly onGo: () => void }) {
+  const { select, goTo } = useUiStore.getState();
   if (moments.length === 0)
     return <p className="mt-2 text-xs text-ink-2">No operation has tested this guarantee yet.</p>;
   const seekTo = ({ at, key, node }: (typeof moments)[number]) => {

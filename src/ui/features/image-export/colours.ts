@@ -1,6 +1,7 @@
 // Converts CSS colours to hex, because many SVG editors cannot read `color(srgb …)` or `oklch(…)`.
 import { getOrInsert } from '../../../base/collections';
 
+/** `hex` is `#rrggbb`, and `alpha` ranges from 0 to 1. */
 export interface HexColour {
   readonly hex: string;
   readonly alpha: number;

@@ -100,8 +100,8 @@ class DomConverter {
   }
 
   private positionSvg(svg: SVGSVGElement, box: DOMRect): SVGSVGElement {
-    const { x, y, width, height } = { x: this.x(box.left), y: this.y(box.top), width: box.width, height: box.height };
-    for (const [name, value] of Object.entries({ x, y, width, height })) svg.setAttribute(name, String(value));
+    const bounds = { x: this.x(box.left), y: this.y(box.top), width: box.width, height: box.height };
+    for (const [name, value] of Object.entries(bounds)) svg.setAttribute(name, String(value));
     return svg;
   }
 
@@ -193,7 +193,7 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
   const hidden: Element[] = [];
   for (const [i, element] of originals.entries()) {
     const clone = copies[i];
-    if (clone === undefined || !(clone instanceof SVGElement)) continue;
+    if (!(clone instanceof SVGElement)) continue;
     const style = getComputedStyle(element);
     if (style.display === 'none' && element.closest('defs') === null) hidden.push(clone);
     for (const { name } of [...clone.attributes]) if (DROPPED.test(name)) clone.removeAttribute(name);

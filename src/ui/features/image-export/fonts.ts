@@ -10,7 +10,7 @@ export async function fontRules(drawing: Element): Promise<string> {
     const characters = used.get(stripQuotes(style.getPropertyValue('font-family')));
     return characters !== undefined && rangeContainsAny(style.getPropertyValue('unicode-range'), characters);
   });
-  const written = await Promise.all(wanted.map(embedFont));
+  const written = await Promise.all(wanted.map(embeddedFontRule));
   return written.join('\n');
 }
 
@@ -38,12 +38,12 @@ function rangeContainsAny(range: string, characters: ReadonlySet<number>): boole
 }
 
 /** Returns a font-face rule with a data URL, or an empty string if loading fails, so that a fallback font applies. */
-async function embedFont({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
+async function embeddedFontRule({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
   const address = /url\(["']?([^"')]+)["']?\)/.exec(style.getPropertyValue('src'))?.[1];
   if (address === undefined) return '';
   try {
     const file = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI));
-    const url = await dataUrl(await file.blob());
+    const url = await readAsDataUrl(await file.blob());
     const descriptors = ['font-family', 'font-weight', 'font-style', 'unicode-range']
       .map((name) => `${name}:${style.getPropertyValue(name)}`)
       .filter((line) => !line.endsWith(':'));
@@ -53,7 +53,7 @@ async function embedFont({ style, parentStyleSheet }: CSSFontFaceRule): Promise<
   }
 }
 
-const dataUrl = (file: Blob): Promise<string> =>
+const readAsDataUrl = (file: Blob): Promise<string> =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result));

@@ -40,17 +40,17 @@ const PIXEL_RATIO = 2;
 async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
   try {
     const image = await elementToSvg(element);
-    const file = format === 'svg' ? svgFile(image) : await pngFile(image);
+    const file = format === 'svg' ? toSvgBlob(image) : await toPngBlob(image);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {
     toast.error(`The diagram could not be exported: ${thrownMessage(thrown)}`);
   }
 }
 
-const svgFile = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
+const toSvgBlob = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
 
-async function pngFile(image: SvgImage): Promise<Blob> {
-  const url = URL.createObjectURL(svgFile(image));
+async function toPngBlob(svg: SvgImage): Promise<Blob> {
+  const url = URL.createObjectURL(toSvgBlob(svg));
   try {
     const image = new Image();
     image.src = url;

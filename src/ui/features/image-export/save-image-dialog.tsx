@@ -11,17 +11,12 @@ const DIAGRAMS: readonly { readonly diagram: string; readonly name: string; read
   { diagram: 'timeline', name: 'Timeline', elsewhere: 'Open the timeline first.' },
 ];
 
+const isOnPage = (diagram: string): boolean => document.querySelector(`[data-diagram="${diagram}"]`) !== null;
+
 export function SaveImageDialog({ onClose }: { readonly onClose: () => void }) {
   const { at } = useView();
   const key = useUiStore((ui) => ui.selectedKey);
-  const [visible] = useState(
-    () =>
-      new Set(
-        DIAGRAMS.map(({ diagram }) => diagram).filter(
-          (diagram) => document.querySelector(`[data-diagram="${diagram}"]`) !== null,
-        ),
-      ),
-  );
+  const [visible] = useState(() => new Set(DIAGRAMS.map(({ diagram }) => diagram).filter(isOnPage)));
   const moment = clockText(at).replaceAll(':', '.');
   return (
     <DialogFrame

@@ -9,23 +9,11 @@ export function svgElement(name: string, attributes: Readonly<Record<string, str
   return element;
 }
 
-interface Style {
-  fillStyle: string;
-  strokeStyle: string;
-  globalAlpha: number;
-  lineWidth: number;
-  lineCap: string;
-  lineJoin: string;
-  font: string;
-  textAlign: string;
-  textBaseline: string;
-}
-
 const TEXT_ANCHORS: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
 /** Vertical offsets that emulate the canvas `textBaseline` values. */
 const BASELINES: Readonly<Record<string, string>> = { middle: '0.35em', top: '0.95em', bottom: '-0.2em' };
 
-export class SvgContext implements Style {
+export class SvgContext {
   fillStyle = '#000000';
   strokeStyle = '#000000';
   globalAlpha = 1;
@@ -37,30 +25,23 @@ export class SvgContext implements Style {
   textBaseline = 'alphabetic';
   private dashes: readonly number[] = [];
   private path = '';
-  private group: SVGElement;
-  private readonly saved: { readonly style: Style; readonly dashes: readonly number[]; readonly group: SVGElement }[] =
-    [];
+  /** The drawing states that `save` pushed. */
+  private readonly saved: object[] = [];
   private readonly measuring = document.createElement('canvas').getContext('2d');
 
   constructor(
-    root: SVGElement,
-    private readonly idOf: () => string,
-  ) {
-    this.group = root;
-  }
+    private group: SVGElement,
+    private readonly nextClipId: () => string,
+  ) {}
 
   save(): void {
     const { fillStyle, strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, font, textAlign, textBaseline } = this;
     const style = { fillStyle, strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, font, textAlign, textBaseline };
-    this.saved.push({ style, dashes: this.dashes, group: this.group });
+    this.saved.push({ ...style, dashes: this.dashes, group: this.group });
   }
 
   restore(): void {
-    const before = this.saved.pop();
-    if (before === undefined) return;
-    Object.assign(this, before.style);
-    this.dashes = before.dashes;
-    this.group = before.group;
+    Object.assign(this, this.saved.pop());
   }
 
   translate(x: number, y: number): void {
@@ -70,7 +51,7 @@ export class SvgContext implements Style {
   }
 
   clip(): void {
-    const id = this.idOf();
+    const id = this.nextClipId();
     const area = svgElement('clipPath', { id });
     area.append(svgElement('path', { d: this.path }));
     const clipped = svgElement('g', { 'clip-path': `url(#${id})` });

@@ -27,13 +27,8 @@ export function DraftStep({ step, place, isLast }: DraftStepProps) {
   const actions = all.map(actionText).filter((text) => !/^at [\d.]+$/.test(text)); // hide timing-only actions
   const question = defaultQuestion(step);
   const changeStep = (changes: Partial<StepDefinition>) => changeDraft((draft) => updateStep(draft, place, changes));
-  const removeQuestion = () =>
-    changeDraft((draft) => ({
-      ...draft,
-      steps: draft.steps.map(({ ask: gone, ...rest }, i) =>
-        i === place ? rest : { ...rest, ...(gone && { ask: gone }) },
-      ),
-    }));
+  const { ask: _, ...withoutQuestion } = step;
+  const removeQuestion = () => changeDraft((draft) => ({ ...draft, steps: draft.steps.with(place, withoutQuestion) }));
   return (
     <li className="rounded-lg border border-line p-3">
       <div className="flex items-start gap-1">

@@ -42,11 +42,11 @@ const unwrapBeginAction = (action: unknown): object => {
 /** Summarises an action, e.g. `put cart "pen" · client phone`. */
 export function actionText(action: unknown): string {
   return Object.entries(unwrapBeginAction(action))
-    .map(([name, given]) => (given === true ? name : `${name} ${[given].flat().map(partText).join(' ')}`))
+    .map(([name, given]) => (given === true ? name : `${name} ${[given].flat().map(argumentText).join(' ')}`))
     .join(' · ');
 }
 
-const partText = (part: unknown): string => (typeof part === 'string' ? part : JSON.stringify(part));
+const argumentText = (part: unknown): string => (typeof part === 'string' ? part : JSON.stringify(part));
 
 /** Builds a question about the step's first request that has an `as` name. Returns undefined if there is none. */
 export function defaultQuestion({ do: actions = [] }: StepDefinition): QuestionDefinition | undefined {

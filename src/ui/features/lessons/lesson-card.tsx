@@ -19,7 +19,7 @@ import {
   toggleSlowPlayback,
   useLessonPlayer,
 } from '../../state/lesson-player';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog } from '../../state/ui-store';
 import { useDraft } from '../lesson-editor/draft';
 import { AutoplaySwitch } from './autoplay-switch';
 import { LessonEnd } from './lesson-end';
@@ -34,7 +34,6 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const narration = story.steps[step];
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
   const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
-  const choose = useUiStore((ui) => ui.choose);
   return (
     <section
       aria-label="Lesson"
@@ -47,7 +46,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         </span>
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">{story.title}</h2>
         {isDraft && !isPresenting && (
-          <Button look="link" className="text-xs" onClick={() => choose({ dialog: 'make-lesson' })}>
+          <Button look="link" className="text-xs" onClick={() => openDialog('make-lesson')}>
             Edit
           </Button>
         )}
@@ -114,7 +113,6 @@ function StepContent({ lesson, narration }: StepContentProps) {
   const { step, phase, answers } = lesson;
   const { say, more, ask, show, spans } = narration;
   const [isExpanded, setExpanded] = useState(false);
-  const choose = useUiStore((ui) => ui.choose);
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
   const chosen = answers.get(step);
   return (
@@ -136,11 +134,7 @@ function StepContent({ lesson, narration }: StepContentProps) {
                 </Button>
               )}
               {show?.view === 'placement' && (
-                <Button
-                  look="link"
-                  className="ml-2 text-[0.85em] font-normal"
-                  onClick={() => choose({ dialog: 'placement' })}
-                >
+                <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => openDialog('placement')}>
                   compare placement strategies
                 </Button>
               )}

@@ -16,7 +16,7 @@ const MAX_LANES = 4;
 const MAX_VALUES = 3;
 const MIN_BARS = 3;
 
-const clientOf = ({ client }: RequestView): string => client ?? 'client';
+const clientNameOf = ({ client }: RequestView): string => client ?? 'client';
 
 export function useIsHighlighted(part: string): boolean {
   const lesson = useShownLesson();
@@ -47,7 +47,9 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   // Keep the selected request in the list, even if newer requests would exceed the limit.
   const index = all.findIndex(({ request }) => request === selected);
   const shown = index !== -1 && index < all.length - limit ? all.slice(index, index + limit) : all.slice(-limit);
-  const clients = [...new Set(all.map(clientOf))].filter((client) => shown.some((each) => clientOf(each) === client));
+  const clients = [...new Set(all.map(clientNameOf))].filter((client) =>
+    shown.some((each) => clientNameOf(each) === client),
+  );
   const lanes = look === 'lanes' && clients.length <= MAX_LANES ? clients : [];
   return (
     <section
@@ -84,11 +86,11 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
               <li
                 key={request.request}
                 data-part={request.op === 'get' ? 'read' : 'write'}
-                style={lanes.length > 0 ? { gridArea: `${i + 2} / ${lanes.indexOf(clientOf(request)) + 1}` } : {}}
+                style={lanes.length > 0 ? { gridArea: `${i + 2} / ${lanes.indexOf(clientNameOf(request)) + 1}` } : {}}
                 className={`mx-auto w-full max-w-[28em] rounded-lg border px-[0.7em] py-[0.4em] wrap-anywhere ${isEarlier ? 'bg-stage text-[max(0.75rem,0.8em)] text-ink-2' : 'bg-panel'} ${request.request === selected ? 'border-accent ring-1 ring-accent' : 'border-line'}`}
               >
                 <p>
-                  <span className={lanes.length > 0 ? 'sr-only' : ''}>{clientOf(request)}: </span>
+                  <span className={lanes.length > 0 ? 'sr-only' : ''}>{clientNameOf(request)}: </span>
                   {request.op} <span className="font-mono">{request.key}</span>
                   {quorumOptionsText(request.quorum)}{' '}
                   <strong className="inline-block font-mono font-semibold">
@@ -140,7 +142,7 @@ function outcomeLabel(request: RequestView, all: readonly RequestView[], anomaly
     return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);
   const hasNewerContext = ({ context }: RequestView): boolean =>
-    covers(context, request.context) && !covers(request.context, context);
+    descendsFrom(context, request.context) && !descendsFrom(request.context, context);
   const newer = all.findLast(
     (read) =>
       read.op === 'get' &&
@@ -150,8 +152,8 @@ function outcomeLabel(request: RequestView, all: readonly RequestView[], anomaly
       hasNewerContext(read),
   );
   if (newer === undefined) return verdictOf(request);
-  return { text: `not linearizable: older than ${clientOf(newer)}’s earlier read`, tone: 'bad' };
+  return { text: `not linearizable: older than ${clientNameOf(newer)}’s earlier read`, tone: 'bad' };
 }
 
-const covers = (clock: RequestView['context'], other: RequestView['context']): boolean =>
+const descendsFrom = (clock: RequestView['context'], other: RequestView['context']): boolean =>
   other.every(({ actor, counter }) => clock.some((pair) => pair.actor === actor && pair.counter >= counter));

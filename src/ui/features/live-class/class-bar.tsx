@@ -38,6 +38,7 @@ export function ClassBar() {
       </ClassBarFrame>
     );
   }
+  const closeDialog = () => showClassDialog(undefined);
   const flagToggleHandler = (flag: 'isFrozen' | 'hidesText') => () =>
     showErrorOnFailure(teacher.publish({ [flag]: !state[flag] }));
   return (
@@ -73,7 +74,9 @@ export function ClassBar() {
         End class…
       </Button>
       {lesson !== undefined && <PollResults live={live} lesson={lesson} />}
-      <ClassDialog live={live} dialog={dialog} />
+      {dialog === 'join' && <JoinDialog live={live} onClose={closeDialog} />}
+      {dialog === 'students' && <StudentsDialog live={live} onClose={closeDialog} />}
+      {dialog === 'end' && <EndClassDialog live={live} onClose={closeDialog} />}
     </ClassBarFrame>
   );
 }
@@ -86,13 +89,6 @@ const ClassBarFrame = ({ children }: { readonly children: ReactNode }) => (
     {children}
   </section>
 );
-
-function ClassDialog({ live, dialog }: { readonly live: LiveClass; readonly dialog: string | undefined }) {
-  const close = () => showClassDialog(undefined);
-  if (dialog === 'join') return <JoinDialog live={live} onClose={close} />;
-  if (dialog === 'students') return <StudentsDialog live={live} onClose={close} />;
-  return dialog === 'end' ? <EndClassDialog live={live} onClose={close} /> : null;
-}
 
 function ClosedClassBar({ reason }: { readonly reason: Rejection }) {
   return (
@@ -136,7 +132,7 @@ function EndClassDialog({ live, onClose }: { readonly live: LiveClass; readonly 
 /** The class bar's controls when no lesson is open. They run the shared shopping cart activity. */
 function CartControls({ live }: { readonly live: LiveClass }) {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
-  if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <OpenCartControls live={live} />;
+  if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <ActiveCartControls live={live} />;
   return (
     <>
       <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Choose a lesson</Button>
@@ -145,7 +141,7 @@ function CartControls({ live }: { readonly live: LiveClass }) {
   );
 }
 
-function OpenCartControls({ live }: { readonly live: LiveClass }) {
+function ActiveCartControls({ live }: { readonly live: LiveClass }) {
   const { state, students } = live.teacher;
   const lab = useLab();
   const { partition, healAll } = useActions();

@@ -60,7 +60,7 @@ export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps
         </span>
       </div>
       <dl className="grid grid-cols-4 items-end gap-2">
-        <MetricValue name="ok per second" value={numberText(shown.perSecond)} />
+        <MetricValue name="ok per second" value={roundedText(shown.perSecond)} />
         <MetricValue name="p50" value={msText(shown.p50Ms)} />
         <MetricValue name="p95" value={msText(shown.p95Ms)} />
         <MetricValue name="p99" value={msText(shown.p99Ms)} />
@@ -115,7 +115,7 @@ function MetricsRow({ name, figures }: { readonly name: React.ReactNode; readonl
   return (
     <tr className="*:pl-1.5">
       <th className="pl-0! text-left font-normal">{name}</th>
-      <td>{numberText(perSecond)}</td>
+      <td>{roundedText(perSecond)}</td>
       <td>{p50Ms ?? '–'}</td>
       <td>{p99Ms ?? '–'}</td>
       <td className={refused > 0 ? 'text-bad' : ''}>{refused.toLocaleString('en')}</td>
@@ -125,7 +125,7 @@ function MetricsRow({ name, figures }: { readonly name: React.ReactNode; readonl
   );
 }
 
-const numberText = (value: number): string => Math.round(value).toLocaleString('en');
+const roundedText = (value: number): string => Math.round(value).toLocaleString('en');
 const msText = (ms: number | undefined): string => (ms === undefined ? '–' : durationText(ms));
 
 /** Bar chart of successful and failed responses over a load's last ten seconds, in 100 ms buckets. */

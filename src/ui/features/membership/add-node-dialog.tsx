@@ -39,7 +39,7 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const options = optionsOf(fields);
+    const options = toAddNodeOptions(fields);
     onClose();
     void (replaces === undefined ? addNode(options) : replaceNode(replaces, options));
   };
@@ -79,11 +79,11 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
   );
 }
 
-const capacityOf = ({ capacity }: Fields): number => Math.max(1, Math.floor(Number(capacity)) || 1);
+const parseCapacity = ({ capacity }: Fields): number => Math.max(1, Math.floor(Number(capacity)) || 1);
 
-const optionsOf = (fields: Fields): AddNodeOptions => ({
+const toAddNodeOptions = (fields: Fields): AddNodeOptions => ({
   ...(fields.id.trim() === '' ? {} : { id: fields.id.trim() }),
-  capacity: capacityOf(fields),
+  capacity: parseCapacity(fields),
   ...(fields.rack.trim() === '' ? {} : { rack: fields.rack.trim() }),
   ...(fields.dc === undefined ? {} : { dc: fields.dc }),
   ...(fields.seed === '' ? {} : { seed: fields.seed }),
@@ -124,7 +124,7 @@ function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readon
   const { changes, members } = view.ring;
   const id = nodeId(fields.id.trim() === '' ? nextNodeName(view) : fields.id.trim());
   if (members.some((member) => member.id === id)) return null;
-  const member = { rack: undefined, ...optionsOf(fields), id, capacity: capacityOf(fields) };
+  const member = { rack: undefined, ...toAddNodeOptions(fields), id, capacity: parseCapacity(fields) };
   const change =
     replaces === undefined
       ? ({ kind: 'add', member } as const)

@@ -36,18 +36,15 @@ export function EventsTab() {
     if (tick >= 0 && element !== null && isAtBottom.current) element.scrollTop = element.scrollHeight;
   }, [tick]);
 
-  const setShownClasses = (shown: string[]) => {
-    choose({
-      hiddenEvents: EVENT_CLASS_NAMES.filter((value) => !shown.includes(value)),
-    });
-  };
+  const setShownEventClasses = (shown: string[]) =>
+    choose({ hiddenEvents: EVENT_CLASS_NAMES.filter((value) => !shown.includes(value)) });
   return (
     <div className="flex min-h-0 flex-1 flex-col">
       <ToggleGroup.Root
         type="multiple"
         aria-label="Event filter"
         value={EVENT_CLASS_NAMES.filter((value) => !hidden.includes(value))}
-        onValueChange={setShownClasses}
+        onValueChange={setShownEventClasses}
         className="flex shrink-0 flex-wrap gap-1 px-3.5 pt-3 pb-2"
       >
         {EVENT_CLASS_NAMES.map((value) => (
@@ -137,9 +134,9 @@ const TONES: Readonly<Record<Severity, string>> = {
 const truncateLongWords = (description: string): string =>
   description.replace(/\S{81,}/g, (word) => `${word.slice(0, 60)}…${word.slice(-12)}`);
 
-const EventRow = memo(EventLine, (a, b) => a.event === b.event && a.selected === b.selected);
+const EventRow = memo(UnmemoisedEventRow, (a, b) => a.event === b.event && a.selected === b.selected);
 
-function EventLine({ event, selected, onSelect }: EventRowProps) {
+function UnmemoisedEventRow({ event, selected, onSelect }: EventRowProps) {
   return (
     <li>
       <button

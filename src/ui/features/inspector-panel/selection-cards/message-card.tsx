@@ -13,11 +13,10 @@ import { useUiStore } from '../../../state/ui-store';
 import { WaterfallButton } from '../../request-details/waterfall-button';
 import { DetailCard, WrappedText } from './detail-card';
 
-const deliveryStatusText = (message: MessageView): string =>
-  message.end === undefined ? 'in flight' : `${deliveryText(message.end.how)} at ${clockText(message.end.at)}`;
-
-const deliveryText = (how: NonNullable<MessageView['end']>['how']): string =>
-  how === 'delivered' ? how : `lost, because ${LOSS_REASONS[how]},`;
+function deliveryStatusText({ end }: MessageView): string {
+  if (end === undefined) return 'in flight';
+  return `${end.how === 'delivered' ? end.how : `lost, because ${LOSS_REASONS[end.how]},`} at ${clockText(end.at)}`;
+}
 
 export function MessageCard() {
   const { view } = useView();
@@ -26,7 +25,6 @@ export function MessageCard() {
   if (id === undefined) return null;
   const message = view.messages.inFlight.get(id) ?? view.messages.ended.find((each) => each.id === id);
   if (message === undefined) return null; // e.g. not yet sent at the displayed time
-  const onClose = () => select({ selectedMessage: undefined });
   const { key, request } = message;
   return (
     <DetailCard
@@ -36,17 +34,13 @@ export function MessageCard() {
           {message.type} <NodeName node={message.from} /> → <NodeName node={message.to} />
         </>
       }
-      onClose={onClose}
+      onClose={() => select({ selectedMessage: undefined })}
       facts={{
         sent: <span className="font-mono">{clockText(message.sentAt)}</span>,
         due: (
           <span className="font-mono">{`${clockText(message.due)} (${durationText((message.due - message.sentAt) / 1000)})`}</span>
         ),
-        state: (
-          <WrappedText
-            text={message.copy ? `${deliveryStatusText(message)} · a duplicate` : deliveryStatusText(message)}
-          />
-        ),
+        state: <WrappedText text={`${deliveryStatusText(message)}${message.copy ? ' · a duplicate' : ''}`} />,
         key: key && <SelectButton text={key} onClick={() => select({ selectedKey: key })} />,
         request: request && (
           <>

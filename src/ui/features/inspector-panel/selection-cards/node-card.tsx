@@ -31,6 +31,11 @@ export function NodeCard() {
   if (node === undefined || state === undefined) return null;
   const cuts = [...view.links.cut.values()].filter(({ from, to }) => from === node || to === node);
   const isLive = state.state === 'live';
+  const actionButton = (label: string, action: (node: NodeId) => unknown) => (
+    <Button size="small" disabled={!canAct} onClick={() => void action(node)}>
+      {label}
+    </Button>
+  );
   return (
     <DetailCard
       label="node"
@@ -46,44 +51,23 @@ export function NodeCard() {
         copies: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
         ...nonDefaultNodeFields(view, node),
         state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
-        holds: storedDataText(view, node),
+        holds:
+          view.storage.get(node)?.imported === undefined
+            ? `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`
+            : 'an imported disk, loaded when the node starts',
         links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
       }}
     >
       <div className="mt-2 flex flex-wrap gap-2">
-        <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
-          {isLive ? 'Kill' : 'Start'}
-        </Button>
-        {state.state === 'crashed' && (
-          <Button size="small" disabled={!canAct} onClick={() => void wipeNode(node)}>
-            Wipe its disk
-          </Button>
-        )}
-        {isLive && (
-          <Button size="small" disabled={!canAct} onClick={() => void togglePause(node)}>
-            {state.paused ? 'Resume' : 'Pause'}
-          </Button>
-        )}
-        <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
-          Isolate
-        </Button>
-        {cuts.length > 0 && (
-          <Button size="small" disabled={!canAct} onClick={() => void rejoinNode(node)}>
-            Heal its links
-          </Button>
-        )}
+        {actionButton(isLive ? 'Kill' : 'Start', toggleNode)}
+        {state.state === 'crashed' && actionButton('Wipe its disk', wipeNode)}
+        {isLive && actionButton(state.paused ? 'Resume' : 'Pause', togglePause)}
+        {actionButton('Isolate', isolateNode)}
+        {cuts.length > 0 && actionButton('Heal its links', rejoinNode)}
       </div>
       <HintList node={node} />
     </DetailCard>
   );
-}
-
-function storedDataText({ nodes, storage }: ClusterView, node: NodeId): string {
-  const state = nodes.get(node);
-  if (storage.get(node)?.imported !== undefined) return 'an imported disk, loaded when the node starts';
-  return state === undefined
-    ? 'nothing'
-    : `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`;
 }
 
 /** Returns the card's optional rows. A property with its default value is falsy, so the card omits it. */

@@ -17,7 +17,6 @@ export function RequestCard() {
   const select = useUiStore((ui) => ui.select);
   const request = id === undefined ? undefined : view.requests.recent.get(id);
   if (request === undefined) return null; // e.g. not yet started at the displayed time
-  const onClose = () => select({ selectedRequest: undefined });
   const shortfall = diagnoseMissedQuorum(request, view);
   const anomaly = anomalyOf(request, view);
   return (
@@ -28,12 +27,12 @@ export function RequestCard() {
           {request.op} <span className="font-mono">{request.key}</span> · {anomaly?.label ?? verdictOf(request).text}
         </>
       }
-      onClose={onClose}
+      onClose={() => select({ selectedRequest: undefined })}
       facts={{
         route: <RequestRoute request={request} />,
         time: (
           <>
-            {timeText(request)} · <WaterfallButton request={request.request} />
+            {requestTimingText(request)} · <WaterfallButton request={request.request} />
           </>
         ),
         why: anomaly && <WrappedText text={anomaly.explanation} />,
@@ -59,7 +58,7 @@ function RequestRoute({ request: { client, via, coordinator } }: { readonly requ
   );
 }
 
-const timeText = ({ startedAt, answeredAt }: RequestView): string =>
+const requestTimingText = ({ startedAt, answeredAt }: RequestView): string =>
   answeredAt === undefined
     ? `${clockText(startedAt)}, no response yet`
     : `${clockText(startedAt)}, response after ${durationText((answeredAt - startedAt) / 1000)}`;
