@@ -156,7 +156,7 @@ const canvasSheet = ([a, b, c]: readonly string[]) =>
 const moodleSheet = (grades: readonly string[]) =>
   `\ufeffIdentifier,"Full name",Grade,"Maximum Grade","Last modified (grade)"\r\n${grades.map((grade, i) => `"Participant ${i + 1}","A name",${grade},100.00,-\r\n`).join('')}`;
 
-test('an assignment is built, submitted by three students and exported to both gradebooks', async ({
+test('an assignment is built, submitted by three students and exported to Canvas and Moodle', async ({
   page,
   browser,
 }) => {
@@ -249,7 +249,7 @@ test('editing the URL does not reveal hints that the assignment hides', async ({
 test.describe(() => {
   test.use({ allowedErrors: /Blocked form submission/, ownPage: true });
 
-  test('an assignment works in an iframe with the documented sandbox flags, and shows an error with fewer', async ({
+  test('an assignment works in an iframe with the documented sandbox flags, and reports a missing flag', async ({
     page,
     baseURL,
   }) => {

@@ -71,7 +71,9 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
 });
 
-test('a rerun with W = 1 changes a put’s outcome and can be renamed; a fifth branch is rejected', async ({ page }) => {
+test('a rerun with W = 1 changes a put’s outcome and can be renamed; at most four branches can open', async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 3 });
   await inPage(page, async (lab) => {
     await lab.partition([['n1']]);

@@ -56,7 +56,9 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('["pen","ink","mug"]');
 });
 
-test('a get keeps the typed value, and “use its value” replaces it with the value read', async ({ page }) => {
+test('a get leaves the Value field unchanged, and “use its value” fills it with the value that was read', async ({
+  page,
+}) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('cart:alice', ['pen']));
   const value = client(page).getByLabel('Value');

@@ -12,7 +12,7 @@ async function check(page: Page, source: string): Promise<void> {
   await page.getByRole('button', { name: 'Check', exact: true }).click();
 }
 
-test('a wrong coding solution opens a run that loses a write; a correct one is saved and exported', async ({
+test('a wrong solution to a coding exercise shows a run that loses a write; a correct one can be exported', async ({
   page,
 }) => {
   await page.goto('/#lessons');
@@ -21,7 +21,7 @@ test('a wrong coding solution opens a run that loses a write; a correct one is s
   const card = result(page);
   const run = page.getByRole('region', { name: 'Run with your function' });
   await expect(card).toContainText(/Lost write\..*Expected"\w+"Returned"\w+"/);
-  // Grading used the in-process executor. The run on screen uses workers and must reach the same merge call.
+  // Grading ran without workers. The displayed run uses them, and must show the same compareClocks call.
   const [a, b, , returned] = (await card.getByRole('definition').allTextContents()).map((text) =>
     text.replaceAll(' ', ''),
   );

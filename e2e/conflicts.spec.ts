@@ -3,7 +3,7 @@ import { client, inPage, openQuiet, operations } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
-test('a partition is made by keyboard, and resolving the conflict just after healing removes all siblings', async ({
+test('a keyboard user can create a partition, and merge the resulting siblings right after it heals', async ({
   page,
 }) => {
   await openQuiet(page);

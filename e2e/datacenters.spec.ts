@@ -38,7 +38,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await expect(liveNodes(page)).toHaveCount(7);
 });
 
-test('the “What if”, “Add a node” and “Rerun” dialogs respect the datacenters created by a preset', async ({
+test('the “What if”, “Add a node” and “Rerun” dialogs work with a cluster that has three datacenters', async ({
   page,
 }) => {
   await openQuiet(page);

@@ -14,9 +14,7 @@ async function openDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Debug a conflict' });
 }
 
-test('a merge function’s verdict depends on the chosen model and signature; a counterexample opens as a run', async ({
-  page,
-}) => {
+test('the conflict debugger checks a merge function and replays its counterexample on a cluster', async ({ page }) => {
   const dialog = await openDialog(page);
   const verdict = dialog.getByRole('status', { name: 'Verdict' });
   const check = async (expected: string) => {

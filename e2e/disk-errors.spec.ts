@@ -6,7 +6,7 @@ import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
 
-test('a node crashes with a reason while an old connection blocks its database, and starts once that closes', async ({
+test('a node reports that an old connection blocks its database, and can start once that connection closes', async ({
   page,
 }) => {
   await openPage(page);
@@ -60,7 +60,7 @@ test('the page reports databases that never open and offers to run as a Simulati
   }
 });
 
-test('a node with a corrupt log is rebuilt from other replicas and can export the damaged disk (rule 37)', async ({
+test('a node with a corrupt log is rebuilt from other replicas, and its damaged disk can be exported (rule 37)', async ({
   page,
 }) => {
   await openPage(page);
@@ -77,7 +77,7 @@ test('a node with a corrupt log is rebuilt from other replicas and can export th
   await expect(page.getByText(/Disk corruption was detected at [\d:.]+: log \d+ is damaged/)).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys)).toBe(before);
-  // Exporting the damaged disk must also work after a reload, when the page has seen no corruption event.
+  // The export must include the damaged disk even after a reload, although the corruption happened before it.
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
   const exported = unzipSync(new Uint8Array(await inPage(page, async (lab) => [...(await lab.exportDisk('n1'))])));

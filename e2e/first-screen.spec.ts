@@ -17,7 +17,7 @@ test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
 
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
 
-test('a first visit shows a welcome card and at most 35 controls; panels opened later survive a reload', async ({
+test('a first visit shows a welcome card and at most 35 controls; controls revealed later stay after a reload', async ({
   page,
 }) => {
   await openPage(page);
@@ -72,7 +72,9 @@ test('the Put and Kill buttons are each reachable within five presses of Tab and
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeFocused();
 });
 
-test('each view has its own URL, and the small ring beside the view can cut links and kill nodes', async ({ page }) => {
+test('each main view has its own URL, and links can be cut and nodes killed from the small ring beside it', async ({
+  page,
+}) => {
   await openQuiet(page);
   const stage = page.locator('[data-stage]');
   const views = page.getByRole('radiogroup', { name: 'View' });

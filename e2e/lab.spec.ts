@@ -49,8 +49,8 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
   await openLab(page, 'workers', 3);
   const story = await inPage(page, async (lab) => {
     await lab.cut('n1', 'n3');
-    // Find a key for which killing the third replica yields exactly one deliverable hint. The cut n1–n3 link must not
-    // interfere: n1 and n3 must not both be replicas, and neither may be the third.
+    // Find a key that produces exactly one deliverable hint when its third replica is killed. To avoid the cut link,
+    // skip keys whose replicas include both n1 and n3, or whose third replica is n1 or n3.
     let key = '';
     let started = await lab.put('key 0', 'before');
     for (let i = 0; key === ''; i++) {

@@ -156,7 +156,7 @@ test('the page reports a failed download of the dialog and toast code, and can r
   await expect(page.getByRole('combobox')).toBeFocused();
 });
 
-test('a failed download of the editor can be retried without closing its dialog or caching a failed import', async ({
+test('a failed download of the code editor can be retried, and the dialog keeps what the user typed', async ({
   page,
   host,
 }) => {

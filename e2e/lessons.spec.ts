@@ -126,7 +126,7 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('lessons, including older formats, set their own view, and leaving restores the user’s tab', async ({
+  test('each lesson selects the view that it needs, and leaving restores the user’s inspector tab', async ({
     page,
   }) => {
     await openQuiet(page);
@@ -149,7 +149,7 @@ test.describe('on a laptop screen', () => {
     expect(new URL(page.url()).hash).toBe('');
   });
 
-  test('a lesson step that hides token ranges enlarges the nodes, and “Try it here” restores the ring', async ({
+  test('a lesson step that hides token ranges enlarges the nodes, and “Try it here” shows the ranges', async ({
     page,
   }) => {
     const nodeWidth = async () => (await page.locator('[data-ring] [data-node=n4]').boundingBox())?.width;
@@ -166,7 +166,7 @@ test.describe('on a laptop screen', () => {
   test('leaving a lesson that compares two clusters restores the normal layout', async ({ page }) => {
     await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
-    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // n4's transfers are shown although it has left the ring in both clusters
+    await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // n4 has left both rings, but its data transfers are still drawn
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto('/#cluster');
     await expect(client(page)).toBeVisible();

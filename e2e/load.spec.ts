@@ -24,7 +24,9 @@ test('the load generator sends the configured requests, and the metrics show the
   await expect(form.getByRole('button', { name: 'Start' })).toBeVisible();
 });
 
-test('a load that is too fast for the workers can continue as a Simulation with the same trace', async ({ page }) => {
+test('a load that Web Workers cannot keep up with can continue in Simulation mode with the same trace', async ({
+  page,
+}) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.speed(100); // too fast for any machine, so the lab falls behind

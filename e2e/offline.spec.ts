@@ -178,7 +178,7 @@ for (const [what, address, content] of [
   ['a page in a frame', '#lessons', 'input[type=search]'],
   ['an embed', '?embed#lesson=consistent-hashing', '[data-ring]'],
 ] as const) {
-  test(`${what} locks its build against cache cleanup and does not register the service worker`, async ({
+  test(`${what} protects its cached build with a Web Lock and does not register the service worker`, async ({
     page,
     site,
   }) => {

@@ -318,9 +318,7 @@ test('the new cluster form rejects R > N with a reason and keeps the old cluster
   await expect(page.getByRole('button', { name: /N3 R1 W2/ })).toContainText('4 nodes');
 });
 
-test('the user can switch from Workers to Simulation and back after confirming, with no error shown', async ({
-  page,
-}) => {
+test('the user can switch from Web Workers to Simulation mode and back, and no error is shown', async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => {
     const alarming = window as typeof window & { alarms: string[] };

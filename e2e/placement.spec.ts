@@ -6,7 +6,7 @@ import { inPage, openQuiet } from './support/lab-page';
 import { horizontalOverflow } from './support/layout';
 import { expect, test } from './support/test';
 
-test('the placement comparison shows the keys that a join or leave would move, without changing the cluster', async ({
+test('the placement comparison shows how many keys a join or leave would move, without changing the cluster', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -33,7 +33,7 @@ test('the placement comparison shows the keys that a join or leave would move, w
   expect(await inPage(page, (lab) => lab.config.nodes.length)).toBe(5);
 });
 
-test('the page explains a key’s placement and a request’s responses; an SVG export keeps the key’s text', async ({
+test('the page explains a key’s placement and a request’s quorum; a saved SVG keeps special characters in keys', async ({
   page,
 }) => {
   const key = 'a <b>&amp; "key" 名前';

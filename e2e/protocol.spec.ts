@@ -99,7 +99,7 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
   await expect(card).toBeHidden();
 });
 
-test('a node lists the hints it holds with age and expiry, and their owner shows them as pending (rule 26)', async ({
+test('a fallback lists its hints with age and expiry, and the intended node shows them as pending (rule 26)', async ({
   page,
 }) => {
   await openQuiet(page, { hintWindowMs: 20_000 });

@@ -93,7 +93,7 @@ async function expectShared(page: Page): Promise<void> {
   await again.close();
 }
 
-test('a browser profile from the first release keeps its data, can be shared, and its dead node catches up', async ({
+test('a cluster saved by the first release keeps its data, can be shared, and can restart its dead node', async ({
   baseURL,
 }) => {
   await withProfile('released/ca1b459-profile.tgz', async (profile) => {

@@ -180,7 +180,7 @@ for (const [what, stored] of [
   });
 }
 
-test('resized panels keep their pixel sizes, even in a window of another size', async ({ page }) => {
+test('a resized panel keeps its width after a reload, even if the window size has changed', async ({ page }) => {
   await openPage(page);
   const widthOf = async () => (await client(page).boundingBox())?.width ?? 0;
   const defaultWidth = await widthOf();

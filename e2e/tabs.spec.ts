@@ -78,7 +78,7 @@ test('taking over the cluster immediately stops the other tab, which can take it
   expect(await inPage(first, async (lab) => (await lab.get('k')).siblings)).toEqual(['one']);
 });
 
-test('a read-only tab reports when the tab that owns the cluster closes, and resumes it after a reload', async ({
+test('a read-only tab reports that the owning tab has closed, and takes over the cluster when reloaded', async ({
   page: first,
   context,
 }) => {

@@ -76,7 +76,7 @@ async function linesOf(load: () => Promise<unknown>): Promise<readonly string[]>
   return log.mock.calls.map(([line]) => String(line));
 }
 
-it('the disk-loss example restores every key when run by its former name', async () => {
+it('the disk-loss example restores lost keys, and still runs under its old name, an-empty-disk', async () => {
   vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'disk-loss.ts', '40']);
   const lines = await linesOf(() => import('../examples/an-empty-disk'));
   expect(lines).toEqual([
@@ -85,7 +85,7 @@ it('the disk-loss example restores every key when run by its former name', async
   ]);
 });
 
-it('the replica-failures example runs by its former name', async () => {
+it('the replica-failures example still runs under its old name, who-may-die', async () => {
   const lines = await linesOf(() => import('../examples/who-may-die'));
   const countAvailable = (consistency: string): number =>
     lines.filter((line) => line.startsWith(consistency) && /get ok .*put ok$/u.test(line)).length;

@@ -15,7 +15,7 @@ import { isSupportedNode, root } from './install.mjs';
  */
 const KEYV = /\/(keyv|hookified)$/;
 
-test('every required package supports the Node versions in engines', () => {
+test('every required dependency supports all Node versions listed in package.json’s `engines`', () => {
   const narrower = Object.entries<{ version: string; optional?: boolean; engines?: { node?: string } }>(packages)
     .filter(([path, entry]) => !entry.optional && !KEYV.test(path) && !subset(engines.node, entry.engines?.node ?? '*'))
     .map(([path]) => path);

@@ -37,7 +37,7 @@ it('the example lesson in the documentation runs, and its assertions hold', asyn
   expect(await findProblems(parseLesson(example).lesson)).toEqual([]);
 });
 
-it('every lesson file is in the course, is named after its lesson and comes after its prerequisites', () => {
+it('the course lists every lesson file by its name, and puts each lesson after its prerequisites', () => {
   const files = readdirSync(join(ROOT, 'src/course/content/lessons')).filter((name) => name.endsWith('.json'));
   expect(lessons.map(({ name }) => `${name}.json`).sort()).toEqual(files.sort());
   const tooEarly = lessons.filter(({ after }, i) =>

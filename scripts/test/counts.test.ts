@@ -40,7 +40,7 @@ test.each([vitestCounts, playwrightCounts])('a missing or truncated test report 
   expect(counts(reportOf('{"numPassed')).failed).toBe(1);
 });
 
-test('the last line of the test runner’s output gives the totals', () => {
+test('totalsLine gives the numbers of passed and failed tests, and omits skipped ones', () => {
   expect(totalsLine({ passed: 3, failed: 0, skipped: 0 })).toBe('3 passed, 0 failed');
   expect(totalsLine({ passed: 3, failed: 1, skipped: 2 })).toBe('3 passed, 1 failed');
 });

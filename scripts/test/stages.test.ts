@@ -9,7 +9,7 @@ import { summarize } from './summary.mjs';
 
 const selectedNames = (options: Parameters<typeof selectStages>[0]) => selectStages(options).map(({ name }) => name);
 
-test('long stages run only with --full or by name', () => {
+test('long test stages run only with --full or when selected by name', () => {
   expect(selectedNames({})).toContain('unit:quick');
   expect(selectedNames({})).not.toContain('unit:long');
   expect(selectStages({ full: true })).toEqual(STAGES);

@@ -5,7 +5,7 @@ import { textHasher } from './text-hasher';
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 describe.each(['built-in', 'portable'])('the %s text hasher', (kind) => {
-  it('returns the hash of all UTF-8 text so far, and accepts more text afterwards', () => {
+  it('returns the SHA-256 of the text added so far, and can be updated afterwards', () => {
     if (kind === 'portable') vi.stubGlobal('process', undefined);
     const hasher = textHasher();
     vi.unstubAllGlobals();

@@ -79,7 +79,7 @@ describe('checkRun', () => {
     expect(reported(opened({ consistency: 'cp', antiEntropy: true }).events)).not.toContain(majorities);
   });
 
-  it('requires convergence once every key was read or anti-entropy had time for a full cycle', () => {
+  it('requires convergence once every key has been read or anti-entropy has had time to cover all ranges', () => {
     const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     expect(reported(trace.events)).toContain(
       'convergence: k was not read from all its home replicas since the last fault',
@@ -142,7 +142,7 @@ describe('checkRun', () => {
     );
   });
 
-  it('stops requiring durability and linearizability once as many disks were lost as a quorum has nodes', () => {
+  it('stops requiring durability and linearizability once a quorum of disks has been lost', () => {
     const wiped = opened({ consistency: 'cp' })
       .by('lab', { kind: 'DiskWiped', subject: node('n1') })
       .by('n1', { kind: 'RecordUnreadable', key: 'k', what: 'copy', reason: 'damaged' });
@@ -172,7 +172,7 @@ describe('checkRun', () => {
     );
   });
 
-  it('requires linearizability during a ring change until at least N/2 disks are lost', () => {
+  it('requires linearizability in a run with ring changes only while fewer than N/2 disks are lost', () => {
     const changed = opened({ consistency: 'cp', r: 3, w: 3 }).by('n1', {
       kind: 'RingAdopted',
       term: 0,
@@ -191,7 +191,7 @@ describe('checkRun', () => {
     );
   });
 
-  it('keeps only the first 100 violations of a check, and only a required check counts as failed', () => {
+  it('keeps only the first 100 violations of a failed check', () => {
     const trace = opened();
     for (let i = 1; i <= MAX_VIOLATIONS + 1; i++) trace.by('n1', answered(i, 'k'));
     expect(failedVerdicts(checkRun(trace.events))).toMatchObject([

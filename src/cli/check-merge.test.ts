@@ -50,7 +50,7 @@ describe('regression cases', { tags: 'long' }, () => {
   const reported: { file: string; command: string; exit: number | number[]; output?: string }[] = JSON.parse(
     readFileSync(path('expected.json'), 'utf8'),
   );
-  /** The expected exit code after rerunning with `--accept`, for the cases in which it is not 0. */
+  /** The expected exit code of a rerun with `--accept`, by file. Unlisted files must exit with 0. */
   const ACCEPTED: Record<string, number> = {
     'pass-mixed-offsets.json': 1,
     'hidden-by-commutativity.json': 1,

@@ -32,7 +32,7 @@ async function outputOf(confirm: string): Promise<readonly string[]> {
   return log.mock.calls.map(([line]) => String(line));
 }
 
-test('the lab command prints a lesson’s question and answer, and exits with 1 if a claim is false', async () => {
+test('the lab command prints a lesson’s question and answer, and exits with 1 if a lesson assertion fails', async () => {
   const lines = await outputOf('first.ok');
   expect(lines).toEqual(
     expect.arrayContaining(['One', 'Who has it?', '  ✓ B. three nodes', 'pen is there.', 'Try: Go on.']),

@@ -65,7 +65,7 @@ test.each([
   expect((await play(join(folder, `${former}.json`))).traceHash).toBe(traceHash);
 });
 
-test('a user’s own file is not redirected just because it has the old name of an example', async () => {
+test('a user’s file that has the old name of an example is not redirected to that example', async () => {
   const home = mkdtempSync(join(tmpdir(), 'renamed-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const own = join(home, 'examples', 'two-truths.json');
@@ -89,7 +89,7 @@ test.each([
   [PROTOCOL_REVISION, 'The run was edited'],
   [PROTOCOL_REVISION + 1, 'Update Ringside'],
 ])(
-  'a run of protocol revision %s with a different trace hash plays to its end and reports “%s”',
+  'a run with a mismatched trace hash and protocol revision %s plays to its end and reports “%s”',
   async (protocol, text) => {
     const run = parseRun(readFileSync(released('00dde93/runs/rejections.json'), 'utf8'));
     const link = `#${encodeRunLink({ ...run, protocol, trace: '0'.repeat(12) })}`;

@@ -60,7 +60,7 @@ describe('comparePlacements', () => {
     expect(oneToken?.loads.filter(({ keys }) => keys === 0)).toHaveLength(3);
   });
 
-  it('moves keys only under virtual nodes when the token count changes, and none without a change', () => {
+  it('moves keys after a change in tokens per node only with the virtual-nodes placement', () => {
     expect(movedKeysByPlacement({ nodes: 3, tokensPerNode: 1 }, { do: 'tokens', perNode: 16 })).toMatchObject({
       modulo: 0,
       'consistent-hash': 0,

@@ -18,7 +18,7 @@ describe('ownershipOf', () => {
     expect(absent).toEqual([]);
   });
 
-  it('distinguishes nodes skipped because they are already replicas from those skipped for their rack', () => {
+  it('reports why a node was skipped: it is already a replica, or its rack already has one', () => {
     const racks = ['east', 'east', 'west', 'north'];
     const settings = settingsFrom({ nodes: racks.map((rack, i) => ({ id: `n${i + 1}`, rack })), tokensPerNode: 64 });
     const ring = createRing(settings);

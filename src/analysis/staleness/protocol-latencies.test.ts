@@ -25,7 +25,7 @@ async function measure(settings: SettingsInput, seed: number): Promise<readonly 
   const lab = await create({ nodes: NODES, readRepair: false, antiEntropy: false, ...settings }, { seed });
   const random = randomStream(seed, 'staleness experiment');
   const randomNode = (): string => `n${random.integer(1, NODES)}`;
-  const writer = lab.client('writer'); // a named client resumes as soon as W replicas acknowledge
+  const writer = lab.client('writer'); // a named client's put resolves after W acknowledgements
   const pairs: { readonly put: string; readonly get: string; readonly isStale: boolean }[] = [];
   for (let i = 0; i < PAIRS; i++) {
     const put = await writer.put(`key ${i}`, i, { via: randomNode() });

@@ -34,7 +34,7 @@ it('decodeText uses the `encoding` option unless the bytes start with a byte ord
   expect(decodeText(utf8('\ufeffZoë'), { encoding: 'latin1' }), 'a byte order mark overrides the option').toBe('Zoë');
 });
 
-it('decodeText rejects bytes that are not UTF-8, and shows how the first such line would read in Windows-1252', () => {
+it('decodeText rejects text that is not UTF-8, and suggests Windows-1252 with a decoded sample', () => {
   const bytes = oneByteEach('{\r  "a": 1,\r  "b": "cart:zoë–2" }', WINDOWS);
   expect(() => decodeText(bytes, { option: '--encoding' })).toThrow(
     'it is not in UTF-8. If line 3 should have “zoë–2”, it is in Windows-1252 (or Latin-1): specify --encoding windows-1252.',

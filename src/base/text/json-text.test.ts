@@ -61,7 +61,7 @@ describe('parseExactJson', () => {
     });
   });
 
-  it('reports the first number that would be written back differently, such as 1.10 as 1.1', () => {
+  it('reports the first number whose spelling a round trip would change, such as 1.10 to 1.1', () => {
     expect(parseExactJson('[1, 1.10, 1e3]').respelt).toEqual({
       written: '1.10',
       becomes: '1.1',
@@ -107,7 +107,7 @@ describe('parsesLosslessly', () => {
     );
   });
 
-  it('is true for an integer exactly when the nearest double equals it or prints as it', () => {
+  it('is true for an integer only if converting it to a double preserves its value or its printed digits', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 69n), max: 2n ** 69n }), (value) => {
         const shortest = BigInt(Number(value)) === value || String(Number(value)) === String(value);

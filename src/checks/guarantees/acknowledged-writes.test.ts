@@ -54,7 +54,7 @@ describe('checkAcknowledgedWritesPresent', () => {
     expect(violationsIn(wiped, checkAcknowledgedWritesPresent).map((violation) => violation.node)).toEqual(['n2']);
   });
 
-  it('catches a concurrent write that replicas dropped although their clocks cover it (a lost update)', () => {
+  it('catches a lost update: replicas dropped a concurrent write although their clocks cover it', () => {
     const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent);
     expect(verdict.map((violation) => violation.node)).toEqual(['n1', 'n2', 'n3']);
     expect(verdict.map(({ sentence }) => sentence)[0]).toContain('put r1 of k (n1:1) was acknowledged');

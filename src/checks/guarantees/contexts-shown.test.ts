@@ -24,7 +24,7 @@ describe('checkContextsShown', () => {
     expect(violationMessages(blind().by('n1', answered(2, 'k')), checkContextsShown)).toEqual([]);
   });
 
-  it('accepts any context returned with a version whose creation is not in the trace (swarm seed 9397)', () => {
+  it('skips a response that contains a version whose write is not in the trace (swarm seed 9397)', () => {
     const traceWithGet = (shown: string) =>
       blind().by('n1', answered(9, 'k', { op: 'get', context: clock(shown), siblings: [sibling(shown, 'c')] }));
     expect(violationMessages(traceWithGet('n1:3'), checkContextsShown)).toEqual([]);

@@ -52,7 +52,7 @@ const markedDown = (): TraceBuilder =>
     .by('n1', declared('n2', 'n4'));
 
 describe('checkGossipSanity (rules 22–24)', () => {
-  it('allows a repeated heartbeat from a member that left the ring and was restored (swarm seed 565)', () => {
+  it('allows a repeated heartbeat from a node whose removal from the ring was undone (swarm seed 565)', () => {
     const adopted = (epoch: number, changes: readonly RingChange[]): EventBody => ({
       kind: 'RingAdopted',
       term: 0,
@@ -72,7 +72,7 @@ describe('checkGossipSanity (rules 22–24)', () => {
     ).toHaveLength(1);
   });
 
-  it('passes when a node is marked down after a confirmed suspicion, then refutes it and is marked up', () => {
+  it('passes when a suspected node is marked down, refutes the suspicion and is marked up again', () => {
     const trace = markedDown()
       .by('n4', { kind: 'VerdictLearned', of, incarnation: 1, from: node('n1') })
       .by('n3', { kind: 'SuspicionRefuted', incarnation: 2, heardFrom: node('n1') })

@@ -35,7 +35,7 @@ describe('checkHandedOffEverywhere', () => {
     ]);
   });
 
-  it('lets an owner lack a handed-off version only if it purged a tombstone that deleted it (rule 28)', () => {
+  it('lets an owner lack a handed-off version only if that version was deleted and purged (rule 28)', () => {
     const reaped: EventBody = {
       kind: 'TombstoneReaped',
       key: 'k',
@@ -52,7 +52,7 @@ describe('checkHandedOffEverywhere', () => {
     expect(violationMessages(deletedAt('n3:1').by('n2', given), checkHandedOffEverywhere)).toHaveLength(1);
   });
 
-  it('lets a wiped owner lack a handed-off version only if it had stored and acknowledged it (rule 32)', () => {
+  it('lets a wiped owner lack a handed-off version only if it stored and acknowledged the version first (rule 32)', () => {
     const acknowledged = (to: string): EventBody => ({
       kind: 'MessageSent',
       id: messageId(`n3>${to}#1`),

@@ -76,7 +76,7 @@ describe('a register’s history is not linearizable', () => {
     expect(verdict?.violation?.sentence).toContain(`${blocked}: no order of the operations on k`);
   });
 
-  it('from the first response that no valid order explains, and the violation has that response’s time', () => {
+  it('when gets are stale, and the violation is reported at the time of the first stale response', () => {
     const history = [
       operation('put a', 1, 2),
       operation('put b', 3, 4),

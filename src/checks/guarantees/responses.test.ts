@@ -172,7 +172,7 @@ describe('checkDurableBeforeResponse (rules 26, 34)', () => {
     expect(violationMessages(wiped, checkDurableBeforeResponse)).toHaveLength(1);
   });
 
-  it('under last-write-wins, lets a node acknowledge a write if it stores another with a later timestamp', () => {
+  it('under last-write-wins, lets a node acknowledge a write if the node holds a version with a later timestamp', () => {
     // n5 acknowledges the write n1:1 while its hint holds only n1:3. `second` and `third` are the timestamps of n1:2
     // and n1:3, two concurrent writes that both replace n1:1.
     const times = (second: number, third: number): TraceBuilder => {
@@ -208,7 +208,7 @@ describe('the session guarantee checks (rule 17)', () => {
       .by(via, asked(request, 'get'))
       .by(via, answered(request, 'k', { op: 'get', context: clock(context), siblings }));
 
-  it('checkMonotonicReads passes a client whose reads never go back, even if another reads older data', () => {
+  it('checkMonotonicReads passes if each client’s reads are monotonic, even if another client reads older data', () => {
     expect(violationMessages(get(get(written(), 2, 'n1', 'n1:1'), 3, 'n1', 'n1:1 n2:1'), checkMonotonicReads)).toEqual(
       [],
     );

@@ -52,7 +52,7 @@ describe('the checks on resurrected values (rule 28)', () => {
     expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
   });
 
-  it('with `grace-only`, allow a resurrected value as a sibling of a later write that has not seen it', () => {
+  it('with `grace-only` purging, allow a resurrected value to be a sibling of a later blind write', () => {
     const withResurrection = (settings: object) => {
       const reaped = { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'grace-only' } as const;
       const trace = deleted('ok', settings).by('n2', reaped);

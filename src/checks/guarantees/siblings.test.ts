@@ -61,7 +61,7 @@ describe('checkCausalMaxima (rules 9–13)', () => {
     ]);
   });
 
-  it('does not assume that a version with no traced creation supersedes its siblings (swarm seed 24554)', () => {
+  it('does not assume that a version supersedes its siblings if its write is not in the trace (swarm seed 24554)', () => {
     const untraced = sibling('n3:1', 'torn');
     const recovered = stored('k', 'n1:2 n2:1 n3:1', [C, untraced], 'recovered');
     const trace = twoBlind().by('lab', started('n1'));
@@ -175,7 +175,7 @@ describe('checkPutReplacesCovered (rules 9, 10)', () => {
     ).toEqual(['n1:2 of k, created for r3, was based on [n1:1], but its client sent []']);
   });
 
-  it('accepts a sibling that is first traced in a recovered hint (swarm seed 351, 2,000 operations)', () => {
+  it('lets a put keep a sibling from a hint that was loaded at start-up (swarm seed 351, 2,000 operations)', () => {
     const owner = node('n1');
     const kept = { kind: 'HintStored', key: 'k', owner, held: 1 } as const;
     const both = [sibling('n3+1:1', 'b'), sibling('n3+1:2', 'c')];

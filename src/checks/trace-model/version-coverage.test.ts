@@ -5,7 +5,7 @@ import { opened } from '../testing/run-check';
 import { runFromTrace } from './run';
 import { VersionCoverage } from './version-coverage';
 
-it('under last-write-wins, a replica covers a version until the trace shows that version is newer', () => {
+it('under last-write-wins, a replica is assumed to supersede a version until timestamps show otherwise', () => {
   const [held, later, lost] = [dot('n1:1'), dot('n2:1'), dot('n3:1')];
   const accounted = new VersionCoverage(runFromTrace(opened({ conflicts: 'last-write-wins' }).events));
   const copy = { clock: [], siblings: [sibling('n1:1', 'v')] };
@@ -17,7 +17,7 @@ it('under last-write-wins, a replica covers a version until the trace shows that
       losers: [{ dot: lost, writtenMs: 1 }],
     }).events;
   for (const event of overruled(later, 20)) accounted.apply(event);
-  expect(accounted.isCoveredByReplica('k', copy, later)).toBe(true); // the held version's timestamp is not known yet
+  expect(accounted.isCoveredByReplica('k', copy, later)).toBe(true); // the timestamp of `held` is not known yet
   for (const event of overruled(held, 10)) accounted.apply(event);
   expect(accounted.isCoveredByReplica('k', copy, later)).toBe(false);
   expect(accounted.isCoveredByReplica('k', copy, lost)).toBe(true);

@@ -15,7 +15,7 @@ function queueWith(claim = () => true) {
   return { queue, finish, responses };
 }
 
-it('the queue runs eight requests at a time, ignores duplicates and drops those of a removed student', async () => {
+it('the queue runs eight requests at a time, ignores duplicates and drops a removed student’s request', async () => {
   const { queue, finish, responses } = queueWith();
   for (const number of [1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 10]) queue.enqueueRequestOf(student(number));
   expect([finish.size, queue.size]).toEqual([8, 10]);
@@ -27,7 +27,7 @@ it('the queue runs eight requests at a time, ignores duplicates and drops those 
   expect(queue.size).toBe(8);
 });
 
-it('the queue reports a request started before a reload as “unknown” instead of repeating it', async () => {
+it('the queue does not repeat a request that started before a reload, and reports its outcome as “unknown”', async () => {
   const { queue, finish, responses } = queueWith(() => false);
   queue.enqueueRequestOf(student(1));
   await expect.poll(() => responses).toMatchObject([{ student: 1, seq: 1, outcome: 'unknown' }]);

@@ -5,7 +5,7 @@ import { MAX_CART_ITEMS, MAX_ITEM_LENGTH, MAX_LISTED_ITEMS, MAX_MESSAGE_BYTES } 
 import { responseSchema } from '../wire/schemas';
 import { executeCartRequest } from './shared-cart';
 
-it('the cart keeps edits from both sides of a partition, and merging them resurrects a removed item', async () => {
+it('concurrent cart edits across a partition become siblings, and merging them brings back a removed item', async () => {
   const lab = await create();
   const edit = (name: string, via: string, op: 'add' | 'remove', item: string) =>
     executeCartRequest(lab, name, via, { seq: 1, op, item });

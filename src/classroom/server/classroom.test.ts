@@ -191,7 +191,7 @@ describe.each([
     expect(bo.view?.vote?.choice).toBe(1);
   });
 
-  it('executes a request once if the student resends it after the teacher freezes input', long, async () => {
+  it('executes a student’s request only once, even if it is resent after the teacher freezes input', long, async () => {
     const { key, teach, join, separateNetwork } = await start();
     const executed: unknown[] = [];
     const queue = new RequestQueue({
@@ -217,7 +217,7 @@ describe.each([
     expect(executed).toEqual([['Ann', { seq: 1, op: 'add', item: 'pen' }]]);
   });
 
-  it('restores a student’s vote and a teacher’s tally and unanswered requests after reloads', async () => {
+  it('restores votes and unanswered requests after the teacher or a student reloads', async () => {
     const { key, teach, join, connect } = await start();
     const credentials = { secret: randomSecret(), key };
     const teacher = await teach(credentials);
@@ -288,7 +288,7 @@ describe.each([
     await eventually(() => socket.connected).toBe(false);
   });
 
-  it('rate-limits wrong class codes but still admits clients with a token or the QR code', long, async () => {
+  it('rate-limits guesses at the class code, but still admits returning students and QR code users', long, async () => {
     const { teach, join, connect, rawSocket } = await start();
     const teacher = await teach();
     const ann = await join(teacher, 'Ann');
@@ -301,7 +301,7 @@ describe.each([
     expect((await connect({ token: ann.view?.token ?? '' })).status).toBe('connected');
   });
 
-  it('tolerates case and spaces in class codes, cleans names, and admits a retried join once', async () => {
+  it('ignores case and spaces in class codes, sanitises names, and does not duplicate a retried join', async () => {
     const { teach, join, connect, rawSocket } = await start();
     const teacher = await teach();
     const code = ` ${teacher.room?.code.toLowerCase().replace(/^.../, '$& ')} `;
@@ -345,7 +345,7 @@ describe.each([
     await eventually(async () => (await teach()).status).toBe('connected');
   });
 
-  it('admits a full class from one IP address, and one more student for each one removed', long, async () => {
+  it('admits a full class from one IP address, and frees one seat for each removed student', long, async () => {
     const { teach, join } = await start();
     const teacher = await teach();
     const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));

@@ -103,7 +103,7 @@ describe('a conductor whose clock runs on demand', () => {
 
   it('reaches the same lab time and trace hash on a fast and a slow machine', async () => {
     const ends: unknown[] = [];
-    const link = { latency: { minMs: 400, maxMs: 600 }, loss: 0, duplicate: 0 }; // makes windows outlast most time slices
+    const link = { latency: { minMs: 400, maxMs: 600 }, loss: 0, duplicate: 0 }; // slow links make the simulation windows long
     const settings = settingsFrom({ link, replicaTimeoutMs: 2000, requestTimeoutMs: 5000, suspectAfterMs: 9000 });
     for (const msPerLook of [0, 3, 1000]) {
       const { conductor, clock } = await openConductor(inProcess(), { settings });
@@ -146,7 +146,7 @@ describe('a conductor whose clock is playing', () => {
     expect(conductor.state()).toMatchObject({ now: paused, transport: 'paused', pace: 0 });
   });
 
-  it("at 'auto' speed, slows down so that a message takes 1.5 s, but not for a request to a paused node", async () => {
+  it("at 'auto' speed, slows down to show each message for 1.5 s, unless a request waits on a paused node", async () => {
     const { conductor, clock } = await openConductor();
     await conductor.play('auto');
     await clock.pass(200);
@@ -254,7 +254,7 @@ function hinderedExecutor(hinder: (report: MaybePromise<HostReport>) => MaybePro
 }
 
 describe('when the executor misbehaves', () => {
-  it("an unresponsive node makes the lab 'stalled', with a message naming it, until it responds", async () => {
+  it("the lab is 'stalled' while a node does not respond, and the message names that node", async () => {
     let answer = (): void => {};
     let stuck = true;
     const executor = hinderedExecutor((report) =>
@@ -278,7 +278,7 @@ describe('when the executor misbehaves', () => {
     expect(conductor.state()).toMatchObject({ phase: 'open', problem: undefined });
   });
 
-  it("an error puts the lab in the 'failed' phase, with its message, and rejects pending calls", async () => {
+  it("an executor error puts the lab in the 'failed' phase and rejects pending calls", async () => {
     const executor = hinderedExecutor(() => Promise.reject(new Error('the floor is gone')));
     const { conductor, states } = await openConductor(executor);
     await expect(conductor.runUntil(labTime(SECOND))).rejects.toMatchObject({ code: 'lab-failed' });

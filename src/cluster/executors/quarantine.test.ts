@@ -8,7 +8,7 @@ import { expectSync } from '../testing/scripts';
 
 const file = (name: string, byte: number): ExportedFile => [name, new Uint8Array(40).fill(byte)];
 
-it('quarantining a corrupt disk discards all files of the disk that was quarantined before it', () => {
+it('quarantining a corrupt disk replaces the previously quarantined files', () => {
   const [disk, aside] = [memoryDisk(), memoryDisk()];
   expectSync(runSteps(replaceFiles(disk, [file('CURRENT', 1), file('000007.log', 2)])));
   expectSync(runSteps(quarantineDisk(disk, aside)));

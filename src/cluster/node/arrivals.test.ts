@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Arrivals } from './arrivals';
 
-it('Arrivals counts the messages sent before a given time window, in whatever order they arrive', () => {
+it('Arrivals counts the messages sent before a given simulation window, even if they arrive out of order', () => {
   const arrivals = new Arrivals();
   arrivals.recordArrival(3, 2); // 2 messages from a sender already in window 3
   expect(arrivals.countBefore(3)).toBe(0);

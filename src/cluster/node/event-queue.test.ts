@@ -36,7 +36,7 @@ describe('a node’s event queue', () => {
     expect(queue.nextAt).toBeUndefined();
   });
 
-  it('drops obsolete events from a FIFO lane to make room for new ones', () => {
+  it('drops obsolete timeout events to make room for new ones', () => {
     const queue = new EventQueue(1000, ({ order }) => order % 100 > 0);
     for (let order = 0; order < 5000; order++) queue.push(event(order, 1, order), 'time-outs');
     expect(() => queue.throwIfOverloaded()).not.toThrow();
@@ -45,7 +45,7 @@ describe('a node’s event queue', () => {
     expect(left.filter((order) => order % 100 === 0)).toEqual(Array.from({ length: 50 }, (_, i) => 100 * i));
   });
 
-  it('makes throwIfOverloaded throw once an event has exceeded the queue’s capacity', () => {
+  it('throws from throwIfOverloaded once its capacity has been exceeded', () => {
     const queue = new EventQueue(2);
     queue.push(event(1, 1, 0));
     queue.push(event(2, 1, 1));

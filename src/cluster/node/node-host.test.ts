@@ -146,7 +146,7 @@ describe('NodeHost', () => {
     ]);
   });
 
-  it('sends one message batch per destination and run() call, and reports its size and first arrival time', () => {
+  it('sends one batch per destination in each run() call, and reports each batch’s size and earliest arrival time', () => {
     const { host, posted } = hostOf(() => [toN2, { ...toN2, to: n3 }, toN2], { first: [tick] });
     expectSync(host.start());
     const { sent } = expectSync(host.run(grant(101, { window: 7 })));

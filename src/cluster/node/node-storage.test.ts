@@ -22,7 +22,7 @@ it('a write is never committed if its append fails because of a compaction error
     expectSync(storage.append([{ key: `key ${number++ % 20}`, value: utf8(`${number} ${'x'.repeat(80)}`) }]));
   const appendAll = (): void => {
     for (;;) {
-      if (kinds.includes('TableWritten')) disk.inject({ kind: 'FailRead' }); // fails the next compaction
+      if (kinds.includes('TableWritten')) disk.inject({ kind: 'FailRead' }); // makes the next compaction fail
       append();
       expectSync(storage.commit());
     }

@@ -6,7 +6,7 @@ import { TraceFilter } from './trace-filter';
 const set = { clock: [], siblings: [] };
 
 describe('the trace filter', () => {
-  it('hides the requests and read repairs of a metrics-only load, but never hides hint deliveries', () => {
+  it('omits messages caused by a metrics-only load from the trace, but keeps hint deliveries', () => {
     const filter = new TraceFilter();
     filter.inUntracedRequest = true;
     const isHidden = (message: Message): boolean => filter.hidesMessage(message);

@@ -10,7 +10,7 @@ it('each pair of initial nodes shares its own channel, and both nodes compute th
   expect(new Set(nodes.flatMap((node) => [...pairsOf(node).values()])).size).toBe(66);
 });
 
-it('a node has no pairwise channels if it was added later or the cluster has more than 12 nodes', () => {
+it('a node gets no per-peer BroadcastChannels if it joined later or the cluster has more than 12 nodes', () => {
   expect(channelsOf('lab', 'n6', initialNodes(5))).toEqual({ channel: 'ringside/lab/n6', pairs: new Map() });
   expect(channelsOf('lab', 'n1', initialNodes(13)).pairs.size).toBe(0);
 });

@@ -56,7 +56,7 @@ it('a student id gives the same exercise variant in every release, regardless of
 it.each([
   ['n4', CART, true],
   ['n3', CART, false],
-])('a variant’s goal is met only if the hint is for the node that it names (%s)', (node, key, holds) => {
+])('an exercise variant is solved only by a hint for the node that the variant specifies (%s)', (node, key, holds) => {
   const solution = [
     [1000, kill(node)],
     [1000, put('phone', key, 'pen')],
@@ -90,7 +90,7 @@ it.each([
   await expect(verifyAssignment(assignmentOf(item))).rejects.toThrow(message);
 });
 
-it('verifyAssignment accepts solvable exercises and rejects one that needs no commands', { tags: 'long' }, async () => {
+it('verifyAssignment accepts solvable exercises and rejects one that starts out solved', { tags: 'long' }, async () => {
   const formula = customItem({ formula: `HintStored(owner = 'n4' and key = '${CART}')` });
   await verifyAssignment(
     assignmentOf(formula, customItem({ builtIn: 'two-truths' }), exerciseItem('two-truths', { settings: { w: 3 } })),

@@ -17,7 +17,7 @@ function isAccepted(copy: StudentWork, seed: number): boolean {
 }
 
 it.each(EXERCISES.filter(({ variation }) => variation !== undefined))(
-  'variants of $name are solvable, and reject the solution of another student',
+  'variants of $name are solvable, and at least 95 % of them reject another student’s solution',
   { tags: 'long' },
   ({ name }) => {
     const item = exerciseItem(name);

@@ -16,7 +16,7 @@ const heldOn = (work: StudentWork, seeds: readonly number[]): number =>
   seeds.filter((seed) => checkGoalWithSeed(work, seed).holds).length;
 
 it.each(EXERCISES)(
-  '$name: the reference solution passes on at least 95 % of seeds, and a near miss on none',
+  '$name: the reference solution passes on at least 95 % of seeds, and an almost correct attempt on none',
   (exercise) => {
     const tried = REFERENCE_ATTEMPTS[exercise.name];
     if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);

@@ -19,7 +19,7 @@ describe.each(EXERCISES)('the exercise $name', (exercise) => {
   const tried = REFERENCE_ATTEMPTS[exercise.name];
   if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);
 
-  it('is solved by its reference solution in exactly par commands, using only allowed actions', () => {
+  it('is solved by its reference solution, with only allowed actions and the target number of commands', () => {
     const work = workOf(exercise, tried.solution, tried.choice);
     expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: true });
     expect(countCommands(work)).toBe(exercise.par);
@@ -87,7 +87,7 @@ it('the crash-recovery exercise is not solved if the memtable was never flushed'
   expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: false, says: expect.stringContaining('no SSTable') });
 });
 
-it('following the last hint solves read-the-past, although it differs from the reference solution', () => {
+it('the read-the-past exercise accepts the solution described in its last hint', () => {
   const work = workOf(getExercise('read-the-past'), [
     [1000, put('phone', 'cart:alice', 'old')],
     [1000, cut('n4', 'n1 n2 n3 n5')],

@@ -1,5 +1,5 @@
-// Tries all short command sequences, varying the client, node and delay, to check that none solves an exercise in fewer
-// commands than its par.
+// Checks that no exercise can be solved in fewer commands than its par (its target number of commands). Tries all short
+// command sequences, varying the client, node and delay.
 import { beforeAll, expect, inject, it } from 'vitest';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import { EXERCISES } from '../content/exercises/index';

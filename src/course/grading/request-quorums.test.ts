@@ -11,7 +11,7 @@ const CART = 'cart:alice';
 it.each([
   ['n1', true, 'With R = 2, laptop read ["pen"] from n1 and n3. With R = 3, it read “ink”.'],
   ['n4', false, 'Only R may differ'],
-])('read-quorums is solved only if both gets use the same node (second get via %s)', (via, holds, feedback) => {
+])('the read-quorums exercise requires both gets to use one node (second get via %s)', (via, holds, feedback) => {
   const work = workOf(READ_QUORUMS, [
     [1000, cut('n4', 'n1 n2 n3 n5')],
     [9000, put('phone', CART, 'ink', 'n4', { w: 'one' })],
@@ -28,7 +28,7 @@ it.each([
   ['n5 n6 n7 n8', 'phone', 'n5', false, 'It must return a write from each side'],
   ['n8', 'laptop', 'n5', false, 'still connected'],
 ])(
-  'isolated-datacenters is graded correctly with east cut off from %s and %s writing via %s',
+  'the isolated-datacenters exercise is graded correctly when east is cut off from %s and %s writes via %s',
   (west, client, via, holds, feedback) => {
     const work = workOf(ISOLATED_DATACENTERS, [
       [1000, cut('n1 n2 n3 n4', west)],

@@ -22,7 +22,7 @@ it('a link cannot redefine a built-in exercise', () => {
   expect(() => parseTaskLink('#exercise=zombie&definition=x')).toThrow('is a built-in exercise');
 });
 
-it('a result is graded normally even if its end time is earlier than the exercise’s setup', () => {
+it('a result file is graded normally even if it claims to end before the exercise’s setup has finished', () => {
   const saved = JSON.parse(readFileSync(fixturePath('released/b12e556/results/read-your-own.json'), 'utf8'));
   const isGoalMet = (choice: number) =>
     checkGoalWithSeed(parseResultFile(JSON.stringify({ ...saved, choice, until: 0 })).work, 1).holds;

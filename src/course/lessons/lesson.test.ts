@@ -79,7 +79,7 @@ describe('a lesson', () => {
     ]);
   });
 
-  it('has its glossary links parsed from format version 2 on, but never inside stored values', async () => {
+  it('supports glossary links in format version 2 and later, but not inside stored values', async () => {
     const step = { do: [{ put: ['k', '[[ring]]'], as: 'first' }], say: '[[Hints|hint]] hold {first.value}' };
     const play = async (version: number) =>
       (await narrateLesson(parseLesson(lesson([step], { version })).lesson)).steps[0];
@@ -100,7 +100,7 @@ describe('a lesson', () => {
     expect(await wrongIn({ do: [PUT], ask })).toEqual([expect.stringMatching(/^“Is it ok\?” has 2 correct answers/)]);
   });
 
-  it('stops at a step that cannot complete and gives its line', async () => {
+  it('stops at a step that cannot complete, and reports that step’s line number', async () => {
     const { lesson: read, where } = parseLesson(
       lesson([{ say: 'It.', do: [{ until: 'HintStored.count > 0', withinMs: 50 }] }]),
     );

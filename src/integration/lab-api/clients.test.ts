@@ -53,7 +53,7 @@ describe('concurrent client programs', () => {
       expect(Math.max(...pauses)).toBeLessThan(150_000);
     }));
 
-  it('continue after W acknowledgements, so with R = W = 1 another client can read a stale value', () =>
+  it('resume after W acknowledgements, so with R = W = 1 another client can read a stale value', () =>
     inLab(
       async (lab) => {
         const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];

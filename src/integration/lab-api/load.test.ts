@@ -61,7 +61,7 @@ describe('generated load', () => {
     await lab.close();
   });
 
-  it('gives the same metrics in metrics-only mode, but leaves the guarantees undecided', async () => {
+  it('gives the same metrics in metrics-only mode, where the guarantees cannot be checked', async () => {
     const [traced, metricsOnly] = [await create({}, { seed: 6 }), await create({}, { seed: 6 })];
     const { staleReads, ...figures } = await underFault(traced, LOAD);
     const result = await underFault(metricsOnly, { ...LOAD, trace: 'counts' });

@@ -39,9 +39,7 @@ function inViews(lab: ObservableLab, node: NodeId): readonly string[] {
   return [...copies, ...hints.map(({ key, owner, holds }) => `${key} for ${owner}: ${holds.join(' ')}`)];
 }
 
-/**
- * Returns whether the trace reflects the node's disk. An imported or corrupted disk appears only once its node starts.
- */
+/** False for a crashed node, or if its disk was imported or corrupted and the node has not started since. */
 const isDiskTraced = (lab: ObservableLab, node: NodeId): boolean => {
   const { state } = lab.view('nodes').get(node) ?? {};
   const { imported, flipped } = lab.view('storage').get(node) ?? {};
@@ -56,7 +54,7 @@ async function damageTables(lab: ObservableLab): Promise<void> {
 const SETTINGS = { antiEntropyIntervalMs: 1000, memtableBytes: 40_000, tombstoneGraceMs: 2000 } as const;
 
 it.each(sweep({ whole: 100, sample: 2 }))(
-  'the views show exactly the records on each node’s disk: seed %i',
+  'the replicas and hints reported by lab.view() match the records on each node’s disk: seed %i',
   async (seed) => {
     const lab = await create(SETTINGS, { seed });
     const fill = (key: string) => lab.put(key, key.padEnd(3000, '.'));

@@ -1,5 +1,5 @@
-// A `cp` node that is wiped while it gains ranges loses the writes that it acknowledged for them. It must rebuild those
-// ranges too, although it does not own them yet (rules 18, 31, 32).
+// A `cp` node that is wiped while joining loses the writes that it acknowledged for its new ranges. It must rebuild
+// those ranges, although it does not own them yet (rules 18, 31, 32).
 import { expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -22,7 +22,7 @@ it('a cp node that is wiped while joining serves no reads until it has rebuilt i
   await lab.cut('n1', 'n2');
   expect(await lab.put('k', 'kept', { via: 'n2' })).toMatchObject({ outcome: 'ok' }); // n1 misses this write
   await lab.heal('n1', 'n2');
-  await runUntilEvent(lab, 'RangesReceived', 'n4'); // n4 reports this to the claimant, n1, which takes 3 s
+  await runUntilEvent(lab, 'RangesReceived', 'n4'); // n4's report takes 3 s to reach the claimant, n1
 
   for (const other of ['n2', 'n3']) await lab.cut('n4', other, { oneWay: true });
   await lab.wipe('n4'); // n1 receives n4's report before it learns of this wipe

@@ -122,7 +122,7 @@ describe('anti-entropy (rule 30)', () => {
 });
 
 describe('to bound message size, anti-entropy (rule 30)', () => {
-  it('lists at most 256 keys per node and exchanges 32 at a time', async () => {
+  it('lists at most 256 keys per node in each exchange, and transfers them in batches of 32', async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3, merkleBuckets: 4 }, { seed: 4 });
     await fill(lab, 1300, (i) => `value ${i}`);
     await lab.wipe('n1');

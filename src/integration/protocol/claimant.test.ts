@@ -40,7 +40,7 @@ describe('the claimant (rule 33)', () => {
 });
 
 describe('a former claimant that was replaced during a partition (rule 33)', () => {
-  it('does not reject a proposed change, because its own ring may be out of date', async () => {
+  it('does not reject a node’s join on the basis of its own outdated ring', async () => {
     const nodes = [{ id: 'n1' }, { id: 'n2' }, { id: 'n3', capacity: 2 }];
     const lab = await create({ ...QUIET, nodes, placement: 'equal-partitions', partitions: 4 }, { seed: 11 });
     await lab.partition([['n1'], ['n2', 'n3']]);
@@ -49,8 +49,7 @@ describe('a former claimant that was replaced during a partition (rule 33)', () 
     await lab.cut('n1', 'n5');
     await lab.runFor(15_000);
     expect(membersOf(lab)).toEqual(['n1', 'n2', 'n5']);
-    // In n1's stale ring, all four partitions are taken, so n6 would not fit. n1 must not reject the join for that
-    // reason.
+    // n1's stale ring has no free partition for n6, but n1 must not reject the join.
     const joins = await lab.addNode({ id: 'n6', seed: 'n1' });
     for (const other of ['n2', 'n3', 'n4', 'n5'])
       if (lab.view('nodes').has(other as NodeId)) await lab.cut('n6', other);
@@ -64,7 +63,7 @@ describe('a former claimant that was replaced during a partition (rule 33)', () 
 });
 
 describe('a failed claimant election (rule 33)', () => {
-  it('does not stop its voters from following the existing claimant once the candidate is dead', async () => {
+  it('does not stop the nodes that voted from following the current claimant after the candidate dies', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.partition([
       ['n2', 'n4'],
@@ -133,7 +132,7 @@ describe('after a disk wipe (rules 31, 33)', () => {
     await lab.close();
   });
 
-  it('a candidate for claimant that missed a join also asks the joining node to vote (swarm seed 24)', async () => {
+  it('a node that missed a join counts the new node as a voter when it runs for claimant (swarm seed 24)', async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     await lab.partition([['n3'], ['n1', 'n2']]);
     await lab.wipe('n3');

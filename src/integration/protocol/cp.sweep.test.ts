@@ -14,8 +14,8 @@ const configOf = (seed: number): SettingsInput => ({
   requestTimeoutMs: 500,
   antiEntropyIntervalMs: 500,
   readRepair: seed % 2 === 0,
-  // Half of the seeds truncate clocks to one entry (rule 14). That must be safe, because the newest entry, which
-  // decides the register's value, is kept.
+  // Half of the seeds truncate clocks to one entry (rule 14). This is safe because truncation keeps the newest entry,
+  // which decides the register's value.
   clockLimit: seed % 4 < 2 ? 10 : 1,
   // Half of the seeds purge tombstones during the workload; later writes must still be ordered after them (rule 28).
   ...(seed % 8 < 4 ? {} : { tombstoneGraceMs: 300 }),

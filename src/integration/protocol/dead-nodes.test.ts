@@ -19,7 +19,7 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
     await expectAllKeys(lab);
   });
 
-  it('a removed node leaves even if every member that it knew was replaced while it was partitioned away', async () => {
+  it('a removed node leaves even if all its peers were replaced while it was partitioned', async () => {
     const lab = await createPopulatedLab({ nodes: 3, n: 2, r: 1, w: 2 });
     await lab.partition([['n3']]);
     await lab.removeNode('n3');
@@ -44,7 +44,7 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
     await expectAllKeys(lab);
   });
 
-  it('a join that needs an earlier removal to free a partition waits for it instead of being rejected', async () => {
+  it('a join to a full ring is not rejected, but waits for a pending node removal to make room', async () => {
     const lab = await createPopulatedLab({ nodes: 4, placement: 'equal-partitions', partitions: 4 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -97,7 +97,7 @@ describe.each(['ap', 'cp'] as const)('when a dead node blocks a ring change in %
 });
 
 describe('when two of five nodes are dead (rule 33)', { tags: 'long' }, () => {
-  it('removing a live node waits until they are replaced, because it would leave no live majority', async () => {
+  it('removing a live node would leave no live majority, so it waits until the dead nodes are replaced', async () => {
     const lab = await createPopulatedLab({ nodes: 5, w: 3 });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     await lab.removeNode('n3');
@@ -107,7 +107,7 @@ describe('when two of five nodes are dead (rule 33)', { tags: 'long' }, () => {
     await expectAllKeys(lab);
   });
 
-  it('in cp mode, replacing them would lose data, so it waits until they are removed a second time', async () => {
+  it('in cp mode, replacing them could lose data, so the user must confirm by removing them again', async () => {
     const lab = await createPopulatedLab({ nodes: 5, consistency: 'cp' });
     for (const node of ['n4', 'n5']) await lab.kill(node);
     for (const node of ['n4', 'n5']) await lab.replaceNode(node);
@@ -139,7 +139,7 @@ describe.each(['ap', 'cp'] as const)(
       await expectAllKeys(lab);
     });
 
-    it('so a removal finishes even if two of five nodes die, including the claimant', { tags: 'long' }, async () => {
+    it('so a node can leave even if two of five nodes die, including the claimant', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 5, w: 3, consistency });
       await lab.kill('n2');
       await lab.removeNode('n5');

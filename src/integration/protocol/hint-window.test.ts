@@ -128,7 +128,7 @@ describe('a hint older than the hint window (rule 26)', () => {
     await lab.close();
   });
 
-  it('is dropped based on the age of the oldest version that it still holds', async () => {
+  it('is dropped only when the oldest version that it still holds has exceeded the window', async () => {
     const lab = await create(WINDOW, { seed: 1 });
     await lab.kill(extendedPreferenceList(lab, 'k')[2]);
     await lab.runFor(9000);

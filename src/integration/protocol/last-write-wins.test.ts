@@ -42,7 +42,7 @@ describe('a lost update after writes on both sides of a partition', () => {
 });
 
 describe('under last-write-wins, the later of two sequential writes', () => {
-  it('wins even at 0.1 to 0.3 ms latency, with or without a context, on any coordinator', async () => {
+  it('wins on any coordinator, with or without a context, even if the writes are under a millisecond apart', async () => {
     const latency = { minMs: 0.1, maxMs: 0.3 };
     const disk = { minMs: 0.001, maxMs: 0.001 };
     const lab = await create({ conflicts: 'last-write-wins', link: { latency }, disk }, { seed: 5 });
@@ -61,7 +61,7 @@ describe('under last-write-wins, the later of two sequential writes', () => {
 });
 
 describe('a node’s clock', () => {
-  it('that runs behind makes a delete lose under last-write-wins, and the response explains why', async () => {
+  it('that runs behind causes a delete to be discarded under last-write-wins, and the response says why', async () => {
     const lab = await create({ conflicts: 'last-write-wins' }, { seed: 3 });
     const { context = '', coordinator: via } = await lab.put('k', 'v');
     await lab.setClock(via, { offsetMs: -60_000 });
@@ -70,7 +70,7 @@ describe('a node’s clock', () => {
     await lab.close();
   });
 
-  it('affects only version timestamps when it is skewed, and nothing else in the trace', async () => {
+  it('can be skewed without changing anything in the trace except version timestamps', async () => {
     const traceOf = async (offsetMs: number): Promise<unknown[]> => {
       const lab = await create({}, { seed: 3 });
       await lab.setClock('n1', { offsetMs, driftPpm: offsetMs });

@@ -90,7 +90,7 @@ describe('restoring an export from before a key was deleted and purged (rule 31)
     await lab.close();
   });
 
-  it('in cp mode, lets a new write through the restored node win over the deleted value', async () => {
+  it('in cp mode, does not let the deleted value override a new write through the restored node', async () => {
     const { lab, zip } = await deletedSinceTheExport({ consistency: 'cp' });
     await restoreDisk(lab, 'n1', zip);
     await lab.runFor(20_000);

@@ -171,7 +171,7 @@ describe('a heartbeat (rule 22)', () => {
     for (const { n, push3 } of rows.filter((row) => row.n <= 30)) {
       const rounds = await roundsToAll(n);
       const mean = rounds.reduce((sum, one) => sum + one, 0) / rounds.length;
-      // Gossip rounds are not synchronised here, so an update often travels several hops in one round.
+      // Our nodes do not gossip in lockstep, so an update can travel several hops per round and beat the simulation.
       expect(mean).toBeLessThan(push3.mean);
       expect(rounds.at(Math.floor(rounds.length * 0.99))).toBeLessThan(push3.p99);
     }

@@ -41,7 +41,7 @@ describe('a merge module passed to the checker', () => {
       { default: ({ base, mine, theirs }: Record<'base' | 'mine' | 'theirs', Card>) => mergeCard(base, mine, theirs) },
       '({ base, mine, theirs })',
     ],
-  ])('has its function %s detected and called directly (%#)', async (name, module, signature) => {
+  ])('is searched for the function %s, which is then called directly (%#)', async (name, module, signature) => {
     const { verdict, call, text } = await runMergeCheck(CARD, { module });
     expect([verdict, call], text).toEqual(['passed', { name, signature, isDirect: true }]);
   });
@@ -114,14 +114,14 @@ describe('given a framework’s conflict handler, the checker', () => {
     expect([verdict, conflict.merged], text).toEqual(['passed', undefined]);
   });
 
-  it('suggests the winner “remote” for a handler that keeps the server’s document', async () => {
+  it('suggests `winner: "remote"` if the handler always keeps the server’s document', async () => {
     const module = (input: States) => input.realMasterState;
     const { verdict, suggestion } = await runMergeCheck(CARD, { module });
     expect([verdict, suggestion?.model.winner]).toEqual(['inconclusive', 'remote']);
     expect((await runMergeCheck({ ...CARD, ...suggestion }, { module })).verdict).toBe('passed');
   });
 
-  it('suggests the winner “local” for WatermelonDB’s default, which keeps the local columns', async () => {
+  it('suggests `winner: "local"` for WatermelonDB’s default resolver, which keeps local changes', async () => {
     const module = (table: string, local: Row, _remote: Row, resolved: Row) =>
       table === 'records' && typeof local._changed === 'string' ? resolved : undefined;
     const { verdict, suggestion } = await runMergeCheck(CARD, { module });
@@ -129,7 +129,7 @@ describe('given a framework’s conflict handler, the checker', () => {
     expect((await runMergeCheck({ ...CARD, ...suggestion }, { module })).verdict).toBe('passed');
   });
 
-  it('lets a PouchDB resolver leave some conflicts unresolved, but not all', async () => {
+  it('passes a PouchDB resolver that skips some conflicts, but is inconclusive if it skips all', async () => {
     const input = {
       base: { done: 1 },
       siblings: [{ done: 2 }, { done: 3 }],
@@ -166,7 +166,7 @@ it.each<[string, object, RegExp]>([
   expect([verdict, text]).toEqual(['inconclusive', expect.stringMatching(question)]);
 });
 
-it('the checker lists every violated merge law that is not waived, with data loss first', async () => {
+it('the checker lists each violated merge law, data loss first, and omits waived laws', async () => {
   const input = { ...CARD, mergeFunction: '(o, [a, b]) => ({ ...b, title: a.title === o.title ? b.title : a.title })' };
   const laws = async (model: object) => (await runMergeCheck({ ...input, model })).violations.map(({ law }) => law);
   expect(await laws({})).toEqual(['model', 'commutativity', 'idempotence']);

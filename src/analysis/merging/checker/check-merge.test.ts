@@ -63,7 +63,7 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
 describe('a merge function for a number of unknown type', () => {
   const MASK = { base: 5, siblings: [7, 4], mergeFunction: '(o, [a, b]) => (a & b) | ((a | b) & ~o)' };
 
-  it('is inconclusive if no built-in type describes the function', async () => {
+  it('gets an inconclusive verdict if it matches no built-in field type', async () => {
     expect((await check(MASK)).text).toMatch(/^Inconclusive.\nSpecify the type of "\$".*model.edits/);
   });
 
@@ -73,7 +73,7 @@ describe('a merge function for a number of unknown type', () => {
   });
 });
 
-it('the report lists the kinds of value that were not checked because the model never generates them', async () => {
+it('the report lists the kinds of value that the checker did not generate, such as null', async () => {
   const { notChecked } = await check({
     base: { owner: 'ann', due: 'May', low: -1, high: 3 },
     siblings: [
@@ -102,7 +102,7 @@ it.each<[string, object]>([
   await expect(check({ ...COUNTER, ...input })).rejects.toThrow(message);
 });
 
-it('the counterexample run of a non-commutative merge reproduces both results on a cluster', async () => {
+it('replaying the counterexample of a non-commutative merge gives a different result for each sibling order', async () => {
   const { counterexample } = await check({
     base: 1,
     siblings: [2, 1],

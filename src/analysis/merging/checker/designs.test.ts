@@ -1,5 +1,5 @@
-// For each common data design, checks that a buggy merge fails and that a correct one passes, if necessary with the
-// model that the checker suggests.
+// Checks a correct and a buggy merge for each common data design. The correct merge may pass only with the model that
+// the checker suggests.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';
@@ -168,7 +168,7 @@ describe.each(Object.entries(DESIGNS))('%s', (_, { values: [base, ...siblings], 
     mergeFunction: `(o, [a, b]) => { ${HELPERS} return ${body}; }`,
   });
 
-  it('a correct merge passes, and a buggy one gives a counterexample with or without the suggested model', async () => {
+  it('the checker passes the correct merge and finds a counterexample for the buggy one', async () => {
     const first = await runMergeCheck(input(merge));
     if (suggests === undefined) expect(first.verdict, first.text).not.toBe('counterexample');
     else

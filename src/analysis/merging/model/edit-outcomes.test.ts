@@ -34,7 +34,7 @@ it.each<[OptionalJson, OptionalJson[], OptionalJson, string[]]>([
   ],
   [{ a: 1 }, [{ a: 1 }, { a: 1 }], { a: 2 }, ['a changed by the merge']],
 ])(
-  'editedPlaces classifies each edit for base %j, siblings %j and merged value %j',
+  'editedPlaces marks each edit as kept, combined or dropped (base %j, siblings %j, merged %j)',
   (base, siblings, value, expected) => {
     const places = editedPlaces({ base, siblings }, { value });
     expect(

@@ -1,5 +1,4 @@
-// When a disk fails during reads or writes, or loses the end of its log, the node crashes and restarts assuming that it
-// may have lost data.
+// Tests failed disk reads and commits, which crash the node, and a lost log tail, which forces a new actor ID.
 import { describe, expect, it } from 'vitest';
 import { faultyCluster } from '../../testing/faulty-cluster';
 import { get, kill, kinds, put, start } from '../../testing/scripts';

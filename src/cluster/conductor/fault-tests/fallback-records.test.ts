@@ -12,7 +12,7 @@ import { ClusterRun } from '../run/cluster-run';
 
 const SECOND = 1_000_000;
 
-it('a fallback deletes its actor ID for a key along with the key’s last hint, and never reuses it (rule 15)', () => {
+it('a fallback deletes its per-key actor ID with the key’s last hint, and never reuses that ID (rule 15)', () => {
   const disks = new Map<string, Disk>();
   const diskOf = (node: string): Disk => {
     const disk = disks.get(node) ?? memoryDisk();

@@ -87,7 +87,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
     expect(kinds(later, 'VersionStored')).toMatchObject([{ node: second, cause: 'hint-delivery' }]);
   });
 
-  it('does not keep the cluster busy or append to its log while the disk stays full', () => {
+  it('lets the cluster become idle, and appends nothing to its log while the disk stays full', () => {
     const cluster = faultyCluster({ nodes: 5 });
     const { run, submit: give, runFor: further } = cluster;
     const [first, second = ''] = homeReplicasOf(cluster);
@@ -309,7 +309,7 @@ describe('a node whose disk fills up while it runs (rule 34)', () => {
     for (const request of acknowledged) expect(found.get(`r${100 + Number(request.slice(1))}`)).toBe(1);
   });
 
-  it('reports no data loss on restart if it could never store anything (swarm seed 1614; rules 15, 31)', () => {
+  it('reports no data loss on restart if its disk has always been full (swarm seed 1614; rules 15, 31)', () => {
     const disks: FaultyDisk[] = [];
     const fullDisk = (): Disk => {
       const disk = faultyDisk(memoryDisk());
@@ -328,7 +328,7 @@ describe('a node whose disk fills up while it runs (rule 34)', () => {
   });
 });
 
-it('a node with too little disk space for a write crashes once, then is read-only until it fits (rule 34)', () => {
+it('a node crashes once when a write does not fit on its disk, then is read-only until space is freed (rule 34)', () => {
   let room = Number.POSITIVE_INFINITY;
   const isTooLarge = (writes: readonly DiskWrite[]): boolean =>
     writes.reduce((sum, write) => sum + ('value' in write ? write.value.length : 0), 0) > room;

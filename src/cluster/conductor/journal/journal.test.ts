@@ -57,7 +57,7 @@ describe('a journal', () => {
     expect(logOf(disk)).toEqual([{ session: 1, standing: undefined, disks: [], commands: COMMANDS }]);
   });
 
-  it('reads back the latest snapshot, with the time of the last command, even if it replaced a longer one', () => {
+  it('reads back only the latest snapshot, with its time advanced to the last logged command', () => {
     const disk = memoryDisk();
     const journal = journalOn(disk);
     journal.setSnapshot({
@@ -71,7 +71,7 @@ describe('a journal', () => {
     expect(pagesOf(disk)?.standing).toEqual({ ...SNAPSHOT, at: 90 });
   });
 
-  it('continues logging in a later session and records the initial state of the disks', () => {
+  it('continues the log in a second session, and records the state of each disk at that session’s start', () => {
     const disk = memoryDisk();
     const first = journalOn(disk);
     first.logSessionStart(SESSION_START);

@@ -41,7 +41,7 @@ describe('the lab itself responds to a request', () => {
     });
   });
 
-  it("whose node is killed: 'unknown' for a put that the node had received, 'failed' for gets and other puts", () => {
+  it("if its node is killed, with 'unknown' for a put that the node had received and 'failed' otherwise", () => {
     const run = putInProgress(500);
     expectSync(run.apply([get(2, 'cart', 'n1')]));
     runTo(run, run.now + 10);

@@ -25,7 +25,7 @@ import { runLog } from '../replay/run-log';
 import type { ClusterRun } from './cluster-run';
 
 const SECOND = 1_000_000;
-/** Nodes crash after about this many steps, so that the compared traces include crashes. */
+/** A node crashes after handling about this many inputs, so that the compared traces include crashes. */
 const MEAN_STEPS_BEFORE_CRASH = 250;
 const options = (seed: number) => runOptions({ nodes: 5, replicaTimeoutMs: 120 }, seed);
 

@@ -124,7 +124,7 @@ describe('a node that throws', () => {
   });
 });
 
-it('a wiped node restarts with an unused incarnation, even after refuting a suspicion (rules 24, 31)', () => {
+it('a wiped node restarts with an incarnation number higher than any it used before (rules 24, 31)', () => {
   const run = openRun();
   runTo(run, 3 * SECOND);
   expectSync(run.apply([pause('n2')]));

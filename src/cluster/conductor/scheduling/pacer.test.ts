@@ -33,7 +33,7 @@ describe('playback pacing', () => {
 
   const calm = { followedMs: undefined, busy: false, unsettled: false };
 
-  it("at 'auto' speed, shows a message for 1.5 s or a chosen time, and speeds up while a fault takes effect", () => {
+  it("at 'auto' speed, shows each message for 1.5 s by default, and speeds up while the cluster reacts to a fault", () => {
     const flying = { ...calm, followedMs: 10, busy: true, unsettled: true };
     expect(10 / 1000 / paceOf('auto', flying, 1)).toBeCloseTo(1.5);
     expect(10 / 1000 / paceOf({ messageSeconds: 3 }, flying, 1)).toBeCloseTo(3);

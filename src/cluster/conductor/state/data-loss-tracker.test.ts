@@ -112,7 +112,7 @@ describe('a disk found corrupt at start-up (rule 37)', () => {
     expect(flippedAfter(2 * SECOND)).toEqual(['DiskPutAside']);
   });
 
-  it('is kept for longer if a wiped node held a hint, because every node must then finish anti-entropy', () => {
+  it('is kept for longer if a recently wiped node held a hint, because that hint could belong to any node', () => {
     const cluster = faultyCluster({});
     const { submit: give, runFor: further } = cluster;
     further(SECOND);

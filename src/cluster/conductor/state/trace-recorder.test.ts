@@ -29,12 +29,12 @@ const hashOfText = (reason: string): string =>
     .update(`${JSON.stringify({ kind: 'DiskFull', reason, at: 0, node: 'lab', seq: 0 })}\n`)
     .digest('hex');
 
-test('the trace hash uses a failure reason’s original wording, so rewording does not change the hash', () => {
+test('the trace hash does not change when a failure message is reworded, because it uses the original text', () => {
   expect(hashOf('reworded', reasonFor('disk-full'))).toBe(
     hashOfText('The disk is full: nothing more can be stored. Make room.'),
   );
 });
 
-test('the trace hash uses a failure reason’s code if no original wording is recorded for it', () => {
+test('the trace hash uses a failure’s code if no original message text is recorded for that code', () => {
   expect(hashOf('reworded', reasonFor('error', 'reworded'))).toBe(hashOfText('error'));
 });

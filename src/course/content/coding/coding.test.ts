@@ -54,7 +54,7 @@ test('code that hard-codes the examples’ answers fails in the first cluster ru
   });
 });
 
-test('an infinite loop that occurs only in a cluster run has to be stopped at most once per node', {
+test('an infinite loop that only a cluster run triggers is reported, and runs at most once per node', {
   tags: 'long',
 }, async () => {
   const { failure } = await checkCode(
