@@ -1,4 +1,4 @@
-// Computes the lines from each node to the peers that it suspects, and to the focused node if it has marked that down.
+// Computes one line for each node that suspects a peer, and one for each node that has marked the focused node down.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { linkSegment, type Point } from './ring-geometry';

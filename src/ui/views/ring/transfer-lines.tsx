@@ -25,15 +25,13 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
   const labels: Box[] = [];
   /** Returns a position clear of nodes and earlier labels, or undefined if there is none. */
-  const placeLabel = (text: string, a: Point, b: Point): Point | undefined => {
-    const spot = SPOTS.map((fraction) => interpolatePoint(a, b, fraction)).find((at) => {
+  const placeLabel = (text: string, a: Point, b: Point): Point | undefined =>
+    SPOTS.map((fraction) => interpolatePoint(a, b, fraction)).find((at) => {
       const box = boxAround(at, (text.length * 0.6 + 0.6) * TEXT_SIZE * scale, 1.5 * TEXT_SIZE * scale);
       if (countCollisions(box, { boxes: labels, discs, band: undefined }) > 0) return false;
       labels.push(box);
       return true;
     });
-    return spot;
-  };
   const isLive = (node: NodeId): boolean => nodes.get(node)?.state === 'live';
   const shown = [...transfers.values()].filter(({ state, source, gainer, keys }) =>
     state === 'running' ? isLive(source) && isLive(gainer) : showsFinished && keys > 0,

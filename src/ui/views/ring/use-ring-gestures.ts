@@ -15,18 +15,9 @@ interface Press {
   again: boolean;
 }
 
-export interface RingGestures {
-  readonly hovered: { readonly target: Target; readonly at: Point } | undefined;
-  readonly stroke: Stroke | undefined;
-  readonly handlers: {
-    onPointerDown(event: PointerEvent<SVGSVGElement>): void;
-    onMouseDown(event: MouseEvent<SVGSVGElement>): void;
-    onPointerMove(event: PointerEvent<SVGSVGElement>): void;
-    onPointerUp(event: PointerEvent<SVGSVGElement>): void;
-    onPointerLeave(): void;
-    onPointerCancel(): void;
-  };
-}
+export type RingGestures = ReturnType<typeof useRingGestures>;
+
+type Hovered = { readonly target: Target; readonly at: Point } | undefined;
 
 export interface RingGestureActions {
   readonly scene: Scene;
@@ -40,13 +31,13 @@ export interface RingGestureActions {
 const DRAG_THRESHOLD_PX = 6;
 const STEP = 4;
 
-export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions): RingGestures {
-  const [hovered, setHovered] = useState<RingGestures['hovered']>();
+export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions) {
+  const [hovered, setHovered] = useState<Hovered>();
   const [stroke, setStroke] = useState<Stroke>();
   const press = useRef<Press | undefined>(undefined);
   const drawing = stroke !== undefined;
 
-  const updateHover = (next: RingGestures['hovered']) => {
+  const updateHover = (next: Hovered) => {
     if (sameTarget(hovered?.target, next?.target)) return;
     setHovered(next);
     hover(next?.target);
@@ -87,21 +78,21 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     hovered,
     stroke,
     handlers: {
-      onPointerDown: (event) => {
+      onPointerDown: (event: PointerEvent<SVGSVGElement>) => {
         if (event.button !== 0 || press.current !== undefined) return;
         const from = pointerPosition(event);
         const target = targetAt(scene, from, event.altKey || event.shiftKey);
         press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
       },
-      onMouseDown: ({ detail }) => {
+      onMouseDown: ({ detail }: MouseEvent<SVGSVGElement>) => {
         if (press.current !== undefined) press.current.again = detail > 1;
       },
-      onPointerMove: (event) => {
+      onPointerMove: (event: PointerEvent<SVGSVGElement>) => {
         const at = pointerPosition(event);
         if (press.current === undefined) hoverAt(at, event);
         else if (press.current.pointer === event.pointerId) extendStroke(press.current, at, event);
       },
-      onPointerUp: (event) => {
+      onPointerUp: (event: PointerEvent<SVGSVGElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
         if (stroke !== undefined) drawn(stroke);

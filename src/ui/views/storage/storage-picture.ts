@@ -164,14 +164,8 @@ function buildLogCard({ logBytes, olderLogBytes }: StorageView, contents: Storag
   // Show the immutable memtable's log and the current log as one list.
   const read = logs.toReversed().map(({ listing }) => listing);
   const size = bytesText(logs.reduce((sum, { bytes }) => sum + bytes, 0));
-  const entries = read
-    .slice(
-      Math.max(
-        0,
-        read.findLastIndex(({ hasEarlier }) => hasEarlier),
-      ),
-    )
-    .flatMap((log) => log.entries);
+  const lastTruncated = read.findLastIndex(({ hasEarlier }) => hasEarlier);
+  const entries = read.slice(Math.max(0, lastTruncated)).flatMap((log) => log.entries);
   const total = read.reduce((sum, log) => sum + (log.total ?? 0), 0);
   return { title, size, listing: { entries, total, hasEarlier: total > entries.length, hasLater: false } };
 }

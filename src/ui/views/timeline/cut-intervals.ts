@@ -28,11 +28,7 @@ export function cutText(links: readonly CutBar[]): string {
   const pairs = groupBy(links, ({ from, to }) => [from, to].sort().join(' '));
   if (pairs.size > 2) return `${pairs.size} links cut`;
   const names = [...pairs.values()].map(([one, other]) =>
-    one === undefined
-      ? ''
-      : other === undefined
-        ? `${one.from} → ${one.to}`
-        : `${[one.from, one.to].sort().join(' – ')}`,
+    one === undefined ? '' : other === undefined ? `${one.from} → ${one.to}` : [one.from, one.to].sort().join(' – '),
   );
   return `${names.join(', ')} cut`;
 }

@@ -1,4 +1,5 @@
 // Draws the timeline back to front: lanes and gossip, other messages, highlights, then labels.
+import { getOrInsert } from '../../../base/collections';
 import type { Arrow, Span } from '../../../trace/log/timeline-tracks';
 import { truncateEnd } from '../../format/truncate';
 import type { Layer } from '../common/canvas';
@@ -63,14 +64,8 @@ export function drawTimeline(
 
 function drawBackground(context: Context, scene: TimelineScene, options: TimelineDrawOptions): void {
   drawLanes(context, options);
-  drawGossip(
-    context,
-    dedupeArrows(
-      scene.arrows.filter(({ muted }) => muted),
-      0.5,
-    ),
-    options,
-  );
+  const gossip = scene.arrows.filter(({ muted }) => muted);
+  drawGossip(context, dedupeArrows(gossip, 0.5), options);
   drawDowntimes(context, scene, options);
   drawBursts(context, scene.bursts, options);
   for (const drawn of [...scene.joined, ...scene.spans]) drawSpan(context, drawn, options, false);
@@ -78,10 +73,8 @@ function drawBackground(context: Context, scene: TimelineScene, options: Timelin
 
 function drawMessages(context: Context, scene: TimelineScene, options: TimelineDrawOptions, alpha: number): void {
   const lostAt: { readonly x: number; readonly y: number }[] = [];
-  for (const drawn of dedupeArrows(
-    scene.arrows.filter(({ muted }) => !muted),
-    OVERLAP_TOLERANCE_PX,
-  )) {
+  const messages = scene.arrows.filter(({ muted }) => !muted);
+  for (const drawn of dedupeArrows(messages, OVERLAP_TOLERANCE_PX)) {
     drawLine(context, drawn, options, { alpha });
     if (isLost(drawn)) lostAt.push({ x: drawn.x2, y: drawn.y2 });
     else drawHead(context, drawn, options);
@@ -223,16 +216,10 @@ function drawLine(
   options: TimelineDrawOptions,
   { emphasised = false, alpha = 1 },
 ): void {
-  context.globalAlpha = alpha;
   context.lineCap = 'round';
   if (emphasised) strokeLine(context, drawn, options.theme.accent, 6, 0.3);
-  context.strokeStyle = colourOf(drawn, options);
-  context.lineWidth = emphasised ? 2.2 : 1.5;
   if (isLost(drawn)) context.setLineDash([4, 3]);
-  context.beginPath();
-  context.moveTo(drawn.x1, drawn.y1);
-  context.lineTo(drawn.x2, drawn.y2);
-  context.stroke();
+  strokeLine(context, drawn, colourOf(drawn, options), emphasised ? 2.2 : 1.5, alpha);
   context.setLineDash([]);
 }
 
@@ -253,7 +240,6 @@ function strokeLine(
   width: number,
   alpha: number,
 ): void {
-  const before = context.globalAlpha;
   context.globalAlpha = alpha;
   context.strokeStyle = colour;
   context.lineWidth = width;
@@ -261,7 +247,6 @@ function strokeLine(
   context.moveTo(x1, y1);
   context.lineTo(x2, y2);
   context.stroke();
-  context.globalAlpha = before;
 }
 
 const NOT_KEPT = 'not retained';
@@ -296,11 +281,7 @@ export function dedupeArrows(arrows: readonly DrawnArrow[], tolerancePx: number)
   return arrows.filter((drawn) => {
     const { arrow, x1, x2, y1, y2, flying } = drawn;
     const styleKey = `${MESSAGE_STYLES[arrow.type].shape}${flying ? ' flies' : ''}${arrow.lost === undefined ? '' : ' lost'}`;
-    let lanes = last.get(styleKey);
-    if (lanes === undefined) {
-      lanes = new Map();
-      last.set(styleKey, lanes);
-    }
+    const lanes = getOrInsert(last, styleKey, () => new Map());
     const lane = Math.round(y1) * 65_536 + Math.round(y2);
     const before = lanes.get(lane);
     if (before !== undefined && Math.abs(before.x1 - x1) < tolerancePx && Math.abs(before.x2 - x2) < tolerancePx)

@@ -42,6 +42,10 @@ export function Playhead({ ref, at, now, beginsAt, live, height, usPerPx, goTo }
     if (dragStart.current !== undefined) goTo(dragStart.current.at + (event.clientX - dragStart.current.x) * usPerPx());
   };
 
+  const onDragEnd = () => {
+    dragStart.current = undefined;
+  };
+
   return (
     <div
       ref={ref}
@@ -61,12 +65,8 @@ export function Playhead({ ref, at, now, beginsAt, live, height, usPerPx, goTo }
         dragStart.current = { x: event.clientX, at };
       }}
       onPointerMove={onDragMove}
-      onPointerUp={() => {
-        dragStart.current = undefined;
-      }}
-      onPointerCancel={() => {
-        dragStart.current = undefined;
-      }}
+      onPointerUp={onDragEnd}
+      onPointerCancel={onDragEnd}
     >
       <span className="absolute inset-y-0 left-1/2 w-[1.5px] -translate-x-1/2 bg-accent group-focus-visible:w-[3px]" />
       <svg

@@ -12,7 +12,7 @@ import { Playhead } from './playhead';
 import type { DrawRunTracks } from './run-tracks';
 import { sameTimelineTarget, type TimelineTarget, timelineTargetAt } from './timeline-hits';
 import { AXIS, countHiddenLanes, layoutTimeline, type TimelineLayout } from './timeline-layout';
-import { timeAtX } from './timeline-scale';
+import { timeAtX, timePerPx } from './timeline-scale';
 import { timelineTooltipText } from './tooltip-text';
 import type { TimeWindowControl } from './use-time-window';
 import { useTimelineDrawing } from './use-timeline-drawing';
@@ -140,7 +140,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
         beginsAt={lab.trace.beginsAt}
         live={live}
         height={layout.axisY - AXIS / 2}
-        usPerPx={() => (control.current().to - control.current().from) / (layout.plot.right - layout.plot.left)}
+        usPerPx={() => timePerPx(control.current(), layout.plot)}
         goTo={(us) => goTo(us, now)}
       />
       {hover !== undefined && <TimelineTooltip {...hover} size={size} scale={theme.scale} />}

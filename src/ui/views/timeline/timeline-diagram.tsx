@@ -122,9 +122,7 @@ const legendItems = (entries: readonly (readonly [SymbolName, string])[]) =>
   ));
 
 /** Memoised, because the timeline renders on every view change. */
-const TimelineLegend = memo(Legend);
-
-function Legend() {
+const TimelineLegend = memo(function TimelineLegend() {
   return (
     <div className="ml-auto flex shrink-0 items-center gap-3.5 text-xs">
       <ul className="flex gap-3.5 @max-xl:hidden">{legendItems(COMMON)}</ul>
@@ -138,7 +136,7 @@ function Legend() {
       </Popover>
     </div>
   );
-}
+});
 
 type SymbolName = Shape | 'lost';
 

@@ -21,6 +21,9 @@ const PAGE_TURNS_AT = 0.98;
 export const xAtTime = (time: number, window: TimeWindow, plot: Plot): number =>
   plot.left + ((time - window.from) / (window.to - window.from)) * (plot.right - plot.left);
 
+export const timePerPx = (window: TimeWindow, plot: Plot): number =>
+  (window.to - window.from) / (plot.right - plot.left);
+
 export const timeAtX = (x: number, window: TimeWindow, plot: Plot): number =>
   window.from + ((x - plot.left) / Math.max(1, plot.right - plot.left)) * (window.to - window.from);
 

@@ -12,7 +12,7 @@ import { MESSAGE_STYLES } from '../common/message-styles';
 import { type CutInterval, cutIntervals } from './cut-intervals';
 import { type Burst, findBursts, showsEveryMessage } from './message-bursts';
 import { FAULTS, laneY, type TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xAtTime } from './timeline-scale';
+import { type TimeWindow, timePerPx, xAtTime } from './timeline-scale';
 
 export interface DrawnArrow {
   readonly arrow: Arrow;
@@ -57,15 +57,12 @@ export interface SceneOptions {
 
 const SPAN_ABOVE_LANE = 0.3;
 
-const usPerPxOf = ({ window, layout }: SceneOptions): number =>
-  (window.to - window.from) / (layout.plot.right - layout.plot.left);
-
 export function buildTimelineScene(tracks: TimelineTracks, options: SceneOptions): TimelineScene {
   return { ...layoutMessages(tracks, options), ...layoutBars(tracks, options) };
 }
 
 function layoutMessages(tracks: TimelineTracks, options: SceneOptions): Pick<TimelineScene, 'arrows' | 'bursts'> {
-  const { window, knownUntil, selectedRequest, selectedMessage } = options;
+  const { window, layout, knownUntil, selectedRequest, selectedMessage } = options;
   const [from, to] = [window.from - tracks.longestFlightUs, Math.min(window.to, knownUntil + 1)];
   const gossip: Arrow[] = [];
   const others: Arrow[] = [];
@@ -76,7 +73,7 @@ function layoutMessages(tracks: TimelineTracks, options: SceneOptions): Pick<Tim
     if (arrow.id === selectedMessage || (selectedRequest !== undefined && arrow.request === selectedRequest))
       selected.push(arrow);
   }
-  const { bursts, single } = findBursts(others, window, usPerPxOf(options), knownUntil);
+  const { bursts, single } = findBursts(others, window, timePerPx(window, layout.plot), knownUntil);
   const hidden = selected.filter((arrow) => !single.includes(arrow) && !gossip.includes(arrow));
   return { bursts, arrows: layoutArrows([...gossip, ...single, ...hidden], options) };
 }
@@ -131,7 +128,7 @@ function layoutBars(tracks: TimelineTracks, options: SceneOptions): Omit<Timelin
   const visible = tracks.spansBetween(window.from, until).filter(({ to = until }) => to >= window.from);
   const requests = showsEveryMessage(window)
     ? visible.map(singleSpan)
-    : joinSpans(visible, usPerPxOf(options), selectedRequest);
+    : joinSpans(visible, timePerPx(window, layout.plot), selectedRequest);
   const placeRequestBar = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
     placeBar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
   return {

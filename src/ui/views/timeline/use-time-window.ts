@@ -38,7 +38,7 @@ function targetLength({ pace, busy }: { readonly pace: number; readonly busy: bo
 
 export function useTimeWindow(): TimeWindowControl {
   const [follows, setFollows] = useState(true);
-  const state = useRef<{ window: TimeWindow; length: number; chosen: boolean; wanted: number; follows: boolean }>({
+  const state = useRef({
     window: windowFollowingNow(0, DEFAULT_WINDOW_US),
     length: DEFAULT_WINDOW_US,
     chosen: false,
@@ -53,9 +53,9 @@ export function useTimeWindow(): TimeWindowControl {
   }, []);
 
   const controls = useMemo(
-    () => ({
+    (): Omit<TimeWindowControl, 'follows'> => ({
       current: () => state.current.window,
-      advance: (now: number, lab: { readonly pace: number; readonly busy: boolean }, skipEasing: boolean) => {
+      advance: (now, lab, skipEasing) => {
         const s = state.current;
         if (!s.follows) return;
         // After a large jump in time, zoom back out to at least the default window length.
@@ -65,7 +65,7 @@ export function useTimeWindow(): TimeWindowControl {
         const next = lab.pace > 0 ? pagedWindow(s.window, now, s.length) : windowFollowingNow(now, s.length);
         if (next.from !== s.window.from || next.to !== s.window.to) s.window = next;
       },
-      zoom: (factor: number, at: number, { now, playing }: { readonly now: number; readonly playing: boolean }) => {
+      zoom: (factor, at, { now, playing }) => {
         const s = state.current;
         const window = zoomWindow(s.window, factor, at, now);
         if (!s.follows || !playing) {
@@ -76,12 +76,12 @@ export function useTimeWindow(): TimeWindowControl {
         s.wanted = window.to - window.from;
         s.length = s.wanted;
       },
-      move: (byUs: number) => stopFollowing(panWindow(state.current.window, byUs)),
-      reveal: (time: number) => {
+      move: (byUs) => stopFollowing(panWindow(state.current.window, byUs)),
+      reveal: (time) => {
         const window = revealTime(state.current.window, time);
         if (window !== state.current.window) stopFollowing(window);
       },
-      fit: (from: number, to: number) => {
+      fit: (from, to) => {
         const length = Math.max(MIN_FITTED_US, to - from);
         stopFollowing(panWindow({ from: 0, to: length * 1.25 }, from - length * 0.1));
       },

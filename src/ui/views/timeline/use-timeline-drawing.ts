@@ -9,7 +9,7 @@ import { type CompositeLayer, drawTimeline, type TimelineDrawOptions } from './d
 import type { DrawRunTracks } from './run-tracks';
 import type { TimelineTarget } from './timeline-hits';
 import type { TimelineLayout } from './timeline-layout';
-import { type TimeWindow, xAtTime } from './timeline-scale';
+import { type TimeWindow, timePerPx, xAtTime } from './timeline-scale';
 import { buildTimelineScene, type TimelineScene } from './timeline-scene';
 import type { TimeWindowControl } from './use-time-window';
 
@@ -44,13 +44,7 @@ const IDLE_STEP_PX = 10;
 /** After this much idle time, one more redraw caches the layers so that the next seek is fast. */
 const CACHE_DELAY_MS = 200;
 
-export interface TimelineDrawing {
-  /** The most recently drawn scene. */
-  readonly drawn: RefObject<Drawn>;
-  redraw(): void;
-}
-
-export function useTimelineDrawing(inputs: DrawingInputs): TimelineDrawing {
+export function useTimelineDrawing(inputs: DrawingInputs) {
   const lab = useLab();
   const { live } = useView();
   const { pace } = useStatus();
@@ -147,13 +141,12 @@ const hasAggregatedItems = ({ bursts, joined }: TimelineScene): boolean => burst
  * playhead has advanced, because they lie within that tiny advance.
  */
 function isChangeInvisible(drawn: Drawn, next: Omit<Drawn, 'scene' | 'deps'>, { plot }: TimelineLayout): boolean {
-  const usPerPx = (next.window.to - next.window.from) / (plot.right - plot.left);
   const shiftUs = Math.max(
     Math.abs(next.window.from - drawn.window.from),
     Math.abs(next.window.to - drawn.window.to),
     Math.abs(next.time - drawn.time),
   );
-  return (next.seen === drawn.seen || next.time > drawn.time) && shiftUs / usPerPx < VISIBLE_PX;
+  return (next.seen === drawn.seen || next.time > drawn.time) && shiftUs / timePerPx(next.window, plot) < VISIBLE_PX;
 }
 
 function movePlayhead(element: HTMLDivElement | null, x: number, { plot }: TimelineLayout): void {

@@ -2,10 +2,10 @@
 
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 import { pointerPosition } from '../common/canvas';
-import { type Plot, type TimeWindow, timeAtX } from './timeline-scale';
+import { type Plot, type TimeWindow, timeAtX, timePerPx } from './timeline-scale';
 
 export interface TimelineGestureActions {
-  readonly plot: Plot | undefined;
+  readonly plot: Plot;
   window(): TimeWindow;
   zoom(factor: number, at: number): void;
   move(byUs: number): void;
@@ -34,13 +34,12 @@ export function useTimelineGestures(
 
   const onWheel = useEffectEvent((event: WheelEvent) => {
     const { plot } = actions;
-    if (plot === undefined || canvas.current === null) return;
+    if (canvas.current === null) return;
     const x = event.clientX - canvas.current.getBoundingClientRect().left;
     if (actions.lanesScroll && x < plot.left) return;
     event.preventDefault();
     const window = actions.window();
-    const perPx = (window.to - window.from) / (plot.right - plot.left);
-    if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) actions.move(event.deltaX * perPx);
+    if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) actions.move(event.deltaX * timePerPx(window, plot));
     else actions.zoom(Math.exp(event.deltaY * 0.0016), timeAtX(x, window, plot));
   });
 
@@ -53,18 +52,16 @@ export function useTimelineGestures(
     };
   }, [canvas, playhead]);
 
-  const panByDrag = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>, plot: Plot) => {
+  const panByDrag = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>) => {
     const window = actions.window();
-    const perPx = (window.to - window.from) / (plot.right - plot.left);
-    const others = [...presses.current].filter(([id]) => id !== event.pointerId).map(([, other]) => other);
-    const other = others[0];
+    const other = [...presses.current].find(([id]) => id !== event.pointerId)?.[1];
     if (other === undefined) {
-      actions.move((press.x - x) * perPx);
+      actions.move((press.x - x) * timePerPx(window, actions.plot));
       return;
     }
     const before = Math.abs(press.x - other.x);
     const after = Math.abs(x - other.x);
-    if (before > 8 && after > 8) actions.zoom(before / after, timeAtX(other.x, window, plot));
+    if (before > 8 && after > 8) actions.zoom(before / after, timeAtX(other.x, window, actions.plot));
   };
 
   return {
@@ -80,9 +77,8 @@ export function useTimelineGestures(
         actions.point(x, y, event.pointerType === 'touch');
         return;
       }
-      if (actions.plot === undefined || (!press.moved && Math.hypot(x - press.x, y - press.y) < DRAG_THRESHOLD_PX))
-        return;
-      panByDrag(press, x, event, actions.plot);
+      if (!press.moved && Math.hypot(x - press.x, y - press.y) < DRAG_THRESHOLD_PX) return;
+      panByDrag(press, x, event);
       presses.current.set(event.pointerId, { x, y, moved: true });
     },
     onPointerUp: (event: PointerEvent<HTMLCanvasElement>) => {

@@ -1,4 +1,5 @@
 // Describes a key's state at the playhead, most surprising fact first.
+import { groupBy } from '../../../base/collections';
 import { joinWithAnd } from '../../../base/text/format-list';
 
 import type { VersionNode } from '../../../trace/views/views';
@@ -78,14 +79,13 @@ function staleReplicasText(
   behind: readonly { node: string; lacks: readonly string[] }[],
   { key, summary }: KeyModel,
 ): string {
-  const groups = new Map<string, string[]>();
-  for (const { node, lacks } of behind) {
-    const labels = lacks.length > 3 ? `${lacks.length} of them` : shortLabels(key, lacks);
-    groups.set(labels, [...(groups.get(labels) ?? []), node]);
-  }
+  const groups = groupBy(behind, ({ lacks }) =>
+    lacks.length > 3 ? `${lacks.length} of them` : shortLabels(key, lacks),
+  );
   const nodesText = (nodes: readonly string[]) => (nodes.length > 3 ? `${nodes.length} nodes` : joinWithAnd(nodes));
   const parts = [...groups].map(
-    ([labels, nodes]) => `${nodesText(nodes)} ${nodes.length === 1 ? 'lacks' : 'lack'} ${labels}`,
+    ([labels, group]) =>
+      `${nodesText(group.map(({ node }) => node))} ${group.length === 1 ? 'lacks' : 'lack'} ${labels}`,
   );
   const holders = [...new Set(summary.hints.map(({ holder }) => holder))];
   const hints =

@@ -1,5 +1,6 @@
 // Indexes the trace for one key: what each node held after every change, with the faults and reads in between. Each
 // event is scanned once, so an update costs only the new events.
+import { countWhile, getOrInsert } from '../../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../../base/trace-limits';
 import { versionId } from '../../../trace/events/causality';
@@ -187,9 +188,7 @@ export class KeyTrace {
   }
 
   private recoveryProgressOf(node: string) {
-    const known = this.recovered.get(node) ?? { keys: 0, hasKey: false };
-    this.recovered.set(node, known);
-    return known;
+    return getOrInsert(this.recovered, node, () => ({ keys: 0, hasKey: false }));
   }
 
   private finishRecovery(event: EventOf<'HintsRecovered'>, node: NodeId): void {
@@ -277,11 +276,5 @@ export class KeyTrace {
 
 /** Counts the entries whose `field` is below `limit`. REQUIRES: `entries` is sorted by `field`. */
 export function countBefore(entries: readonly (Frame | Clue)[], field: 'index' | 'at', limit: number): number {
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((entries[middle] as Frame | Clue)[field] < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countWhile(entries, (entry) => entry[field] < limit);
 }

@@ -96,15 +96,9 @@ const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean
  * version was written before the trace began and its preview is truncated.
  */
 function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean {
-  const key = versions.get(name);
-  const [first] = key?.versions.values() ?? [];
-  return (
-    key !== undefined &&
-    key.versions.size > 1 &&
-    first?.request === undefined &&
-    first?.value !== undefined &&
-    isPreviewTruncated(first.value)
-  );
+  const [first, second] = versions.get(name)?.versions.values() ?? [];
+  if (first?.value === undefined || second === undefined) return false;
+  return first.request === undefined && isPreviewTruncated(first.value);
 }
 
 const knownTexts = new WeakMap<ValueSummary, ValueText>();

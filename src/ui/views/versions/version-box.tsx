@@ -12,7 +12,7 @@ import type { Change } from './value-change';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
 import { breakAtCommas, describeVersion, type ShownClock } from './version-text';
 
-interface VersionBoxProps {
+export interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
   readonly clock: ShownClock | undefined;

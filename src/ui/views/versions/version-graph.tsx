@@ -1,5 +1,5 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
-import { type CSSProperties, useContext, useLayoutEffect, useState } from 'react';
+import { useContext, useLayoutEffect, useState } from 'react';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
@@ -11,7 +11,7 @@ import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
 import { describeValueChanges } from './value-change';
-import { VersionBox } from './version-box';
+import { VersionBox, type VersionBoxProps } from './version-box';
 import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph, tileVersions } from './version-layout';
 import { breakAtCommas, hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
 
@@ -294,11 +294,7 @@ function Edges({
 
 type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
 
-interface MergeBoxProps {
-  readonly place: CSSProperties;
-  readonly characters: number;
-  /** Whether the merged value wraps onto a second line. */
-  readonly wraps: boolean;
+interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters' | 'wraps'> {
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
   readonly merge: MergeNote | undefined;

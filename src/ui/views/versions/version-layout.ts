@@ -13,9 +13,7 @@ export interface Cell {
   readonly track: number;
 }
 
-export interface VersionLayout {
-  readonly ranks: number;
-  readonly tracks: number;
+export interface VersionLayout extends Room {
   readonly cells: ReadonlyMap<string, Cell>;
 }
 

@@ -1,4 +1,5 @@
 // Classifies each version of a key (current, sibling, superseded and so on), which determines its style in the graph.
+import { heldVersionIds } from '../../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn, lostWritesIn, purgedVersionIds } from '../../selectors/key-notes';
 import type { KeySummary } from '../../selectors/key-summary';
@@ -15,10 +16,7 @@ export type VersionClassifier = (version: VersionNode) => VersionStatus;
 
 export function createVersionClassifier(key: KeyView, { siblings, losing, hints }: KeySummary): VersionClassifier {
   const current = new Set(siblings.map(({ id }) => id));
-  const held = new Set([
-    ...[...key.holders.values()].flatMap((holder) => holder.holds),
-    ...hints.flatMap((hint) => hint.holds),
-  ]);
+  const held = new Set([...heldVersionIds(key.holders), ...hints.flatMap((hint) => hint.holds)]);
   const isParent = (id: string) => [...key.versions.values()].some(({ parents }) => parents.includes(id));
   const overruled = lostWritesIn(key);
   const purged = purgedVersionIds(key);

@@ -87,12 +87,6 @@ export const scaledTextVariables = (unit: number) => ({
   fontSize: 13 * unit,
 });
 
-function valueText(version: VersionNode, characters: number): string {
-  if (version.value === undefined) return '✝ deleted';
-  const text = valuePreviewText(version.value);
-  return truncateMiddle(text, characters);
-}
-
 const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
   current: 'current',
   sibling: 'one of several concurrent versions',
@@ -107,6 +101,7 @@ const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
 export function describeVersion(version: VersionNode, status: VersionStatus): string {
   const by = version.request === undefined ? '' : ` for ${version.request}`;
   const of = version.client === undefined ? '' : ` from ${version.client}`;
+  const value = version.value === undefined ? '✝ deleted' : truncateMiddle(valuePreviewText(version.value), 80);
   const { actor, counter } = version.dot;
-  return `${version.label} is write ${actor}:${counter}, clock [${vectorClockText(version.clock)}], ${STATUS_LABELS[status]}: ${valueText(version, 80)}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
+  return `${version.label} is write ${actor}:${counter}, clock [${vectorClockText(version.clock)}], ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
 }

@@ -1,5 +1,6 @@
 // Builds a request's waterfall from the trace: messages to each replica, latencies, quorum time, late responses and
 // read repair.
+import { getOrInsert } from '../../../base/collections';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { LabEvent, MessageKind } from '../../../trace/events/event';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
@@ -202,9 +203,7 @@ class WaterfallBuilder {
   }
 
   private rowFor(node: NodeId): Row {
-    const known = this.rows.get(node) ?? { legs: [], marks: [] };
-    this.rows.set(node, known);
-    return known;
+    return getOrInsert(this.rows, node, () => ({ legs: [], marks: [] }));
   }
 
   toWaterfall(until: LabTime): Waterfall {
