@@ -1,5 +1,5 @@
-// Assigns each node a stable colour by index. The twelve colour-blind-safe colours then repeat with a pattern added. A
-// node's name is always shown with its colour.
+// Assigns each node a stable colour by index. There are twelve colour-blind-safe colours; further nodes reuse them with
+// a pattern. The UI always shows a node's name next to its colour.
 import { DISTINCT_NUMBERS as COLOURS } from '../../trace/projections/cluster';
 
 const PATTERNS = ['solid', 'striped', 'dotted'] as const;

@@ -1,9 +1,7 @@
 // Formats lab times, durations, speeds, sizes and counts.
 import type { Speed } from '../../lab/api/lab-api';
 
-/**
- * Formats a time as `00:12.480`, with hours when needed. Skewed clocks can be negative. Six decimals give microseconds.
- */
+/** Formats a time as `00:12.480`, with hours when needed. The time can be negative on a skewed clock. */
 export function clockText(us: number, decimals: 3 | 6 = 3): string {
   if (us < 0) return `−${clockText(-us, decimals)}`;
   const seconds = Math.floor(us / 1_000_000);

@@ -10,9 +10,7 @@ export const summarizeSettings = (s: Settings) => ({
   nodes: countText(s.nodes.length, 'node'),
 });
 
-/**
- * Lists the quorum, consistency and conflict settings that differ in `to`, e.g. `CP strict, W = 1`. Empty if none do.
- */
+/** Lists the quorum, consistency and conflict settings that differ in `to`, e.g. `CP strict, W = 1`. */
 export function describeSettingsDiff(from: Settings, to: Settings): string {
   const isForced = to.consistency === 'ca' && from.consistency !== 'ca'; // CA implies R = W = N
   const quorum = (isForced ? (['n'] as const) : (['n', 'r', 'w'] as const)).flatMap((name) =>

@@ -9,10 +9,7 @@ export type ParsedValue =
   | { readonly ok: true; readonly value: PlainValue; readonly as: string; readonly note?: string | undefined }
   | { readonly ok: false; readonly problem: string };
 
-/**
- * Parses text as the given type. `auto` treats valid JSON as JSON unless that would alter it, and everything else as
- * text.
- */
+/** Parses text as the given type. `auto` picks JSON if the text survives JSON parsing unaltered, otherwise text. */
 export function parseValueInput(text: string, type: ValueType): ParsedValue {
   switch (type) {
     case 'string':

@@ -7,7 +7,7 @@ import { countText, durationText } from '../format/numbers';
 export const hintsHeldBy = (hints: HintsView, holder: NodeId): readonly HintView[] =>
   [...hints.held.values()].filter((hint) => hint.holder === holder);
 
-/** Counts the hints for `owner` by holder, in descending order. */
+/** Counts the hints that each node holds for `owner`, largest count first. */
 export function hintsWaitingFor(
   hints: HintsView,
   owner: NodeId,
@@ -35,8 +35,8 @@ export interface HintAge {
 }
 
 /**
- * Formats a hint's age and time to expiry. It expires after the hint window or the tombstone grace period, whichever is
- * shorter, but is dropped only once enough home replicas have its write.
+ * Formats a hint's age and time to expiry. A hint expires after the hint window or the tombstone grace period,
+ * whichever is shorter. An expired hint is dropped only once enough home replicas have its write.
  */
 export function hintAge({ storedAt, kept }: HintView, at: number, settings: Settings): HintAge {
   const ageMs = Math.max(0, (at - storedAt) / 1000);

@@ -1,4 +1,4 @@
-// Describes a key's notable events using the version graph's labels, and finds the versions they affected.
+// Describes events in a key's history, such as merges and tombstone purges, and finds the versions they affected.
 
 import type { KeyNote, KeyView, VersionNode } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
@@ -80,7 +80,7 @@ export function lostWritesIn(key: KeyView): ReadonlyMap<string, string> {
   return overruled;
 }
 
-/** Returns the versions that a node keeps next to their own descendant because of vector clock truncation (rule 14). */
+/** Returns the versions that vector clock truncation made look concurrent with their own descendant (rule 14). */
 export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
 

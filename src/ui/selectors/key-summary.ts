@@ -5,14 +5,9 @@ import type { ClusterView, HintView, KeyView, VersionNode } from '../../trace/vi
 
 export interface KeySummary {
   readonly key: KeyView | undefined;
-  /**
-   * Stored versions that no other stored version supersedes. With last-write-wins or `cp` consistency, only the winner.
-   */
+  /** Stored versions that no other supersedes. With last-write-wins or `cp` consistency, only the winner. */
   readonly siblings: readonly VersionNode[];
-  /**
-   * With last-write-wins or `cp` consistency: stored versions that will be discarded when their replica receives the
-   * winner.
-   */
+  /** With last-write-wins or `cp` consistency: stored versions that the winner will replace when it reaches them. */
   readonly losing: readonly VersionNode[];
   /** The nodes that store the key, e.g. `on n2 n4 · hint on n1`. */
   readonly where: string;
@@ -106,7 +101,7 @@ function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[
   return versions.filter(({ dot }) => dot.counter > (seen.get(dot.actor) ?? 0));
 }
 
-/** Returns labels such as `D3 D4` in creation order, using ids for versions evicted from the view. */
+/** Returns version labels such as `D3 D4` in creation order. A version that the view no longer has shows its id. */
 export function versionLabelsText(key: KeyView, ids: readonly string[]): string {
   if (ids.length === 0) return 'nothing';
   const versionNumber = (id: string) => Number(key.versions.get(id)?.label.slice(1) ?? 0);

@@ -1,5 +1,4 @@
-// Proposes a value to replace siblings: a three-way merge with their common ancestor, or else their union, which may
-// resurrect removed items.
+// Proposes a value to replace siblings: a three-way merge, or else their union, which may resurrect removed items.
 
 import type { SiblingAncestry } from '../../analysis/merging/common-ancestor';
 import { findIdentityField, itemIdOf } from '../../base/identity-field';
@@ -22,7 +21,7 @@ export function proposeMerge(siblings: readonly PlainValue[], ancestry: SiblingA
   return { threeWay: ancestry?.together, union, resurrected };
 }
 
-/** Returns a merge that resurrects nothing and so can be prefilled without a warning. */
+/** Returns the three-way merge, or else the union if it resurrects no removed item. */
 export const safeMergeValue = ({ threeWay, union, resurrected }: MergeProposal): PlainValue | undefined =>
   threeWay ?? (resurrected.length === 0 ? union : undefined);
 

@@ -6,7 +6,7 @@ import { clockText, countText, durationText } from '../format/numbers';
 type Clock = NonNullable<NodeView['clock']>;
 type Disk = NonNullable<NodeView['disk']>;
 
-/** Formats the offset from lab time when the clock was set, and its drift, e.g. `−2 s, 50 ppm fast`. */
+/** Formats a node clock's initial offset from lab time and its drift, e.g. `−2 s, 50 ppm fast`. */
 export function clockOffsetText({ offsetMs, driftPpm }: Pick<Clock, 'offsetMs' | 'driftPpm'>): string {
   const offset = `${offsetMs < 0 ? '−' : '+'}${durationText(Math.abs(Math.round(offsetMs)))}`;
   if (driftPpm === 0) return offset;
@@ -17,13 +17,13 @@ export function clockOffsetText({ offsetMs, driftPpm }: Pick<Clock, 'offsetMs' |
 export const diskLatencyText = ({ minMs, maxMs }: Disk): string =>
   minMs === maxMs ? durationText(minMs) : `${minMs}–${durationText(maxMs)}`;
 
-/** Returns a short label for each clock or disk override. */
+/** Returns a short label for the node's clock skew and one for its disk latency, where they are set. */
 export const clockAndDiskLabels = ({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): readonly string[] => [
   ...(clock === undefined ? [] : [`clock ${clockOffsetText(clock)}`]),
   ...(disk === undefined ? [] : [`disk ${diskLatencyText(disk)}`]),
 ];
 
-/** Returns the first clock or disk override, abbreviated to fit in the node's circle. */
+/** Returns the clock offset, or else the disk latency, abbreviated to fit in the node's circle. */
 export function shortClockOrDiskLabel({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): string | undefined {
   if (clock !== undefined) return clockOffsetText({ offsetMs: clock.offsetMs, driftPpm: 0 });
   return disk === undefined ? undefined : `disk ${durationText(disk.maxMs)}`;
@@ -41,7 +41,7 @@ const DATA_LOSS_CAUSES: Readonly<Record<Exclude<Rebuilding['because'], 'disk-rep
   unreadable: 'to disk corruption',
 };
 
-/** Describes a node that is recovering lost data. In `cp` it does not count towards read quorums meanwhile. */
+/** Describes a node that is recovering lost data. In `cp` mode, such a node does not count towards read quorums. */
 export const rebuildingText = ({ because, since }: Rebuilding): string =>
   because === 'disk-replaced'
     ? `its corrupt disk was replaced with an empty one at ${clockText(since)}: restoring data from the other replicas`
@@ -53,10 +53,7 @@ export const diskFullText = ({ reason, since }: NonNullable<NodeView['full']>): 
 
 export type RingRole = 'member' | 'joining' | 'leaving';
 
-/**
- * Returns the node's role in the ring. A node that is neither a member nor joining counts as leaving: it is handing off
- * its data before it stops.
- */
+/** A node that is no longer a ring member counts as 'leaving', because it hands off its data before it stops. */
 export function ringRole({ ring }: Pick<ClusterView, 'ring'>, node: NodeId): RingRole {
   if (ring.joining.includes(node)) return 'joining';
   const pendingChanges = [...(ring.change === undefined ? [] : [ring.change]), ...ring.queue];

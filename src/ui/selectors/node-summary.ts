@@ -39,7 +39,7 @@ const pendingHintsText = (view: ClusterView, node: NodeId): string => {
   return waiting === 0 ? '' : ` · ${waiting} ◆ pending`;
 };
 
-/** Describes a running node that live peers suspect or have marked down. Notes if it is cut off from all of them. */
+/** Describes a running node that live peers suspect or have marked down. Undefined if no live peer does. */
 function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefined {
   const doubters = { suspected: [] as NodeId[], down: [] as NodeId[] };
   for (const [observer, entries] of view.membership) {

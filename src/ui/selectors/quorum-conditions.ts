@@ -10,7 +10,7 @@ interface Condition {
   readonly counts: (node: NodeId) => boolean;
 }
 
-/** Returns the quorum conditions that the request must meet. The local datacenter is that of the node `via`. */
+/** Returns the quorum conditions that the request must meet. The node `via` determines the local datacenter. */
 export function quorumConditionsOf(request: RequestView, view: ClusterView, via = request.via): readonly Condition[] {
   const { op, quorum, preference } = request;
   const { settings } = view.cluster;
@@ -28,9 +28,7 @@ export function quorumConditionsOf(request: RequestView, view: ClusterView, via 
 export const isConditionMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
   [...nodes].filter(counts).length >= needed;
 
-/**
- * Whether both requests need a majority of the same datacenter, in which case their quorums overlap even if R + W ≤ N.
- */
+/** Whether both requests need a majority of the same datacenter. If so, their quorums overlap even if R + W ≤ N. */
 export const needSameDatacenterQuorum = (a: RequestView, b: RequestView, view: ClusterView): boolean =>
   quorumConditionsOf(a, view).some(
     ({ dc }) => dc !== undefined && quorumConditionsOf(b, view).some((other) => other.dc === dc),

@@ -5,7 +5,7 @@ import { isConditionMetBy, quorumConditionsOf } from './quorum-conditions';
 import { rejectionText } from './request-summary';
 
 export interface Shortfall {
-  /** The home replicas that count towards the unmet condition, and whether each was reached. */
+  /** The home replicas that count towards the missed quorum, and whether each was reached. */
   readonly nodes: readonly { readonly node: NodeId; readonly reached: boolean; readonly why: string }[];
   readonly needed: number;
   readonly reached: number;
@@ -73,10 +73,7 @@ function adviceFor(request: RequestView, missing: readonly NodeId[], view: Clust
   return `${toSentence([...remedies, ...reroute].join(', or '))}${uncertaintyNote}`;
 }
 
-/**
- * Finds another replica that can reach a quorum of usable replicas: live, not rebuilding and, for writes, with free
- * disk space.
- */
+/** Finds another replica that could coordinate the request, because it can reach a quorum of usable replicas. */
 function findAlternativeCoordinator(request: RequestView, view: ClusterView): NodeId | undefined {
   const { op, preference, coordinator } = request;
   const isUsableReplica = (node: NodeId) =>
@@ -91,7 +88,7 @@ function findAlternativeCoordinator(request: RequestView, view: ClusterView): No
   );
 }
 
-// Whether the node is rebuilding lost data. A replaced disk does not count, because such a node keeps serving reads.
+// A node whose corrupt disk was replaced does not count as rebuilding, because it keeps serving reads.
 function isRebuilding(view: ClusterView, node: NodeId): boolean {
   const because = view.nodes.get(node)?.rebuilding?.because;
   return because !== undefined && because !== 'disk-replaced';

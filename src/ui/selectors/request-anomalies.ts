@@ -1,5 +1,4 @@
-// Detects anomalies in successful requests: stale reads, writes lost to last-write-wins, new siblings and ineffective
-// deletes.
+// Detects anomalies in successful requests: stale reads, lost writes, new siblings and ineffective deletes.
 import type { ClusterView, ReplicaView, RequestView } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
 import { needSameDatacenterQuorum } from './quorum-conditions';
@@ -8,7 +7,6 @@ export interface Anomaly {
   readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
   /** Short label shown in place of the outcome, e.g. `stale`. */
   readonly label: string;
-  /** A one-sentence explanation. */
   readonly explanation: string;
 }
 

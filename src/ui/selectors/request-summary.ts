@@ -9,9 +9,7 @@ export interface Verdict {
   readonly tone: Tone;
 }
 
-/**
- * Returns the name of the quorum that set `needed`: 'PR' or 'PW' if that option equals `needed`, otherwise 'R' or 'W'.
- */
+/** Names the quorum that set `needed`: 'PR' or 'PW' if that option equals `needed`, otherwise 'R' or 'W'. */
 export function quorumName({ op, quorum, needed, preference: { length } }: RequestView): string {
   const [name, level] = op === 'get' ? ['R', quorum?.pr] : ['W', quorum?.pw];
   const named: Readonly<Record<string, number>> = { one: 1, quorum: Math.floor(length / 2) + 1, all: length };

@@ -1,5 +1,5 @@
-// Estimates the share of keys that a ring change moves, compared with `modulo` placement (rule 5). Uses sample keys, so
-// it works on an empty cluster.
+// Describes ring changes. The share of keys that move is estimated from sample keys, so that it works on an empty
+// cluster, and is compared with `modulo` placement (rule 5).
 import type { NodeId } from '../../base/ids';
 import { type Ring, ringOf } from '../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../trace/events/event';
@@ -51,7 +51,7 @@ export function describeRingChange(change: RingChange, done = false): string {
 
 const MAX_LISTED_STREAMS = 6;
 
-/** Describes each stream in start order, e.g. `n1 → n6 12 keys, 3.1 KiB ✓`, or gives totals if there are many. */
+/** Describes each data transfer, e.g. `n1 → n6 12 keys, 3.1 KiB ✓`, or gives totals if there are many. */
 export function describeTransfers({ transfers }: Pick<ClusterView, 'transfers'>): readonly string[] {
   const streams = [...transfers.values()];
   if (streams.length <= MAX_LISTED_STREAMS)

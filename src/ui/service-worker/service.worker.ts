@@ -6,7 +6,7 @@ import { registerRoute } from 'workbox-routing';
 import { buildCacheName, type CacheStatus } from './build-name';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Defined by scripts/vite/service-worker.ts. The files are relative to the scope. */
+/** Defined by scripts/vite/service-worker.ts. File paths are relative to the service worker's scope. */
 declare const PRECACHE: { readonly build: string; readonly files: readonly string[] };
 
 const { build, files } = PRECACHE;
@@ -14,7 +14,7 @@ const { scope } = self.registration;
 const cacheName = buildCacheName(scope, build);
 const isContentHashedUrl = (url: string): boolean => url.startsWith(`${scope}assets/`);
 
-/** Fails the installation on a half-deployed site: a missing file, a page of another build, or HTML in place of a script. */
+/** Fails the install on a half-deployed site: a missing file, another build's page, or HTML in place of a script. */
 const onlyThisBuild: WorkboxPlugin = {
   async cacheWillUpdate({ request, response }) {
     const isValid = new URL(request.url).pathname.endsWith('.html')
@@ -29,7 +29,7 @@ precache.precache(files.map((url) => ({ url, revision: isContentHashedUrl(scope 
 self.addEventListener('install', () => void self.skipWaiting());
 clientsClaim();
 
-// Requests that match no route, such as the live class's, go to the network untouched.
+// Requests that match no route, such as those of a live class session, go straight to the network.
 registerRoute(
   ({ url }) => isContentHashedUrl(url.href),
   ({ request }) => cacheFirst(request),
@@ -53,7 +53,7 @@ async function checkCaches(): Promise<CacheStatus> {
 async function deleteUnusedBuilds(): Promise<void> {
   const names = await caches.keys();
   const { held = [] } = await navigator.locks.query();
-  // Delete nothing while a newer worker installs or waits: no page uses its cache yet, so it looks unused.
+  // Delete nothing while a newer worker installs or waits: no page uses that worker's cache yet, so it looks unused.
   if (self.registration.installing !== null || self.registration.waiting !== null) return;
   const inUse = new Set([cacheName, ...held.map(({ name }) => name)]);
   for (const name of names)
@@ -67,16 +67,10 @@ const NETWORK_TIMEOUT_MS = 4000;
 const cachedResponse = (url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> =>
   caches.match(url, { ...options, ignoreVary: true }).catch(() => undefined);
 
-/**
- * Serves content-hashed files from the cache. Searches all builds' caches, because an open page may be from an older
- * one.
- */
+/** Searches the caches of all builds, because an open page may belong to an older build. */
 const cacheFirst = async (request: Request): Promise<Response> => (await cachedResponse(request.url)) ?? fetch(request);
 
-/**
- * Serves files without a content hash from the server, and from the cache only if the server is unreachable, failing or
- * slow.
- */
+/** Uses the cache only if the server is unreachable, failing or slow. */
 async function networkFirst(request: Request, cacheName: string, cacheKey: string): Promise<Response> {
   const fromServer = fetch(request, { cache: 'no-cache' });
   const response = await Promise.race([fromServer.catch(() => undefined), networkTimeout()]);
@@ -84,10 +78,7 @@ async function networkFirst(request: Request, cacheName: string, cacheKey: strin
   return (await cachedResponse(cacheKey, { cacheName })) ?? fromServer;
 }
 
-/**
- * Resolves after NETWORK_TIMEOUT_MS, but never on localhost: a slow local server is only busy, and may have a newer
- * build.
- */
+/** Never resolves on localhost: a slow local server is only busy, and may have a newer build. */
 const networkTimeout = (): Promise<undefined> =>
   new Promise((resolve) => {
     if (location.hostname !== 'localhost') setTimeout(resolve, NETWORK_TIMEOUT_MS);

@@ -5,7 +5,7 @@ const autoPaused = new WeakSet<ObservableLab>();
 /** Labs with a pending `play()` that their status does not reflect yet. */
 const resuming = new WeakSet<ObservableLab>();
 
-/** Pauses the lab if it is playing, so that `autoResume` can resume it. Call only when leaving this lab's live view. */
+/** Pauses a playing lab and marks it for `autoResume`. Call only when leaving this lab's live view. */
 export function autoPause(lab: ObservableLab): void {
   if (lab.status().transport !== 'playing' && !resuming.has(lab)) {
     autoPaused.delete(lab);

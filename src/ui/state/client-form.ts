@@ -1,5 +1,4 @@
-// One client's form state and how responses update it. The client's causal context is derived from the trace and is not
-// stored here.
+// One client's form state and how responses update it. The causal context is not here; it comes from the trace.
 
 import type { RequestId } from '../../base/ids';
 import { errorMessageOf } from '../../base/lab-error';
@@ -20,7 +19,7 @@ export interface ClientForm {
   readonly type: ValueType;
   /** The node to send requests to, or `auto` to let the lab choose. */
   readonly via: string;
-  /** Sends puts and deletes without a causal context. */
+  /** Whether to send puts and deletes without a causal context. */
   readonly blind: boolean;
   /** Per-request quorum levels, which override the cluster's R and W. */
   readonly quorum: QuorumOptions;
@@ -47,7 +46,7 @@ export const MAX_CLIENTS = 8;
 /** Returns an error message for an invalid client name, otherwise undefined. */
 export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
-/** Applies a user edit. Changing the value or its type marks it as unsaved. */
+/** Applies a user edit. A change to the value or its type sets `typed`, so that responses do not overwrite it. */
 export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): ClientForm => ({
   ...form,
   ...change,
@@ -60,10 +59,7 @@ export function formAfterRead(form: ClientForm, key: string, result: OperationRe
   return form.typed || form.key !== key ? read : withValue(read, singleValueOf(result, merged));
 }
 
-/**
- * Updates the value field after a put or sibling resolution, so that the next put neither restores an old value nor
- * drops merged changes.
- */
+/** Shows the stored value after a put, so that the next put neither restores an old value nor undoes a merge. */
 export function formAfterPut(
   form: ClientForm,
   key: string,

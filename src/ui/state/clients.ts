@@ -9,7 +9,6 @@ const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', '
 
 const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
 
-/** Returns the active client's form. */
 export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
@@ -17,7 +16,7 @@ export function changeForm(client: string, change: (form: ClientForm) => ClientF
   choose({ forms: new Map(forms).set(client, change(formOf(useUiStore.getState(), client))) });
 }
 
-/** Called when switching clusters, because earlier responses do not apply to the new one. */
+/** Called when switching clusters, because the old cluster's responses do not apply to the new one. */
 export function clearLastResponses(): void {
   const { forms, choose } = useUiStore.getState();
   choose({ forms: new Map([...forms].map(([name, form]) => [name, { ...form, given: undefined }])) });
@@ -48,10 +47,7 @@ export function addClient(): string | undefined {
   return name;
 }
 
-/**
- * Renames a client, keeping its form. Causal contexts stay with the old name. Returns an error message if the new name
- * is invalid.
- */
+/** Renames a client and keeps its form, but not its causal contexts. Returns an error message if `to` is invalid. */
 export function renameClient(from: string, to: string): string | undefined {
   const { clients, client, forms, choose } = useUiStore.getState();
   if (to === from || !clients.includes(from)) return undefined;

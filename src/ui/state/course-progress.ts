@@ -9,7 +9,7 @@ import { readStored, writeStored } from '../browser/local-storage';
 
 export interface Progress {
   readonly lessons: readonly string[];
-  /** The lowest command count of any solution, by exercise name. */
+  /** The number of commands in the student's shortest solution, by exercise name. */
   readonly exercises: Readonly<Record<string, number>>;
 }
 
@@ -43,13 +43,13 @@ export const markExerciseSolved = (exercise: string, solved: { readonly commands
 export const serializeProgress = ({ lessons, exercises }: Progress): string =>
   `${JSON.stringify({ format: FORMAT, version: VERSION, lessons, exercises }, undefined, 2)}\n`;
 
-/** Merges an exported file into the current progress. Throws LabError `bad-progress` with the location and cause. */
+/** Merges an exported file into the current progress. Throws LabError `bad-progress` if the file is invalid. */
 export function importProgress(text: string): void {
   const advice = 'This is not a progress file. Choose a file saved with “Export progress”.';
   addProgress(parseFile(text, fileSchema, 'bad-progress', 'The progress file is invalid', advice));
 }
 
-/** Merges in progress made in other tabs. Returns an unsubscribe function. */
+/** Keeps this tab's progress up to date with other tabs. Returns an unsubscribe function. */
 export function syncProgressAcrossTabs(): () => void {
   const reloadProgress = (): void => useProgress.setState(mergeProgress(useProgress.getState(), loadProgress()));
   reloadProgress();

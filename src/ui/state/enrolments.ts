@@ -20,7 +20,7 @@ type Enrolment = z.output<typeof enrolmentSchema>;
 /** Holds the enrolments if storage is blocked. */
 let inMemory: readonly Enrolment[] = [];
 
-/** The most recently opened comes first. */
+/** Returns the enrolments, most recently opened first. */
 export const readEnrolments = (): readonly Enrolment[] => readStored(STORAGE_KEY, z.array(enrolmentSchema)) ?? inMemory;
 
 export const findEnrolment = (id: string): Enrolment | undefined => readEnrolments().find((each) => each.id === id);

@@ -1,4 +1,4 @@
-// State of the active exercise. One is open at a time, in a run alongside the main cluster.
+// State of the active exercise. Only one exercise is open at a time, in its own run next to the main cluster.
 import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
 import type { GoalResult } from '../../course/exercises/exercise';
@@ -6,7 +6,7 @@ import type { StartedTask, StudentWork } from '../../course/grading/attempt';
 import type { Grade } from '../../course/grading/grading';
 import { useRuns } from './runs';
 
-/** The result of the most recent check. */
+/** The result of the most recent check of the student's solution. */
 export type Check =
   /** The check is waiting for this request, and is repeated when the request completes. */
   | { readonly is: 'waiting'; readonly op: string; readonly key: string }
@@ -29,7 +29,7 @@ export interface OpenExercise extends StartedTask {
   readonly check: Check | undefined;
   /** The best solution saved before this attempt was opened. */
   readonly solution: Solution | undefined;
-  /** The choice that the student has just selected. Set only while the run for that choice is opening. */
+  /** Index of the alternative settings that the student just picked. Set only while the exercise restarts with them. */
   readonly pendingChoice: number | undefined;
   /** True until the exercise card first renders. */
   readonly isNew: boolean;
@@ -55,7 +55,7 @@ export const useIsExercise = (): boolean => useShownExercise() !== undefined;
 /** Whether the assignment link hides the cluster's settings. */
 export const useAreSettingsHidden = (): boolean => useShownExercise()?.task.hides.includes('settings') === true;
 
-/** Updates the active exercise. Does nothing if it no longer belongs to `run`. */
+/** Updates the active exercise, but only if `run` is still its run id. */
 export const changeExercise = (
   run: string,
   change: Partial<Pick<OpenExercise, 'hints' | 'check' | 'pendingChoice' | 'isNew'>>,

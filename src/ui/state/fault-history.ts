@@ -16,7 +16,7 @@ const MAX_SNAPSHOT_BYTES = 64 * 1024 * 1024;
 
 /** The undo entries of each lab, oldest first. They are garbage-collected with their lab. */
 const faults = new WeakMap<ObservableLab, readonly UndoEntry[]>();
-/** A change counter that makes `faults` observable. */
+/** Counts changes to `faults`, so that React components can subscribe to them. */
 const useChanges = create<number>()(() => 0);
 
 const entriesOf = (lab: ObservableLab): readonly UndoEntry[] => faults.get(lab) ?? [];
@@ -34,7 +34,7 @@ export const faultHistory = {
   pop: (lab: ObservableLab): void => setEntries(lab, entriesOf(lab).slice(0, -1)),
 };
 
-/** Drops the oldest disk snapshots, and their undo, when the total exceeds the limit. */
+/** Drops the oldest disk snapshots when their total size exceeds the limit. Those faults can no longer be undone. */
 function enforceMemoryLimit(entries: readonly UndoEntry[]): readonly UndoEntry[] {
   let left = MAX_SNAPSHOT_BYTES;
   return entries
@@ -49,7 +49,7 @@ function enforceMemoryLimit(entries: readonly UndoEntry[]): readonly UndoEntry[]
 /** Returns the label of the last fault, or undefined if there is none. */
 export const useLastFault = (lab: ObservableLab): string | undefined => useChanges(() => entriesOf(lab).at(-1)?.label);
 
-/** Heals and cuts links at a single lab time, so that exactly the given directions (`n1>n2`) are cut. */
+/** Heals and cuts links, all at the same lab time, so that only the `wanted` directions (`n1>n2`) are cut. */
 export async function restoreLinks(lab: ObservableLab, wanted: ReadonlySet<string>): Promise<void> {
   const { cut } = lab.view('links');
   const others = [...cut.values()].filter(({ from, to }) => !wanted.has(`${from}>${to}`));
@@ -68,7 +68,7 @@ export async function restoreLinks(lab: ObservableLab, wanted: ReadonlySet<strin
 export const snapshotDisk = (lab: ObservableLab, node: NodeId): Promise<Uint8Array | undefined> =>
   lab.exportDisk(node).catch(() => undefined);
 
-/** Restores a disk snapshot, restarting the node only if it was live. */
+/** Restores a disk snapshot. A live node is stopped for the import and then restarted. */
 export async function restoreDisk(lab: ObservableLab, node: NodeId, zip: Uint8Array): Promise<void> {
   const isLive = lab.view('nodes').get(node)?.state === 'live';
   if (isLive) await lab.kill(node);

@@ -1,5 +1,5 @@
-// Tracks whether the guarantees hold at the displayed time. A worker runs the checks. This class sends the worker
-// events in small batches to avoid dropped frames, and limits it to a tenth of a core regardless of run length.
+// Tracks whether the store's guarantees hold at the displayed time. A worker runs the checks. Events go to it in small
+// batches to avoid dropped frames, and a cooldown after each check limits it to a tenth of a CPU core.
 import { countUpTo } from '../../base/collections';
 import { thrownMessage } from '../../base/lab-error';
 import type { GuaranteeState } from '../../checks/guarantee-status';
@@ -13,7 +13,7 @@ import { traceIndexOf } from './view-at';
 export interface GuaranteeSnapshot {
   /** Empty until the first result. */
   readonly guarantees: readonly GuaranteeState[];
-  /** The results are for a different time than the one displayed. */
+  /** True if the results are for a different time than the one displayed. */
   readonly stale: boolean;
   /** The reason that the guarantees cannot be checked, if any. */
   readonly without?: string;
@@ -28,7 +28,7 @@ const MIN_COOLDOWN_MS = 500;
 /** Ratio of the cooldown to the duration of the preceding check. */
 const COOLDOWN_FACTOR = 9;
 
-/** How often a cooldown is interrupted to see whether the results have become stale. */
+/** How often to test, during a cooldown, whether the results have become stale. */
 const STALE_POLL_MS = 100;
 
 /** During playback, results count as stale once they lag by this much lab time. */
@@ -146,7 +146,7 @@ export class GuaranteeMonitor {
     this.#checker?.call('check', count).then((guarantees) => this.#onResult(count, guarantees), this.#failureHandler());
   }
 
-  /** Returns a handler that shows an error in place of the guarantees, unless this worker was disconnected. */
+  /** Returns an error handler that replaces the guarantees with the error. It ignores errors from an earlier worker. */
   #failureHandler(): (thrown: unknown) => void {
     const checker = this.#checker;
     return (thrown) =>
@@ -165,9 +165,7 @@ export class GuaranteeMonitor {
     this.#scheduleBatch(0);
   }
 
-  /**
-   * Whether results covering `count` events are stale for the displayed time. Playback tolerates `MAX_LAG_US` of lag.
-   */
+  /** Whether results for the first `count` sent events are out of date. Playback tolerates `MAX_LAG_US` of lag. */
   #isStale(count: number): boolean {
     const { trace } = this.#lab;
     const index = traceIndexOf(this.#lab, useUiStore.getState().viewPosition);
@@ -180,7 +178,7 @@ export class GuaranteeMonitor {
     );
   }
 
-  /** Skips the cooldown when the user seeks. */
+  /** Marks the results stale and skips the cooldown, so that the new playhead position is checked at once. */
   #onSeek(): void {
     const { viewPosition } = useUiStore.getState();
     if (this.#checker === undefined || (viewPosition !== 'live' && viewPosition.playing === true)) return;

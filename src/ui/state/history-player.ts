@@ -1,5 +1,4 @@
-// Replays history from the playhead. Pauses a playing lab while the user views history, and resumes it on return to the
-// live view.
+// Replays history from the playhead. The lab is paused meanwhile, and resumes on return to the live view.
 import { labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { frameClock } from '../browser/frame-clock';

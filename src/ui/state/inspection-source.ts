@@ -1,5 +1,5 @@
-// Keeps an inspection query's result in sync with the playhead. Live data comes from the nodes, and past data from a
-// replay. While time moves, the query runs at most once a second; when time stops, it runs for exactly that time.
+// Keeps the result of a query about the nodes' stored data in sync with the playhead. Live data comes from the nodes,
+// and past data from a replay. The query runs at most once a second during playback, and again when playback stops.
 import type { LabTime } from '../../base/ids';
 import { thrownMessage } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
@@ -64,8 +64,8 @@ export class InspectionSource<Q extends Query> {
       this.#asked = position;
       return;
     }
-    // Let a running query finish, unless it is a replay and the playhead has stopped. Cancelling during playback would
-    // keep every replay from finishing.
+    // Let a running query finish, or playback would cancel every replay before it ends. Only a replay is superseded,
+    // and only once the playhead has stopped.
     if (this.#inFlight !== undefined && (position.isPlaying || this.#inFlight.live)) return;
     const waitMs = position.isPlaying ? this.#askedAtMs + PLAYING_INTERVAL_MS - performance.now() : 0;
     if (waitMs > 0) this.#timer = setTimeout(() => this.setPosition(position), waitMs);

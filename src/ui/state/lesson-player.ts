@@ -1,5 +1,4 @@
-// Plays a lesson in a run alongside the main cluster. The run advances only as far as the current step, so no panel can
-// reveal a later outcome.
+// Plays a lesson in its own run. The run advances only to the current step, so no panel can reveal a later outcome.
 import { create } from 'zustand';
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
@@ -58,12 +57,10 @@ function updateActiveLesson(changes: Partial<ActiveLesson>): void {
   if (changed.step !== active.step) setRunRoute(active.run, stepRoute(changed));
 }
 
-/**
- * Whether the lesson is built in. This checks the URL hash, because a custom lesson may reuse a built-in one's name.
- */
+/** Tests the URL hash rather than the name, because a custom lesson may reuse a built-in lesson's name. */
 export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean => hash.startsWith('#lesson=');
 
-/** The route to a lesson's current step. A custom lesson's route has no step. */
+/** Returns the URL hash for the lesson's current step. Only built-in lessons have the step number in their URL. */
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
   isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
 
@@ -81,7 +78,7 @@ export const shownLesson = (): ActiveLesson | undefined => {
   return active?.run === useRuns.getState().shown ? active : undefined;
 };
 
-/** Returns the displayed lesson while it controls the layout: during its steps, and afterwards if still presenting. */
+/** Returns the displayed lesson if it controls the page layout: it is unfinished, or presentation mode is on. */
 export function useGuidedLesson(): ActiveLesson | undefined {
   const lesson = useShownLesson();
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
@@ -110,7 +107,7 @@ export const startLesson = (
     const route = stepRoute({ step, hash });
     await replay(truncateRunAtStep(story.run), { name: story.here ?? story.title, route, onClose: leaveLesson });
     const beside: string[] = [];
-    // Comparison runs execute in-process to save CPU. Their traces are the same as on workers.
+    // Comparison runs use the in-process executor to save CPU. It produces the same trace as Web Workers do.
     for (const { title, run } of story.beside)
       beside.push((await replay(truncateRunAtStep(run), { name: title, executor: 'in-process' })).id);
     const { isPresenting } = useLessonPlayer.getState();
@@ -186,7 +183,7 @@ async function playStep(): Promise<void> {
 
 let advanceQueue: Promise<unknown> = Promise.resolve();
 
-/** Advances the lesson's runs through `to`, inclusive. Calls are queued so that repeated clicks cannot overshoot. */
+/** Runs the lesson's labs up to and including time `to`. Calls are queued so that repeated clicks cannot overshoot. */
 function advanceRunsTo(
   { run, beside }: Pick<ActiveLesson, 'run' | 'beside'>,
   to: LabTime,
@@ -203,7 +200,7 @@ function advanceRunsTo(
 
 export const currentScene = ({ story, step, phase }: ActiveLesson): Scene => sceneOf(story, step, phase === 'asking');
 
-/** The comparison runs that the current step shows. */
+/** Returns the ids of the comparison runs that the current step shows. */
 export const visibleComparisonRuns = (active: ActiveLesson): readonly string[] =>
   currentScene(active).hide?.includes('beside') ? [] : active.beside;
 
@@ -232,14 +229,11 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
 
 const withErrorToastHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
-/**
- * Whether the user must choose an answer before continuing. Never in presentation mode, where the audience answers
- * aloud.
- */
+/** Whether the user must pick an answer to continue. Never in presentation mode, where the audience answers aloud. */
 export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting: boolean): boolean =>
   phase === 'asking' && !answers.has(step) && !isPresenting;
 
-/** Handles the card's main button: plays after a question, skips a playing step, or moves to the next step. */
+/** Handles the lesson's main button: plays the step after a question, skips its animation, or goes to the next step. */
 export const continueLesson = withErrorToastHandler(async () => {
   const active = shownLesson();
   if (active === undefined || isLessonFinished(active)) return;
@@ -279,7 +273,7 @@ export function selectAnswer(choice: number): void {
     updateActiveLesson({ answers: new Map(active.answers).set(active.step, choice) });
 }
 
-/** Calls `branch` to open an unrestricted branch at the displayed time, then plays it. */
+/** Calls `branch` to fork the lesson's run at the displayed time, then plays the fork for the user to experiment in. */
 export async function branchFromLesson(branch: () => Promise<void>): Promise<void> {
   const active = shownLesson();
   if (active === undefined) return;
@@ -289,7 +283,7 @@ export async function branchFromLesson(branch: () => Promise<void>): Promise<voi
   if (shown === active.run) showSideBySide(active.run, active.beside); // branching was cancelled or failed
   if (shown === active.run || shown === MAIN_RUN) return;
   useLessonPlayer.setState({ experimentRun: shown });
-  setRunRoute(shown, stepRoute(active)); // a reload returns to the step
+  setRunRoute(shown, stepRoute(active)); // so that reloading the page returns to this lesson step
   const lab = labOf(shown);
   await lab?.speed('auto');
   await lab?.play();

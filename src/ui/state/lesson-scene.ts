@@ -20,29 +20,28 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
   readonly highlight: readonly string[];
 }
 
-/**
- * Returns what the step shows. While its question is open, the step's highlight is withheld, because it would give away
- * the answer.
- */
+/** Returns what the step shows. Omits the step's highlight during its question, so as not to give away the answer. */
 export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
   if (version >= 3) return { ...chosen, stage, panels, highlight };
-  // Older lesson formats always show the inspector, and keep its tab and the selection until a step changes them.
+  // Formats before version 3 always show the inspector. Its tab and the selection persist until a step changes them.
   const shows = steps.slice(0, step + 1).flatMap((each) => each.show ?? []);
   const { key, node, request } = shows.findLast((each) => (each.key ?? each.node ?? each.request) !== undefined) ?? {};
   const tab = shows.findLast((each) => each.tab !== undefined)?.tab ?? 'versions';
   return { stage, panels, highlight, key, node, request, tab, view: show?.view };
 }
 
-/** Selects the scene's subject and view, and fills the client forms so that the student can continue from `time`. */
+/**
+ * Applies the scene's selection and view. Also fills the client forms, so that the student can continue from `time`.
+ */
 export function showScene({ stage, tab, view, key, node, request }: Scene, run: Run, time: LabTime): void {
   const selectedKey = key ?? keyOfRequest(run, request);
   fillLessonForms(run, time, selectedKey);
   const { select, choose } = useUiStore.getState();
   select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
-  // If the step is about the Merkle or storage tab, make a phone show the inspector, since it fits only one panel.
+  // A phone fits only one panel, so show the inspector there if the step is about the Merkle or storage tab.
   const needsTab = stage === 'ring' && view !== 'ring' && (tab === 'merkle' || tab === 'storage');
   choose({ stage: parseStage(stage) ?? 'ring', phoneTab: needsTab ? 'inspect' : 'ring', explained: undefined });
   if (tab !== undefined) choose({ inspectorTab: tab });
@@ -53,10 +52,7 @@ const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string
     .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []))
     .find((each) => each.request === request)?.key;
 
-/**
- * Fills each client's form with a key and the last value put to that key. The key is `shownKey`, or else the last one
- * requested up to `time`.
- */
+/** Fills each client's form with `shownKey`, or else the last key requested by `time`, and that key's last value. */
 function fillLessonForms({ commands }: Run, time: LabTime, shownKey: string | undefined): void {
   const requests = commands.flatMap(({ at, command }) =>
     command.kind === 'Request' ? { at, ...command.request } : [],

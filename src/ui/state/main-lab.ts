@@ -1,4 +1,4 @@
-// Opens the user's main lab before the UI loads, and only once however often React mounts the app.
+// Opens the user's main lab before the UI loads. The lab opens only once, even if React mounts the app again.
 import { onLabReplaced, openPageLab, type PageLab } from '../../lab/browser-session/page-lab';
 import { onHistoryFailure } from '../../lab/browser-session/restore-history';
 import { toast } from '../browser/toast';
@@ -18,7 +18,7 @@ export function openMainLab(onStarted?: () => void): Promise<PageLab> {
   return opening;
 }
 
-/** Resolves when the conductor has started or failed. The main thread is then free to load the UI. */
+/** Resolves when the worker that drives the cluster (the conductor) has started or failed, so the UI can load. */
 export function waitForConductorStart(): Promise<void> {
   return new Promise((resolve) => {
     openMainLab(resolve).then(

@@ -7,7 +7,7 @@ import { mainRunForms } from './runs';
 import { useUiStore } from './ui-store';
 
 const STORAGE_KEY = 'ringside.fields';
-/** Forms with a longer value are saved without it. */
+/** If a form's value is longer than this, the form is saved without the value. */
 const MAX_VALUE_LENGTH = 10_000;
 
 const fieldsSchema = z.object({

@@ -25,7 +25,7 @@ export interface Fork {
   readonly at: LabTime;
 }
 
-/** The part of the course that a run belongs to. Opening an activity replaces the runs of the previous one. */
+/** The kind of course content that a run shows. Opening any activity closes the runs of the previous activity. */
 type Activity = 'lesson' | 'exercise' | 'coding';
 
 export interface OpenRun extends PageRun {
@@ -74,10 +74,7 @@ export const shownRun = ({ runs, shown }: Runs): OpenRun | undefined => runs.fin
 
 const MAX_COLUMNS = 3;
 
-/**
- * Returns the ids of the runs shown side by side, in opening order and always including the displayed run. Empty when
- * not comparing.
- */
+/** Returns the ids of the runs shown side by side, including the displayed run. Empty when not comparing. */
 export function comparedRunIds({ mainLab, runs, shown, compares }: Runs): readonly string[] {
   const open = [...(mainLab === undefined ? [] : [MAIN_RUN]), ...runs.map(({ id }) => id)];
   const all = typeof compares === 'boolean' ? open : open.filter((id) => compares.includes(id));
@@ -98,14 +95,14 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
 
 interface OpeningOptions {
   readonly activity?: Activity;
-  /** Aborting it cancels the opening of the run. */
+  /** Cancels opening the run when aborted. */
   readonly signal?: AbortSignal;
 }
 
 interface ShowOptions {
   /** Initial playhead position. Defaults to the end of the run. */
   readonly at?: LabTime | undefined;
-  /** Called with the run's id in the same task that displays it, so that no render sees the run without its state. */
+  /** Called synchronously after the run is displayed, so that the caller can set its own state before React renders. */
   readonly onShow?: ((id: string) => void) | undefined;
 }
 
@@ -143,8 +140,8 @@ export const openRun = (run: Run, options: OpenRunOptions = {}): Promise<boolean
 type Replay = (run: Run, options: ReplayOptions) => Promise<OpenRun>;
 
 /**
- * Like `openRun`, for content that must be loaded first or has several runs. The runs that `prepare` replays appear
- * together, with the first one displayed. If it fails or is cancelled, they are closed and the page does not change.
+ * Like `openRun`, but `prepare` can load content and replay several runs. The runs appear together, and the first is
+ * displayed. If `prepare` fails or is cancelled, its runs are closed and the page does not change.
  */
 export async function openRuns(
   name: string,
@@ -186,7 +183,7 @@ export async function openRuns(
   return true;
 }
 
-/** Cancels any run that is being opened and registers a new opening. `end` unregisters it and aborts its signal. */
+/** Sets `opening` to a new run and cancels the previous one. The returned `end` clears it and aborts `signal`. */
 function beginOpeningRun(name: string, activity: Activity | undefined, outerSignal: AbortSignal | undefined) {
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
@@ -199,7 +196,7 @@ function beginOpeningRun(name: string, activity: Activity | undefined, outerSign
     if (useRuns.getState().opening?.cancel === end) useRuns.setState({ opening: undefined });
   };
   report(0);
-  previous?.cancel(); // after `report`, or `waitUntilNoRunOpening` would resolve between the two openings
+  previous?.cancel(); // must follow `report`, or `waitUntilNoRunOpening` would see `opening` unset and resolve
   const { hash } = window.location;
   window.addEventListener('hashchange', () => window.location.hash !== hash && end(), { signal });
   outerSignal?.addEventListener('abort', end, { signal });
@@ -249,7 +246,6 @@ export function waitFor<Value>(store: { subscribe(listener: () => void): () => v
   });
 }
 
-/** Resolves when no run is being opened. */
 export const waitUntilNoRunOpening = (): Promise<true> =>
   waitFor(useRuns, () => useRuns.getState().opening === undefined || undefined);
 
@@ -287,7 +283,7 @@ function writeUrlHash(hash: string): void {
 /** Resets the URL to that of the displayed run, after a link failed to open. */
 export const restoreRunUrl = (): void => writeUrlHash(routeOf(useRuns.getState().shown));
 
-/** Changes a run's route. Also updates the URL, unless the user has navigated elsewhere. */
+/** Changes the URL hash that reopens a run. Also updates the address bar, unless the user has navigated elsewhere. */
 export function setRunRoute(id: string, route: string): void {
   if (useRuns.getState().shown === id && window.location.hash === routeOf(id)) writeUrlHash(route);
   useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, route } : run)) }));
@@ -313,8 +309,8 @@ export const mainRunForms = (): UiState['forms'] =>
 
 function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
-  // Write the new run's route to the URL. If it has none, clear the URL only if it names the run being left, because it
-  // may instead name another page or a link that is still opening.
+  // Write the new run's route to the URL. If the new run has no route, clear only the old run's route: any other hash
+  // belongs to another page or to a link that is still opening.
   if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeUrlHash(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];
@@ -323,7 +319,7 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   const next = labOf(id);
   if (before !== undefined && useUiStore.getState().viewPosition === 'live') autoPause(before);
   exposeDisplayedRun(id === MAIN_RUN ? undefined : next);
-  // A comparison of specific runs ends when another run is shown.
+  // Showing a run that is not in the list of compared runs ends that comparison.
   useRuns.setState(({ compares }) => ({ shown: id, compares: compares === true || (isCompared && compares) }));
   if (from !== to && !isCompared) swapRunUiState(from, to);
   useUiStore
@@ -349,13 +345,10 @@ const INITIAL_STATE: Omit<RunUiState, 'inspectorTab'> = {
   forms: new Map(),
 };
 
-/** The UI state of the runs that are not displayed, by run id. */
+/** The saved UI state of runs that are not displayed, by root run id. Branches share the state of their root. */
 const savedStates = new Map<string, RunUiState>();
 
-/**
- * Saves and restores each run's view, selection and client forms when the user switches runs. A run that has not been
- * displayed yet starts with the inspector tab of the main run.
- */
+/** Saves the UI state of run `from` and restores that of `to`. A new run inherits the main run's inspector tab. */
 function swapRunUiState(from: string, to: string): void {
   const { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab } = useUiStore.getState();
   savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab });
@@ -363,10 +356,8 @@ function swapRunUiState(from: string, to: string): void {
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
 
-/** Returns the client forms of a run that is not displayed. */
 const savedForms = (id: string): RunUiState['forms'] => (savedStates.get(id) ?? INITIAL_STATE).forms;
 
-/** Called when a run is closed or its cluster is replaced. */
 const discardRunUiState = (id: string): void => void savedStates.delete(id);
 
 /** Whether the displayed run belongs to a lesson or an exercise. */

@@ -10,7 +10,7 @@ export function RingChangeCard() {
   const next = change ?? queue[0];
   if (next === undefined && joining.length === 0) return null;
   const title = next === undefined ? `${joining.join(', ')} asked to join the ring` : describeRingChange(next);
-  // Until a change starts, `view` still holds the previous change's streams.
+  // Until the next change starts, `view` still holds the previous change's data transfers.
   const streams = change === undefined ? [] : describeTransfers(view);
   const queued = change === undefined ? queue.slice(1) : queue;
   return (

@@ -1,4 +1,4 @@
-// The text fields of "Debug a conflict", and how pasted or dropped text fills them.
+// State of the "Debug a conflict" form, and parsing of the text that the user pastes or drops into it.
 import { create } from 'zustand';
 import { parseMergeCheck } from '../../../analysis/merging/checker/check-input';
 import type { ConflictExample } from '../../../analysis/merging/examples';
@@ -11,9 +11,9 @@ export interface ConflictForm {
   readonly base: string;
   readonly siblings: readonly string[];
   readonly model: string;
-  /** The merge function's source. Undefined while it is generated from the model's template. */
+  /** The merge function's source. Undefined means that the function generated from the data model is used. */
   readonly code: string | undefined;
-  /** How the last import was interpreted. */
+  /** Tells the user which key and format the last import read. */
   readonly note: string;
 }
 
@@ -58,7 +58,7 @@ export function readConflict(baseText: string, siblingTexts: readonly string[]):
   return { base, siblings };
 }
 
-/** Strips `_id`, `_rev` and other metadata from a pasted revision, to match imported CouchDB leaves. */
+/** Strips `_id`, `_rev` and other metadata from a pasted CouchDB revision, as a file import does. */
 function withoutCouchMetadata(value: unknown): unknown {
   if (!isObject(value) || typeof value._rev !== 'string') return value;
   const { _id, _rev, _revisions, _conflicts, _deleted, ...content } = value;

@@ -27,7 +27,7 @@ interface ConflictGraphProps {
   readonly conflict: Conflict;
   readonly places: readonly EditedPlace[];
   readonly signature: string | undefined;
-  /** Shown instead of the result, if there is none. */
+  /** The text to show when the merge gave no result. */
   readonly noResult: string | undefined;
 }
 

@@ -17,8 +17,8 @@ function setField(index: number, text: string): void {
 }
 
 /**
- * Fills the form from files. A lone file with one value goes to the `target` field, if given. Otherwise a file named
- * "base" or "ancestor" fills the base, and any other fills the first empty sibling.
+ * Fills the form from files. A single file that holds one value fills field `target`, if given. Otherwise a file named
+ * "base" or "ancestor" fills the base, and any other file fills the first empty sibling.
  */
 async function loadFiles(files: readonly File[], target?: number): Promise<void> {
   for (const file of files) {
@@ -40,7 +40,7 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
     setImportError(undefined);
     loadFiles([...files], target).catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
   }, []);
-  // While the dialog is open, it takes all file drops before the page's own handler does.
+  // While the dialog is open, intercept all file drops so that the page's own drop handler does not get them.
   useEffect(() => {
     const onDrag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;

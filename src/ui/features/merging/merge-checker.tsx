@@ -1,4 +1,4 @@
-// Starts and cancels the merge checker.
+// The button that starts or cancels a check of the merge function, with the check's progress and verdict.
 import { useEffect, useRef, useState } from 'react';
 import type { MergeReport, Suggestion } from '../../../analysis/merging/checker/report';
 import { checkInWorker } from '../../../analysis/merging/checker-client';
@@ -13,7 +13,7 @@ interface MergeCheckerProps {
   readonly text: string;
   readonly state: ModelState;
   readonly preview: Preview | undefined;
-  /** Called with the source after a suggested signature has been applied. */
+  /** Receives the new source when the user accepts the checker's suggested function signature. */
   readonly onChange: (text: string) => void;
 }
 

@@ -10,7 +10,7 @@ import { CodeEditor } from './code-editor';
 
 interface MergeEditorProps {
   readonly text: string;
-  /** The function generated from the data model. */
+  /** The merge function's source as generated from the data model. */
   readonly template: string;
   readonly preview: Preview | undefined;
   /** Receives the edited source, or undefined to go back to the generated template. */

@@ -1,5 +1,4 @@
-// Editor for a custom merge function. Previews it on the current siblings as the user types, next to the built-in
-// strategies.
+// Editor for a custom merge function, with a live preview next to the results of the built-in strategies.
 import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
@@ -22,7 +21,7 @@ interface MergeWorkbenchProps {
   /** The siblings to merge. They must not contain binary values. */
   readonly siblings: readonly PlainValue[];
   readonly ancestry: SiblingAncestry | undefined;
-  /** Called when the user picks a merge result. Omit to hide the buttons. */
+  /** Called when the user picks a merge result. */
   readonly onTake?: (value: PlainValue) => void;
 }
 
@@ -57,7 +56,6 @@ function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncest
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
-/** Returns the results of three-way merge, set union and last-write-wins. */
 function builtInMergeResults(
   siblings: readonly PlainValue[],
   ancestry: SiblingAncestry | undefined,
@@ -90,7 +88,6 @@ interface ReplayWithMergeProps {
   readonly works: boolean;
 }
 
-/** Button that replays the run with the user's merge function. */
 function ReplayWithMergeButton({ text, works }: ReplayWithMergeProps) {
   const { branchWith } = useActions();
   const choose = useUiStore((ui) => ui.choose);

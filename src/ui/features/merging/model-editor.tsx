@@ -1,4 +1,4 @@
-// Shows the data model and lets the user correct it, per field or as JSON.
+// Shows the data model (how each field should merge) and lets the user correct it, per field or as JSON.
 
 import { useMemo } from 'react';
 import { parseModel } from '../../../analysis/merging/checker/check-input';
@@ -117,7 +117,7 @@ function FieldRow({ field, onChange }: { readonly field: Field; readonly onChang
   );
 }
 
-/** The types that suit the field's shape. */
+/** Returns the merge types to offer for a field, judging by its first sample value. */
 function typesFor({ samples: [sample], samples }: Field): readonly FieldSpec[] {
   const withBasicTypes = (...types: readonly FieldSpec['type'][]) =>
     [...types, 'register', 'constant', 'ignore'].map((type) => ({ type }) as FieldSpec);
@@ -147,7 +147,7 @@ export interface ModelState {
   readonly text: string;
   readonly setText: (text: string) => void;
   readonly model: ModelSpec;
-  /** The resolved model. If `error` is set, the user's model is ignored and all types are inferred. */
+  /** The tree of fields with their types. If `error` is set, the user's model is ignored and all types are inferred. */
   readonly root: Field;
   readonly error: string | undefined;
 }

@@ -22,10 +22,7 @@ const VIOLATION_MESSAGES = {
   idempotence: (result: string) => `Not idempotent: merging a sibling a second time gives ${result}.`,
 };
 
-/**
- * Builds the result row for the user's merge function. `resurrected` lists items that a sibling removed and the merge
- * brings back.
- */
+/** Builds the result row for the user's merge function. `resurrected` lists removed items that it brings back. */
 export function customMergeResult(preview: Preview | undefined, resurrected: readonly string[]): MergeResult {
   if (preview === undefined) return { name: 'yours', value: undefined, note: '…' };
   const { result, violation } = preview;

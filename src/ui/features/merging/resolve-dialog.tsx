@@ -1,5 +1,4 @@
-// Dialog for resolving siblings. Reads all reachable replicas, then writes one sibling or a merged value that
-// supersedes them all.
+// Dialog that reads all reachable replicas of a key, then replaces its siblings with a chosen or merged value.
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
@@ -149,7 +148,7 @@ interface ReadAllStatusProps {
   readonly onRetry: () => void;
 }
 
-/** Loading and error states for the resolve dialog's read of all replicas. */
+/** Shows that the read of all replicas is pending or has failed. */
 function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
   const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
   const { togglePlay } = useActions();
@@ -207,7 +206,7 @@ interface MergedValueProps {
   readonly read: ParsedValue;
   /** Label describing the prefilled value. */
   readonly about: string;
-  /** An alternative proposal and its link text. */
+  /** Another proposed value, and the text of the link that selects it. */
   readonly other: { readonly words: string; readonly value: PlainValue } | undefined;
   readonly onChange: (value: TypedValue) => void;
 }

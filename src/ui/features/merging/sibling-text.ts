@@ -37,8 +37,8 @@ export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOri
 }
 
 /**
- * Warns about versions that a resolving write would not supersede, because the preceding read did not see them. `read`
- * is a get of all replicas. Returns undefined if all responded and nothing was written since.
+ * Warns about versions that will survive conflict resolution because `read`, a get of all replicas, did not see them.
+ * Returns undefined if every replica responded and nothing was written since.
  */
 export function describeUnseenVersions(read: RequestView, view: ClusterView): string | undefined {
   const unreachable = read.replicas.filter(({ state }) => state !== 'acknowledged').map(({ node }) => node);
@@ -55,10 +55,7 @@ export function describeUnseenVersions(read: RequestView, view: ClusterView): st
     : `${names} could not be reached: ${warning}. Resolve again when ${names} can be reached.`;
 }
 
-/**
- * Summarises how a sibling differs from the common ancestor. Returns text such as `adds "ink", removes "pen"`, or
- * undefined if there is no ancestor or no change.
- */
+/** Describes a sibling's changes to the common ancestor, e.g. `adds "ink", removes "pen"`. Undefined if none. */
 export function changesText(before: PlainValue | undefined, after: PlainValue): string | undefined {
   if (before === undefined) return undefined;
   const { added, removed, changed } = changesOf(before, after);
@@ -95,8 +92,8 @@ function changesOf(before: PlainValue, after: PlainValue): Changes {
 }
 
 /**
- * Splits `value` into a map for diffing against `other`: array items keyed by their id field or JSON text, object
- * fields by name. Returns undefined unless both are arrays or both are objects.
+ * Maps each array item (by id, or else by JSON text) or object field (by name) of `value` to its JSON text. Returns
+ * undefined unless `value` and `other` are both arrays or both objects.
  */
 function indexPartsForDiff(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
   if (Array.isArray(value) && Array.isArray(other)) {

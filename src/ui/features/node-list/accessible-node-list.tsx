@@ -41,7 +41,6 @@ interface AccessibleNodeRowProps {
   readonly nodes: readonly NodeId[];
 }
 
-/** One row of the accessible node list, with the node's actions and an expandable list of its links. */
 function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
   const statusText = useViewSelector(({ view }) => summarizeNode(view, node).text);
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');

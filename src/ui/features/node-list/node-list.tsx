@@ -66,16 +66,14 @@ export function NodeList() {
 const countCutLinks = (cuts: Iterable<{ readonly from: string; readonly to: string }>): number =>
   new Set([...cuts].map(({ from, to }) => (from < to ? `${from} ${to}` : `${to} ${from}`))).size;
 
-/**
- * Footer of the node list: the data moved by the last ring change, and buttons to add a node or partition the network.
- */
+/** Buttons to add a node or partition the network, and a summary of the last ring change. */
 function NodeListFooter() {
   const { config } = useLab();
   const { view } = useView();
   const canAct = useCanAct();
   const { changes, moves } = view.ring;
   const last = changes.at(-1);
-  // `moves` may already describe the next change, if that has started.
+  // `moves` counts the keys moved by the latest change to start, which may be later than `last`.
   const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last);
   return (
     <div className="px-3.5 pt-1">

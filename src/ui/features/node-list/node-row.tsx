@@ -1,4 +1,4 @@
-// One node: colour, name, state, kill or start, and a menu for the rest.
+// One row of the node list: the node's colour, name and status, a kill or start button, and an actions menu.
 
 import { Ellipsis } from 'lucide-react';
 import type { NodeId } from '../../../base/ids';

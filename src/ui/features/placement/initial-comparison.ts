@@ -1,4 +1,4 @@
-// The initial scenario of the placement comparison: the cluster's last ring change, or else adding a node.
+// Picks the change that the placement comparison opens with: the cluster's latest ring change, or else adding a node.
 import type { PlacementStep } from '../../../analysis/placement/hypothetical-cluster';
 import type { NodeSettings, RingChange, Settings } from '../../../trace/events/event';
 import type { RingView } from '../../../trace/views/views';
@@ -30,7 +30,7 @@ function placementStepsFor(change: RingChange): readonly PlacementStep[] {
     case 'remove':
       return [{ do: 'remove', node: change.node }];
     case 'replace':
-      return [{ do: 'add' }]; // a replacement node inherits the old node's ranges, so no keys would move
+      return [{ do: 'add' }]; // a replacement would move no keys, so show an added node instead
   }
 }
 

@@ -6,10 +6,7 @@ import type { Ring } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
 import { shortToken } from '../../views/ring/key-walk';
 
-/**
- * Explains in sentences how the replicas were chosen. `token` is the key's token, or undefined to explain a whole
- * range.
- */
+/** Explains how the replicas were chosen. `token` is the key's hash, or undefined to explain a whole range. */
 export function explainOwnership(
   settings: Settings,
   ring: Ring,

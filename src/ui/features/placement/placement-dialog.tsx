@@ -71,11 +71,10 @@ export function PlacementDialog({ onClose }: { readonly onClose: () => void }) {
 
 interface PlacementBoardProps {
   readonly start: PlacementStart;
-  /** Steps already applied on mount. Change the component's `key` to reset it. */
+  /** The hypothetical cluster changes that are already applied on mount. */
   readonly steps?: readonly PlacementStep[];
 }
 
-/** Compares the same keys under four placement strategies. Needs no lab, so a lesson can supply its own scenario. */
 function PlacementBoard({ start, steps: initialSteps = [] }: PlacementBoardProps) {
   const [steps, setSteps] = useState(initialSteps);
   const comparison = useMemo(() => comparePlacements(start, steps), [start, steps]);

@@ -1,5 +1,5 @@
-// Draws one placement strategy: range ownership on the band and keys as dots, with moved keys darker and further in.
-// Modulo has no ranges, so its band has one stroke per key in the owner's colour.
+// Draws the ring of one placement strategy. The outer band shows who owns each range. Keys are dots, and moved keys are
+// darker and nearer the centre. Modulo has no ranges, so its band has one stroke per key in the owner's colour.
 
 import type { PlacedKey, PlacementStats } from '../../../analysis/placement/compare-placements';
 import type { NodeId } from '../../../base/ids';

@@ -1,5 +1,4 @@
-// Banner shown while viewing history, with buttons to branch or return to the live view. Lessons omit it, because
-// their steps always play from history.
+// Banner shown while viewing history. Lessons omit it, because their steps always play from history.
 import { History } from 'lucide-react';
 import { useEffect } from 'react';
 import { HISTORY_TOAST, REQUEST_TOAST } from '../../actions/actions';

@@ -1,5 +1,4 @@
-// Back, play/pause and step buttons, with a step mode menu. They move through history, or advance the cluster in the
-// live view.
+// Back, play/pause and step buttons. They move through history, or advance the cluster in the live view.
 import { ChevronDown, Pause, Play, SkipBack, StepForward } from 'lucide-react';
 import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';

@@ -13,7 +13,7 @@ const messageSecondsOf = (speed: Speed): number | undefined =>
   speed === 'auto' ? MESSAGE_SECONDS : typeof speed === 'object' ? speed.messageSeconds : undefined;
 const PRESETS = [0.01, 0.05, 0.25, 1, 5, 25, 100] as const;
 
-/** Rounds to two significant figures. */
+/** Returns 10 to the power of `exponent`, rounded to two significant figures. */
 const speedForExponent = (exponent: number): number => Number((10 ** exponent).toPrecision(2));
 
 export function SpeedPanel() {

@@ -1,4 +1,4 @@
-// Dialog with the selected request's waterfall and its protocol decisions, each linking to its time.
+// Dialog with the selected request's timing diagram and protocol events. Clicking an event seeks to its time.
 import type { LabEvent } from '../../../trace/events/event';
 import { describeEvent } from '../../../trace/text/describe-event';
 import type { RequestView } from '../../../trace/views/views';

@@ -1,4 +1,4 @@
-// The waterfall of one request up to the playhead, with its legend.
+// The waterfall (timing diagram) of one request up to the playhead, with its legend.
 import { useContext } from 'react';
 import type { LabEvent } from '../../../trace/events/event';
 import type { RequestView } from '../../../trace/views/views';

@@ -1,4 +1,4 @@
-// Link that opens a request's waterfall.
+// Link that opens a request's waterfall (timing diagram).
 import type { RequestId } from '../../../base/ids';
 import { Button } from '../../components/button';
 import { useUiStore } from '../../state/ui-store';

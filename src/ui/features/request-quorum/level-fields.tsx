@@ -52,10 +52,7 @@ export function QuorumLevelFields({ quorum, onChange }: LevelFieldsProps) {
   );
 }
 
-/**
- * Lists the quorum levels to offer. Always includes `selected`, even if it was chosen in another cluster and is not
- * valid here.
- */
+/** Lists the quorum levels to offer. Includes `selected` even if it is not valid for this cluster. */
 const quorumLevelChoices = ({ n, replicasPerDc }: Settings, selected: QuorumLevel = 1): readonly QuorumLevel[] => [
   ...new Set([
     ...QUORUM_NAMES.filter((name) => replicasPerDc !== undefined || !name.endsWith('_quorum')),

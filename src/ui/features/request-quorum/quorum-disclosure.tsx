@@ -1,4 +1,4 @@
-// The collapsible per-request quorum section of the client and load forms. Levels in use stay visible when collapsed.
+// Collapsible form section for per-request quorum levels. Its heading shows the chosen levels even when collapsed.
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';

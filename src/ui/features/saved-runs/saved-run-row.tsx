@@ -70,7 +70,7 @@ export function SavedRunRow({ saved, actions, onOpen }: SavedRunRowProps) {
 
 interface RenameFormProps {
   readonly name: string;
-  /** Receives undefined if the name is unchanged. */
+  /** Receives the new name, or undefined if the user cancelled or left the name unchanged. */
   readonly onDone: (name: string | undefined) => void;
 }
 

@@ -1,4 +1,4 @@
-// Searches in the background for a seed that produces a chosen anomaly, then opens the minimised run at that point.
+// Searches in the background for a seed that produces a chosen anomaly, then opens a minimised run that shows it.
 import { useEffect, useRef, useState } from 'react';
 import type { Anomaly } from '../../../analysis/seed-search/anomalies';
 import { findSeed } from '../../../analysis/seed-search/find-seed';
@@ -16,9 +16,8 @@ interface GoalText {
   /** Completes the title "Find a seed in which …". */
   readonly clause: string;
   readonly description: string;
-  /** Name given to the resulting run. */
   readonly name: string;
-  /** Explanation shown if no seed meets the goal. */
+  /** Shown if no seed produces the anomaly. */
   readonly notFound: string;
 }
 

@@ -36,7 +36,7 @@ export function toFormValues(settings: Settings): FormValues {
 export const nodeFormValuesOf = (settings: Settings): readonly NodeFormValues[] =>
   settings.nodes.map(({ id, capacity, rack, dc }) => ({ id, capacity: String(capacity), rack: rack ?? '', dc }));
 
-/** Truncates or extends the node list to `count`. New nodes get the first unused names and the smallest datacenter. */
+/** Truncates or extends the node list. Each new node gets the first unused name and joins the smallest datacenter. */
 export function resizedNodes(
   nodes: readonly NodeFormValues[],
   count: number,

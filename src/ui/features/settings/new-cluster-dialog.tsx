@@ -195,7 +195,6 @@ const CAPACITY: NumberSetting = {
   atMost: undefined,
 };
 
-/** Inputs for each node's capacity, rack and datacenter. */
 function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
   if (nodes.length === 0 || nodes.length > MAX_NODES) return null;
   const changeNode = (index: number, part: Partial<NodeFormValues>) =>

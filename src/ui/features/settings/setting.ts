@@ -6,7 +6,6 @@ interface SettingBase {
   /** Dotted path in the config, e.g. `link.loss`. */
   readonly name: string;
   readonly label: string;
-  /** A one-sentence description. */
   readonly description: string;
 }
 
@@ -16,7 +15,7 @@ export interface NumberSetting extends SettingBase {
   /** The inclusive minimum. For durations it is not enforced: the form accepts any value above 0. */
   readonly min: number;
   readonly max: number | undefined;
-  /** Text for a bound that depends on other settings, e.g. `N`. */
+  /** Describes a limit that depends on other settings, e.g. `N` or `more than the gossip interval`. */
   readonly atMost: string | undefined;
   /** Overrides the range text generated from the bounds. */
   readonly range?: string;

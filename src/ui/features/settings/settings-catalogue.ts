@@ -1,5 +1,4 @@
-// Labels, descriptions and bounds of all cluster settings, for the new-cluster form and the settings dialog. Describe
-// new settings here.
+// Labels, descriptions and bounds of all cluster settings, for the new-cluster form and the settings dialog.
 import type { ChoiceSetting, NumberSetting, SettingGroup, SwitchSetting } from './setting';
 
 type Bounds = Partial<Pick<NumberSetting, 'unit' | 'min' | 'max' | 'atMost'>>;
@@ -42,10 +41,7 @@ const switchSetting = (name: string, label: string, description: string): Switch
   description,
 });
 
-/**
- * The node count setting. It is not in SETTING_GROUPS, because the form edits it together with each node's capacity and
- * rack.
- */
+/** Not in SETTING_GROUPS, because the form edits the node count together with each node's capacity and rack. */
 export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',

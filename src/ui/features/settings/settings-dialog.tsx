@@ -99,7 +99,6 @@ interface SettingLines {
   readonly lines: readonly SettingLine[];
 }
 
-/** Builds the rows of the settings dialog: each setting's name, value and description. */
 function settingLines(settings: Settings): readonly SettingLines[] {
   const nodes = {
     name: 'nodes',

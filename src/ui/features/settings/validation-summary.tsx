@@ -6,7 +6,7 @@ import { withFormLabels } from './validation-text';
 
 interface ValidationSummaryProps {
   readonly check: SettingsCheck;
-  /** The error from the last attempt to create the cluster. */
+  /** The error from the last attempt to create the cluster, or a complaint about the seed. */
   readonly problem: string | undefined;
 }
 
@@ -33,7 +33,7 @@ export function ValidationSummary({ check, problem }: ValidationSummaryProps) {
   );
 }
 
-/** A keyboard-scrollable area, so that many errors cannot push the form off screen. */
+/** Scrolls, also by keyboard, so that many errors cannot push the form off screen. */
 const ErrorList = ({ children }: { readonly children: ReactNode }) => (
   <section
     aria-label="Invalid settings"

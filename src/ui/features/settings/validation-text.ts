@@ -17,8 +17,7 @@ export const isErrorAboutSetting = (error: string | undefined, name: string): bo
 export const withFormLabels = (error: string): string =>
   ALL.reduce((message, { name, label }) => {
     if (name.length === 1) return message;
-    // Single-word names such as `conflicts` also occur as ordinary words, so replace them only at the start of a
-    // clause.
+    // Names such as `conflicts` are also ordinary words, so replace those only at the start of a clause.
     const isWord = /^[a-z]+$/.test(name);
     return isWord
       ? message.replace(settingNamePattern(name), `$1“${label}”`)

@@ -46,7 +46,7 @@ const embedContentForRun = (run: Run): Content => ({
   title: run.name ?? 'run',
 });
 
-/** The displayed lesson or exercise, if it can be embedded. Assigned exercises cannot, because embeds lack storage. */
+/** Lists embed options for the displayed lesson or exercise. Assignments need storage, which embeds lack. */
 function useEmbeddableCourseContent(): readonly Content[] {
   const lesson = useShownLesson();
   const task = useShownExercise()?.task;
@@ -68,7 +68,7 @@ function useEmbeddableCourseContent(): readonly Content[] {
 interface Embed {
   /** The address that opens the same content in the full page. */
   readonly link: string;
-  /** Names the frame for screen readers. Untrusted text. */
+  /** The iframe's title, for screen readers. Untrusted text. */
   readonly title: string;
   readonly theme: Theme;
 }

@@ -1,4 +1,4 @@
-// Captures and restores the view state (playhead, selection, stage and tab) that is stored with a shared run.
+// Captures and restores the view state stored with a shared run: playhead, selection, main diagram and inspector tab.
 import type { Run, RunSelection } from '../../../lab/runs/run-file';
 import type { Page } from '../../context/page-context';
 import { changeForm } from '../../state/clients';
@@ -38,8 +38,8 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
 }
 
 /**
- * Whether a saved trace index agrees with its saved time. An index from an earlier session (zero or negative) is
- * accepted if its event is not loaded yet.
+ * Whether the trace event just before `index` happened at time `at`. An index of 0 or less refers to events before the
+ * last page load, which may not be loaded yet, so it is accepted if the event is missing.
  */
 function indexMatchesTime(at: number, index: number): boolean {
   const last = labOf(useRuns.getState().shown)?.trace.eventAt(index - 1);

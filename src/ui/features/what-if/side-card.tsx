@@ -1,5 +1,4 @@
-// One side of a partition: its nodes and its read and write availability. Keys are grouped by how many of their
-// replicas are on this side.
+// One side of a partition: its nodes, and read and write availability by the number of a key's replicas on that side.
 import { Check, CircleSlash, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Availability, KeyGroup, Side } from '../../../analysis/what-if/partition-availability';
@@ -12,7 +11,7 @@ const MAX_KEYS = 3;
 interface SideCardProps {
   readonly side: Side;
   readonly copies: number;
-  /** The chips for this side's nodes. */
+  /** The menu buttons for this side's nodes. */
   readonly children: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-// Chart and table of the probability that a read sees a write over time, for the selected R and W and nearby values.
+// Plots the probability that a read sees a write against the time since that write, for several values of R and W.
 import { line } from 'd3';
 import { useEffect, useState } from 'react';
 import type { QuorumPrediction, StalenessPrediction } from '../../../analysis/staleness/prediction';

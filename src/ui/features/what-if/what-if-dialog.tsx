@@ -1,5 +1,4 @@
-// Predicts read and write availability on each side of a partition, for hypothetical quorums and faults. Does not
-// affect the cluster.
+// Predicts read and write availability on each side of a partition, for hypothetical quorums and faults.
 
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useState } from 'react';
@@ -161,7 +160,7 @@ interface NodeChipProps {
   readonly node: string;
   readonly isDown: boolean;
   readonly side: number;
-  /** All sides that have a live node. */
+  /** Every side of the partition that has a live node, including this node's own side. */
   readonly others: readonly { readonly number: number; readonly nodes: readonly string[] }[];
   readonly onMove: (side: number) => void;
   readonly onKill: () => void;
@@ -207,7 +206,6 @@ interface QuorumFieldsProps {
   readonly onChange: (value: QuorumSettings) => void;
 }
 
-/** Inputs for N, R, W and the consistency mode. */
 function QuorumFields({ value, max, onChange }: QuorumFieldsProps) {
   const { n, r, w, consistency } = value;
   const maxN = Math.max(n, Math.min(max, MAX_REPLICAS));
@@ -291,7 +289,7 @@ function toModelFaults(nodes: readonly NodeId[], { down, sides, internalCuts }: 
   return { down, cut: new Set([...cut, ...internalCuts]) };
 }
 
-/** Moves a node to `side`, marking it up and clearing its individual cuts. An unused number creates a new side. */
+/** Moves a node to `side`, marks it up and heals its links within that side. An unused number creates a new side. */
 function moveToSide(faults: FaultScenario, node: NodeId, side: number): FaultScenario {
   const down = new Set(faults.down);
   down.delete(node);

@@ -27,7 +27,7 @@ export function explainQuorum({ n, r, w, consistency, hintedHandoff }: Settings)
   ];
 }
 
-/** Explains an availability verdict by comparing the responses needed with those available, including fallbacks. */
+/** Says how many responses a request needs and how many nodes, including fallbacks, would respond. */
 export function availabilityText({ through, answer }: Availability): string {
   const { coordinator, needed, copies } = answer;
   if (coordinator === undefined) return 'no node on this side can coordinate the write';
