@@ -6,14 +6,11 @@ export interface ListedEntry<Value> {
   readonly sequence: number;
   /** A summary of the value; undefined for a storage-level tombstone (as opposed to a client's delete). */
   readonly value: Value | undefined;
-  /**
-   * Whether the engine holds a newer entry for this key. Undefined if a newer table that may hold the key is
-   * unreadable.
-   */
+  /** Whether the engine holds a newer entry for this key. Undefined if an unreadable table leaves that unknown. */
   readonly isShadowed: boolean | undefined;
 }
 
-/** Consecutive entries: the newest of a log, or those nearest to the inspected key in a memtable or table. */
+/** An excerpt of consecutive entries: the end of a log, or the part of a memtable or table around the inspected key. */
 export interface Listing<Value> {
   readonly entries: readonly ListedEntry<Value>[];
   /** The total number of entries; undefined for a table that is listed only in part. */
@@ -35,10 +32,7 @@ export interface TableSearch {
   /** The zero-based index of the only data block that can hold the key. */
   readonly block: number;
   readonly blocks: number;
-  /**
-   * That block's Bloom filter as a string of 0 and 1, and the key's bit positions in probe order. An imported table may
-   * have no filter.
-   */
+  /** The block's Bloom filter as 0s and 1s, and the bit positions probed for the key. Imported tables may lack one. */
   readonly bloom: { readonly bits: string; readonly probes: readonly number[] } | undefined;
 }
 
@@ -46,7 +40,7 @@ export interface TableContents<Value> extends TableSummary {
   readonly listing: Listing<Value> | Unlisted;
   /** Undefined if the key is outside the table's range. */
   readonly search: TableSearch | Unlisted | undefined;
-  /** False for an uncommitted table, including one built in memory by recovery while inspecting a stopped node. */
+  /** False if the table is not committed. Inspecting a stopped node can build such a table in memory from its log. */
   readonly isDurable: boolean;
 }
 

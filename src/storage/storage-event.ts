@@ -3,7 +3,6 @@
 import { tryTextOf } from '../base/bytes';
 import type { Reason } from '../base/reasons';
 
-/** The outcome of a memtable lookup. */
 export type MemtableLookup = 'hit' | 'miss' | 'tombstone';
 
 /** One table checked by a read. `block` (a zero-based index) and `cache` are set only if a data block was needed. */
@@ -24,7 +23,6 @@ export interface TableSummary {
   largest: string;
 }
 
-/** A table's file number and level. */
 export interface TableAt {
   table: number;
   level: number;
@@ -82,10 +80,7 @@ export type StorageEvent =
       inputs: TableAt[];
       bytes: number;
     }
-  /**
-   * A compaction's outputs replaced its inputs. `droppedVersions` counts obsolete versions, including the dropped
-   * tombstones.
-   */
+  /** A compaction's outputs replaced its inputs. `droppedVersions` includes the dropped tombstones. */
   | {
       kind: 'CompactionEnded';
       level: number;
@@ -102,23 +97,16 @@ export type StorageEvent =
   | { kind: 'CompactionAbandoned'; inputs: TableAt[]; because: string }
   /** A table that overlapped nothing in the next level moved there without being rewritten. */
   | { kind: 'TableMoved'; table: number; level: number; toLevel: number; levels: LevelSize[] }
-  /**
-   * Level 0 has too many tables, so appends do extra compaction work (slowed) or compact until it shrinks (stopped).
-   */
+  /** Level 0 has too many tables. Appends do extra compaction ('slowed') or compact until it shrinks ('stopped'). */
   | { kind: 'WritesHeld'; how: 'slowed' | 'stopped'; tables: number; limit: number }
   | { kind: 'LogRecovered'; log: number; records: number; droppedBytes: number }
-  /**
-   * The state of the log, memtable and tables after recovery. `orphans` counts the leftover files that were deleted.
-   */
+  /** The state of the log, memtable and tables after recovery. `orphans` counts the leftover files deleted. */
   | {
       kind: 'EngineRecovered';
       logs: number;
       records: number;
       droppedBytes: number;
-      /**
-       * Committed bytes missing from the end of the log. At least 1 if the LOG-END record is corrupt, because the loss
-       * is then unknown.
-       */
+      /** Committed bytes missing from the log's end. At least 1 if LOG-END is corrupt, since the loss is unknown. */
       lostBytes: number;
       entries: number;
       logBytes: number;
@@ -132,10 +120,7 @@ export type StorageEvent =
 
 const BACKSLASH = 0x5c;
 
-/**
- * Formats a key for display: printable UTF-8 is kept, and other bytes and the backslash become hex escapes. Distinct
- * keys stay distinct.
- */
+/** Formats a key for display. Unprintable bytes and backslashes become hex escapes, so distinct keys stay distinct. */
 export function printableKey(key: Uint8Array): string {
   // Fast path: nearly all keys are plain ASCII, and every traced read formats its key.
   if (key.length < 1_024 && isPlainAscii(key)) return Reflect.apply(String.fromCharCode, undefined, key);

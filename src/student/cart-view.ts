@@ -1,4 +1,4 @@
-// Shows the student's node and the cart as of the student's last response.
+// Renders the student's assigned node and the shopping cart from the latest response.
 import type { CartOperation } from '../classroom/client/student-client';
 import { assignedSideAndNode, SUGGESTED_ITEMS } from '../classroom/wire/cart';
 import type { StudentSnapshot } from '../classroom/wire/events';

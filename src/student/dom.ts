@@ -7,7 +7,7 @@ export function requireElement<Type extends HTMLElement = HTMLElement>(id: strin
   return found;
 }
 
-/** Leaves equal text untouched, so that screen readers do not repeat it. */
+/** Skips the update if the text is unchanged, so that screen readers do not repeat it. */
 export function setText(id: string, text: string): void {
   if (requireElement(id).textContent !== text) requireElement(id).textContent = text;
 }
@@ -20,7 +20,7 @@ export const createButton = (text: string, onclick: () => void): HTMLButtonEleme
 
 const rendered = new Map<string, string>();
 
-/** Rebuilds the children only if `data` has changed, because replacing a button loses its focus and a tap in progress. */
+/** Rebuilds the children only if `data` has changed, because replacing a button loses focus and cancels a tap. */
 export function setChildren(id: string, data: unknown, build: () => readonly Node[]): void {
   const key = JSON.stringify(data);
   if (rendered.get(id) !== key) requireElement(id).replaceChildren(...build());

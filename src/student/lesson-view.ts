@@ -30,7 +30,7 @@ export function renderLesson({ activity, view, isSending, vote }: LessonViewProp
   }
   const link = requireElement<HTMLAnchorElement>('lesson-link');
   link.href = `./#lesson=${name}/${step}`;
-  link.hidden = name === undefined || text === ''; // the linked lesson would give away the answer
+  link.hidden = name === undefined || text === ''; // the lesson could reveal the poll's answer
 }
 
 function answerButton({ answers, counts, correct }: Poll, index: number, vote: () => void): HTMLButtonElement {

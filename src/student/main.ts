@@ -1,4 +1,4 @@
-// The student page of a live class. It runs no cluster and uses no framework, so that a full hall loads it quickly.
+// The student page of a live class. It runs no cluster and uses no framework, so it loads quickly in a large class.
 import { thrownMessage } from '../base/lab-error';
 import { type CartOperation, type Credentials, StudentClient } from '../classroom/client/student-client';
 import { MAX_ITEM_LENGTH, MAX_NAME_LENGTH } from '../classroom/wire/limits';
@@ -9,7 +9,7 @@ import { renderLesson } from './lesson-view';
 
 const STORAGE_KEY = 'ringside.student-token';
 
-/** Remembers the student's token, so that a reloaded or reopened page rejoins the class. */
+/** Returns the token saved by an earlier visit, which lets a reloaded page rejoin the class. */
 function savedToken(): string | undefined {
   try {
     return localStorage.getItem(STORAGE_KEY) ?? undefined;
@@ -29,7 +29,7 @@ function saveToken(token: string | undefined): void {
 
 const inputById = (id: string): HTMLInputElement => requireElement(id);
 
-/** The invitation in the QR code's URL, if any. A student's token for the same room starts with this string. */
+/** The invitation code in the QR code's URL, if any. Student tokens for that class start with this code. */
 let invitation = /^#([0-9a-f]{32})$/.exec(window.location.hash)?.[1];
 let client: StudentClient | undefined;
 let unacknowledged = 0;

@@ -1,4 +1,4 @@
-// Checks a finished swarm run against exactly the guarantees that its settings provide.
+// Checks a finished swarm run against the guarantees that apply under its settings.
 
 import type { RequestId } from '../base/ids';
 import { runGuaranteedChecks } from '../checks/check-registry';
@@ -63,8 +63,8 @@ const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
       : [],
   );
 
-// Reports a node that keeps crashing on a full disk. Each plan step that targets the node allows one such crash;
-// otherwise it must stay up in read-only mode.
+// Reports a node that keeps crashing on a full disk. A node may crash this way once per plan step that targets it.
+// Beyond that, it must stay up in read-only mode.
 function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   const allowed = new Map<string, number>();
   const adjustCrashAllowance = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
@@ -103,8 +103,8 @@ function unfinishedRequests({ steps, healAt }: Plan, { replies, rejected }: Plan
   return open.map((request) => newFinding('every-request-ends', healAt, `${request} never finished`));
 }
 
-// Runs the checks for the guarantees. Damaged disks are exempt from some, because recovery treats a damaged log tail as
-// a torn write and drops it.
+// Runs the checks that the settings guarantee to pass. Nodes with damaged disks are exempt from some checks, because
+// recovery treats a damaged log tail as a torn write and drops it.
 function guaranteeFindings(plan: Plan, events: readonly LabEvent[]): { findings: Finding[]; undecided: number } {
   const damaged = new Set(
     plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? [step.node] : [])),

@@ -22,7 +22,6 @@ export class ConvergenceMonitor {
       this.#replicasOf(event.node).set(event.key, event);
   }
 
-  /** Returns the keys whose home replicas differ. */
   differingKeys(): string[] {
     return [...this.#homeReplicas].flatMap(([key, homeReplicas]) => {
       const contents = new Set(homeReplicas.map((node) => replicaFingerprint(this.#replicas.get(node)?.get(key))));

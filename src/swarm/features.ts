@@ -62,8 +62,7 @@ const isCompatibleWithForgetPromise = (feature: Feature): boolean => QUIET.inclu
 export function generateFeatures(random: RandomStream): Features {
   const share = pick(random, [0.15, 0.3, 0.5, 0.7]);
   const features = new Set<Feature>(FEATURES.filter(() => random.chance(share)));
-  // Sometimes leave out ring changes, because a cluster without them tolerates the several disk losses that
-  // 'rot-and-wipe' needs.
+  // 'rot-and-wipe' needs several disk losses, and a cluster tolerates more of them if it has no ring changes.
   if (features.has('rot-and-wipe') && random.chance(0.5)) {
     for (const change of ['join', 'leave', 'replace'] as const) features.delete(change);
   }

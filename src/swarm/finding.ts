@@ -1,8 +1,7 @@
-// A violation found by the swarm, with the time at which it occurred.
+// A violation found by a swarm run.
 import { rulesText } from '../checks/check-registry';
 
 export interface Finding {
-  /** The check that found the violation. */
   readonly check: string;
   /** The violated rules, such as `rule 26`; undefined if no specific rule applies. */
   readonly rules: string | undefined;

@@ -43,10 +43,7 @@ export function generateConfig(random: RandomStream, given: SettingsInput = {}):
   return config;
 }
 
-/**
- * Generates the remaining settings. They depend on the main ones, because `conflicts: merge` requires dotted version
- * vectors.
- */
+/** Generates the settings that depend on the main ones. `conflicts: merge` requires dotted version vectors. */
 function generateSecondarySettings(
   random: RandomStream,
   { consistency, conflicts, versioning }: SettingsInput,
@@ -61,8 +58,7 @@ function generateSecondarySettings(
 }
 
 /**
- * For `cp`, sometimes picks a tiny memtable and no cache, so that reads hit the disk, and quorums that tolerate several
- * disk losses.
+ * For `cp`, sometimes forces disk reads (tiny memtable, no cache) and picks quorums that survive several disk losses.
  */
 function generateCpSettings(
   random: RandomStream,
@@ -104,7 +100,7 @@ function generateTimings(random: RandomStream, nodes: number): SettingsInput {
     fanout,
     suspectAfterMs: gossipIntervalMs * (rounds + random.integer(1, 5)),
     confirmations: random.integer(1, 3),
-    // Space the rounds out, because back-to-back rounds would keep a large cluster from ever being idle.
+    // Space anti-entropy rounds out. Otherwise a large cluster would never be idle.
     antiEntropyIntervalMs: Math.max(gossipIntervalMs * random.integer(1, 4), Math.ceil(nodes * roundTripMs)),
     tombstoneGraceMs: random.chance(0.7) ? 10 * 86_400_000 : random.integer(500, 10_000),
     hintLimit: random.chance(0.8) ? 10_000 : random.integer(1, 8),

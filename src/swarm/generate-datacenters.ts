@@ -8,7 +8,7 @@ import type { PlanStep } from './plan';
 /** The settings that a generated topology replaces. If the user sets any of them, no topology is generated. */
 const TOPOLOGY_SETTINGS = ['nodes', 'n', 'r', 'w', 'replicaTimeoutMs', 'requestTimeoutMs'] as const;
 
-/** For two seeds in three, returns settings that place the nodes in two or three datacenters. */
+/** With probability 2/3, returns settings that spread the nodes over two or three datacenters. */
 export function generateDatacenters(
   random: RandomStream,
   settings: Settings,

@@ -174,8 +174,7 @@ const killAndStart = (node: NodeId, from: number, to: number): PlanStep[] => [
   stepAt(to, { kind: 'Start', node }),
 ];
 
-// A node crashes, restarts and crashes again during a partition, so that the two sides mark different incarnations
-// down.
+// Crashes a node twice during a partition, so that the two sides mark different incarnations of it down.
 function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   const { random, settings, endUs } = scene;
   const [victim, ...others] = random.sample(settings.nodes, settings.nodes.length).map(({ id }) => id);
@@ -197,8 +196,9 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   ];
 }
 
-// Tests that an election promise lost with a disk no longer counts. A wiped node repeatedly starts claimant elections
-// but can reach only one voter. That voter promises, is wiped too, and regains its vote from the other nodes.
+// Tests that a vote in a claimant election stops counting once the voter loses its disk. A wiped candidate repeatedly
+// starts elections but can reach only one voter. That voter promises its vote, is wiped too, and then recovers its
+// right to vote from the other nodes.
 function wipeVoterAfterPromise({ random, settings, endUs, mayLose }: GeneratorContext, wanted: number): PlanStep[] {
   const [candidate, voter] = random.sample(mayLose, Math.min(2, mayLose.length));
   if (candidate === undefined || voter === undefined || settings.nodes.length < 5) return [];
@@ -229,7 +229,7 @@ function fillDisks({ scene, from, to }: Episode): PlanStep[] {
     const until = random.integer(since, Math.max(since, to));
     const again = random.integer(since, until);
     const isWiped = mayLose.includes(node) && random.chance(0.2);
-    // Isolate the node until it is marked down, then reconnect it while its disk is still full.
+    // Sometimes isolate the node until it is marked down, then reconnect it while its disk is still full.
     const isAlone = random.chance(0.2);
     const healed = since + 3000 * settings.suspectAfterMs;
     const others = settings.nodes.map(({ id }) => id).filter((id) => id !== node);
@@ -330,7 +330,7 @@ function degradeLinks({ scene, from, to }: Episode, degradation: LinkDegradation
   ];
 }
 
-// The disk fault crashes the node, so it is restarted afterwards.
+// Injects a disk fault that crashes the node, and restarts the node at the end of the episode.
 function failDisk({ scene, from, to }: Episode, disk: DiskFault): PlanStep[] {
   const node = randomNode(scene);
   return [{ at: from, node, disk }, stepAt(to, { kind: 'Start', node })];

@@ -1,5 +1,5 @@
-// Generates partitions that outlast the hint window (rule 26), and fallbacks that return with hints for deleted keys
-// after the tombstone grace period (rule 28). Uses a separate random stream.
+// Generates partitions that outlast the hint window (rule 26). A fallback node may also stay down past the tombstone
+// grace period and return with hints for deleted keys (rule 28). Uses a separate random stream.
 import { type NodeId, usFromMs } from '../base/ids';
 import type { RandomStream } from '../base/random';
 import type { Link } from '../cluster/conductor/commands/command';
@@ -10,9 +10,7 @@ import type { PlanStep } from './plan';
 const PROBABILITY = 0.35;
 const MAX_PARTITIONS = 3;
 
-/**
- * Returns overrides that shorten the hint window and grace period, or undefined if this seed has no long partitions.
- */
+/** Returns a short hint window and grace period, or undefined if this seed gets no long partitions. */
 export function generateShortHintWindow(random: RandomStream, settings: Settings): SettingsInput | undefined {
   if (!isSloppy(settings) || settings.nodes.length <= settings.n || !random.chance(PROBABILITY)) return undefined;
   const { gossipIntervalMs } = settings;

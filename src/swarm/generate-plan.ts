@@ -26,10 +26,7 @@ export interface PlanOptions {
   readonly scenario?: ScenarioName | 'all' | undefined;
 }
 
-/**
- * Plans with plain vector clocks get only this share of the operations, because each write adds siblings and the cost
- * is quadratic in their number.
- */
+/** Plans with plain vector clocks run only this share of the operations: cost grows quadratically with siblings. */
 const PLAIN_SHARE = 0.15;
 
 export function generatePlan(seed: number, options: PlanOptions): Plan {
@@ -61,7 +58,7 @@ function scenarioPlan(seed: number, name: ScenarioName, { operations, config: gi
     if (command.kind === 'Start' && fields.staysDown?.includes(command.node)) return false;
     return !isQuiet && !['AddNode', 'RemoveNode', 'Wipe', 'FlipBit'].includes(command.kind);
   };
-  // Random faults that are still active at the end of the workload last until the end of the scenario.
+  // Drop steps after the base plan's heal time, so that faults still active then last until the scenario ends.
   const kept = base.steps.filter((step) => step.at < base.healAt && isKept(step));
   const healAt = own.reduce((latest, { at }) => Math.max(latest, at + 1000), base.healAt);
   return { ...base, ...fields, mayLose, gone: [], steps: sortByTime([...kept, ...own]), healAt };
@@ -85,7 +82,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
     settings,
     isPlain ? Math.ceil(operations * PLAIN_SHARE) : operations,
   );
-  // Some plans get no disk losses, because only such plans can contain writes with W = 1.
+  // Some plans get no disk losses, because a write with W = 1 could not survive one.
   const mayLose =
     quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, hasRingChangeFeature(features));
   const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, workload.steps) : workload.steps;

@@ -4,10 +4,7 @@ import { QUORUM_NAMES, type QuorumLevel, quorumField, resolveQuorum } from '../p
 import type { Settings } from '../protocol/settings';
 import type { PlanStep } from './plan';
 
-/**
- * Gives requests random quorums. Every write gets a W greater than `diskLosses`, so that all acknowledged writes must
- * survive the plan.
- */
+/** Gives requests random quorums. W always exceeds `diskLosses`, so every acknowledged write must survive. */
 export function withRandomQuorums(
   random: RandomStream,
   settings: Settings,

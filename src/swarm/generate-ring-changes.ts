@@ -1,5 +1,5 @@
 // Generates joins, removals and replacements that overlap with other faults. The joining or leaving node may crash
-// during a change. Commands that are invalid when their time comes are skipped.
+// during a change. The run skips commands that are no longer valid.
 
 import { dcField } from '../base/dc-field';
 import { type NodeId, nodeId } from '../base/ids';
@@ -80,9 +80,8 @@ function generateChange(
 }
 
 /**
- * Sometimes kills a node before its removal. The node may stay down permanently only if it is allowed to lose its disk
- * and this is the plan's first ring change. An earlier change could wait forever for the dead node and block its
- * removal.
+ * Sometimes kills a node before it is removed from the ring. The node stays down for good only if it is in `mayLose`
+ * and this is the plan's first ring change, because an earlier change could wait forever for the dead node.
  */
 function generateCrashBeforeRemoval(
   { random, settings, mayLose, gone }: PlannedMembership,

@@ -9,10 +9,7 @@ import type { Features } from './features';
 import type { PlanStep } from './plan';
 
 const MAX_LARGE_BYTES = 20_000;
-/**
- * The maximum number of writes without a context per key. More would create so many siblings that they dominate the
- * run.
- */
+/** Limits writes without a context. More would create so many siblings that they dominate the run. */
 const MAX_BLIND_PER_KEY = 12;
 
 export interface Workload {
@@ -55,7 +52,7 @@ export function generateWorkload(
   return { steps, endUs: at };
 }
 
-// Each client uses a fixed node, or lets the lab choose.
+// Returns each client's entry node; undefined lets the lab choose one.
 const generateClients = (random: RandomStream, { nodes }: Settings): (NodeId | undefined)[] =>
   Array.from({ length: random.integer(1, 10) }, () => (random.chance(0.2) ? undefined : pick(random, nodes).id));
 

@@ -1,4 +1,4 @@
-// Tracks membership views through the trace. After healing, every node must see every other node as up.
+// Tracks each node's view of its peers through the trace. After healing, every node must see all others as up.
 import type { NodeId } from '../base/ids';
 import type { LabEvent } from '../cluster/wire/lab-event';
 
@@ -17,7 +17,7 @@ export class MembershipMonitor {
     return this.#live.has(node);
   }
 
-  /** Describes the nodes in `among` that do not see each other as up; empty if all do. */
+  /** Returns a message for each node in `among` that considers itself isolated or sees one of the others as not up. */
   disagreements(among: ReadonlySet<NodeId>): string[] {
     const messages = [...this.#isolated]
       .filter((node) => among.has(node))
@@ -57,8 +57,7 @@ export class MembershipMonitor {
         this.#unhealthyPeersOf(node).delete(event.of);
         return;
       case 'RingAdopted':
-        // When a join is suspended and queued again, nodes drop the joining node from their views, along with any
-        // suspicion of it.
+        // A join in progress can be put back in the queue. Nodes then forget the joining node and any suspicion of it.
         for (const change of event.queue)
           if (change.kind !== 'remove') this.#unhealthyPeersOf(node).delete(change.member.id);
         return;

@@ -62,7 +62,7 @@ class Search {
     return JSON.stringify(this.best.config) !== before;
   }
 
-  // Moves the healing of faults to just after the last step, if the plan still fails with that change.
+  // Returns a heal time just after the last step if the plan still fails with it, or else the current heal time.
   #earliestHealTime(steps: readonly PlanStep[]): number {
     const last = steps.at(-1)?.at ?? 0;
     const soon = last + 1000;

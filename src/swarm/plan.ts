@@ -19,10 +19,7 @@ export type PlanStep =
   | {
       readonly at: number;
       readonly command: Command;
-      /**
-       * The client that sends the request. Its writes use the context that it last received for the key; without a
-       * client, a write is blind.
-       */
+      /** The sending client. Its writes use the last context that it received. Without a client, writes are blind. */
       readonly client?: number;
     }
   | { readonly at: number; readonly node: NodeId; readonly disk: DiskFault }
@@ -32,13 +29,13 @@ export type PlanStep =
 export interface Plan {
   readonly seed: number;
   readonly config: SettingsInput;
-  /** Nodes whose disks may be wiped or damaged. The guarantees depend on their number. */
+  /** Nodes whose disks may be wiped or damaged. Their number decides which guarantees apply. */
   readonly mayLose: readonly NodeId[];
   /** The nodes in `mayLose` that are killed, removed from the ring and never restarted. */
   readonly gone: readonly NodeId[];
   /** Nodes that are killed and never restarted. After healing, each is replaced unless it is already leaving. */
   readonly staysDown?: readonly NodeId[] | undefined;
-  /** Reduced size limits for every node. */
+  /** Lowers every node's internal size limits, so that a short run reaches them. */
   readonly limits?: Partial<Limits> | undefined;
   /** Sorted by time. */
   readonly steps: readonly PlanStep[];
@@ -96,10 +93,7 @@ export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
   return { ...plan, steps };
 }
 
-/**
- * True if more nodes stay down than the settings tolerate. Data may then be lost, so the run is checked only for
- * liveness.
- */
+/** True if more nodes stay down than the settings tolerate. Data may be lost, so guarantees are not checked. */
 export const exceedsLossBudget = ({ staysDown = [] }: Plan, settings: Settings): boolean =>
   staysDown.length > toleratedDiskLosses(settings, true);
 

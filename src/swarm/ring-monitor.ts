@@ -18,11 +18,11 @@ import type { Settings } from '../protocol/settings';
 type Adopted = Extract<LabEvent, { readonly kind: 'RingAdopted' }>;
 
 export class RingMonitor {
-  /** The datacenter of every node that was ever started. */
+  /** The datacenter of each node, including nodes that have left. */
   readonly datacenters: Map<NodeId, string>;
   readonly #settings: Settings;
   readonly #hosts: Set<NodeId>;
-  /** The changes that the lab has accepted. */
+  /** The ring changes requested by commands that passed validation. */
   readonly #accepted: RingChange[] = [];
   #newest: Adopted | undefined;
   hadElection = false;
@@ -44,7 +44,7 @@ export class RingMonitor {
     this.hadElection ||= event.kind === 'ClaimantSought';
     if (event.kind === 'NodeAdded' && event.dc !== undefined) this.datacenters.set(event.subject, event.dc);
     if (event.kind === 'RingChangeRefused' && event.node === LAB) {
-      // The lab rejects an accepted removal if no member is running, so stop expecting that change.
+      // If no member is running, the lab later rejects a node removal that it had accepted. Stop waiting for it.
       const index = this.#accepted.findLastIndex((one) => sameChange(one, event.change));
       this.#accepted.splice(index, 1);
     }
@@ -64,7 +64,7 @@ export class RingMonitor {
     return membersAfter(this.#settings.nodes, this.#newest?.changes ?? []).map(({ id }) => id);
   }
 
-  /** True if at least half of the members are dead or, with `includeNext`, would be after the change in progress. */
+  /** True if at least half of the members are dead. `includeNext` also tests the ring after the current change. */
   lacksMajority(isDead: (node: NodeId) => boolean, includeNext: boolean): boolean {
     const { changes = [], change } = this.#newest ?? {};
     const rings = includeNext && change !== undefined ? [changes, [...changes, change]] : [changes];
@@ -74,7 +74,6 @@ export class RingMonitor {
     });
   }
 
-  /** True if the node has been removed or its removal is pending. */
   isLeavingOrRemoved(node: NodeId): boolean {
     return this.#known.some((one) => leavingNodeOf(one) === node);
   }
@@ -89,7 +88,7 @@ export class RingMonitor {
     return [...changes, ...(change === undefined ? [] : [change]), ...queue];
   }
 
-  /** Describes the accepted changes that are not complete. */
+  /** Returns a message for each accepted ring change that has not completed. */
   unfinishedChanges(): string[] {
     const done = this.#newest?.changes ?? [];
     return this.#accepted

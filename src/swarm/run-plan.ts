@@ -1,5 +1,4 @@
-// Runs a plan synchronously in process: injects its faults, heals them, and then requires all work to finish within a
-// limit of lab time.
+// Runs a plan synchronously: injects its faults, heals them, and checks that the cluster recovers within a time limit.
 
 import { dcField } from '../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '../base/ids';
@@ -39,10 +38,7 @@ export interface RunPorts {
   readonly boot?: typeof prepareBoot;
 }
 
-/**
- * Runs a plan and returns its trace and findings. An exception during the run becomes a finding instead of being
- * thrown.
- */
+/** Runs a plan and returns its trace and findings. Exceptions during the run are reported as findings. */
 export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): PlanOutcome {
   const run = new PlanRun(plan, boot);
   try {
@@ -57,9 +53,7 @@ export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): Plan
   return run;
 }
 
-/**
- * Each key is read twice at the end: the first read repairs its replicas and the second must find them in agreement.
- */
+/** Each key is read twice at the end. The first read repairs its replicas; the second must find them equal. */
 const READ_ROUNDS = 2;
 const READ_BATCH_SIZE = 25;
 /** The maximum number of waits for convergence. Each wait lasts ten anti-entropy intervals. */
@@ -79,7 +73,7 @@ class PlanRun implements PlanOutcome {
   readonly #ring: RingMonitor;
   readonly #disks = new Map<NodeId, FaultyDisk>();
   readonly #backups: Backups;
-  /** For each request, its `client key` entry in `#contexts`. */
+  /** Maps each request to its key in `#contexts`. */
   readonly #clients = new Map<RequestId, string>();
   /** The latest context, by client and key. */
   readonly #contexts = new Map<string, Clock>();
@@ -132,8 +126,8 @@ class PlanRun implements PlanOutcome {
     this.#waitUntilSettled('all nodes see each other up and nothing is in progress', true);
   }
 
-  // Waits for joins whose seed node died. Each joining node must find the cluster by itself, before a later ring change
-  // contacts it.
+  // Waits for each joining node whose seed node died. The node must find the cluster on its own, without being
+  // contacted as part of a later ring change.
   #awaitOrphanedJoins(): void {
     const { staysDown = [] } = this.#plan;
     const limit = this.now + this.#boundUs;
@@ -148,17 +142,14 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  /**
-   * How long the cluster may take to recover before that counts as a liveness failure. Failure detection and refutation
-   * take several gossip rounds each.
-   */
+  /** The recovery time limit for liveness checks. Failure detection and refutation take several gossip rounds each. */
   get #boundUs(): number {
     const { suspectAfterMs, gossipIntervalMs, requestTimeoutMs } = this.settings;
     return usFromMs(30 * suspectAfterMs + 100 * gossipIntervalMs + 20 * requestTimeoutMs);
   }
 
   // Replaces the nodes that stay down, as an operator would. If a `cp` cluster has lost more nodes than it tolerates,
-  // each must also be removed a second time, which confirms that its data may be lost.
+  // also sends RemoveNode for each, which confirms that the node's data may be lost.
   #replaceDeadNodes(): void {
     const hosts = this.#ring.hosts;
     for (const node of this.#plan.staysDown ?? []) {
@@ -179,12 +170,12 @@ class PlanRun implements PlanOutcome {
     return this.#ring.lacksMajority((node) => this.#mustStayDown(node), includeNext);
   }
 
-  // If ring changes are stuck without a live majority, declares the dead nodes permanently lost by removing them again,
-  // as an operator would.
+  // If ring changes are stuck without a live majority, repeats RemoveNode for each dead node. That is how an operator
+  // declares a node permanently lost.
   #abandonDeadNodes(): void {
     const { staysDown = [] } = this.#plan;
-    // If only the next ring lacks a majority, the claimant must recover by suspending the change. It cannot after an
-    // election, so only then does that count as blocked.
+    // If only the next ring lacks a majority, the claimant must put the change back in the queue by itself. An elected
+    // claimant cannot do that, so the next ring's majority matters only after an election.
     const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
     const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
     while (staysDown.length > 0 && this.#ring.unfinishedChanges().length > 0 && this.now < limit && !isBlocked())
@@ -202,7 +193,7 @@ class PlanRun implements PlanOutcome {
     for (let round = 0; round < READ_ROUNDS; round++) {
       for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
         let missing = keys.slice(i, i + READ_BATCH_SIZE);
-        // Retry, because a read can fail on a suspicion that is about to be refuted.
+        // Retry, because a read can fail while a healthy replica is still wrongly suspected.
         for (let turn = round + i; missing.length > 0; turn++) {
           missing = this.#readAll(missing, turn, turn === round + i + READ_TRIES - 1);
         }
@@ -283,7 +274,7 @@ class PlanRun implements PlanOutcome {
     return disk;
   }
 
-  // Checks that a command is valid now. A plan cannot predict which ring changes succeed.
+  // A plan cannot predict which ring changes succeed, so a command may be invalid by the time it is due.
   #isValidNow(command: Command): boolean {
     try {
       expectSync(this.#run.checkCanApply([command]));
@@ -297,8 +288,8 @@ class PlanRun implements PlanOutcome {
   }
 
   /**
-   * True if the node must stay down when faults are healed. A node in `plan.gone` stays down only if its removal
-   * reached the ring; otherwise it restarts and leaves normally.
+   * True if healing must not restart the node. A node in `plan.gone` stays down only if the ring has recorded its
+   * removal; otherwise it restarts and leaves normally.
    */
   #mustStayDown(node: NodeId): boolean {
     return (

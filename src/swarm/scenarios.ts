@@ -1,5 +1,5 @@
-// Scripted scenarios for bugs that random faults miss because they are all healed before the checks run. Each scenario
-// adjusts the settings of a random plan and replaces its ring changes with scripted steps.
+// Scripted scenarios for bugs that need lasting faults; random faults are all healed before the checks run. Each
+// scenario adjusts the settings of a random plan and replaces its ring changes with scripted steps.
 import { type NodeId, nodeId, requestId, usFromMs } from '../base/ids';
 import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
@@ -20,7 +20,7 @@ interface Scene {
 export interface Script extends Pick<Plan, 'steps' | 'limits' | 'staysDown'> {
   /** Nodes that the steps wipe or whose data may be discarded. */
   readonly mayLose?: readonly NodeId[];
-  /** Leaves out the plan's random faults. */
+  /** If true, the plan's random faults are left out. */
   readonly isQuiet?: boolean;
 }
 
@@ -48,7 +48,7 @@ const linksOf = (node: NodeId, nodes: readonly NodeId[]) =>
         ],
   );
 
-/** A request from a dedicated client, so that a delete uses the context of the preceding get. */
+/** Builds a request step. All such steps share one client, so that a delete uses the context of the preceding get. */
 function requestStep(
   time: number,
   id: string,
@@ -83,8 +83,8 @@ function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): Set
 const deadNodes: Scenario = {
   configure: tolerantClusterSettings,
   script({ random, settings, nodes, start, suspectUs }) {
-    // In the tight case, so many nodes die first that removing a live one leaves no majority. The claimant must suspend
-    // that removal.
+    // If `isTight`, so many nodes die first that removing a live node would leave no majority. The claimant must then
+    // put that removal back in the queue.
     const isTight = nodes.length % 2 === 1 && random.chance(0.15);
     const hasRemoval = isTight || random.chance(0.7);
     const maxDead = Math.floor((nodes.length - (hasRemoval && !isTight ? 2 : 1)) / 2);
@@ -119,7 +119,7 @@ const lostMajority: Scenario = {
     const fewest = Math.ceil((candidates.length + 1) / 2);
     const staysDown = candidates.slice(0, random.chance(0.6) ? fewest : random.integer(fewest, candidates.length));
     const living = nodes.filter((node) => !staysDown.includes(node));
-    // Sometimes cut the doomed nodes off first, so that they change the ring without the survivors knowing.
+    // Sometimes first partition the nodes that will die, so that the survivors miss their ring changes.
     const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
     const steps = [
       ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
@@ -134,7 +134,7 @@ const lostMajority: Scenario = {
 /** The node that accepted a change fails permanently before it has propagated the change. */
 const deadContact: Scenario = {
   configure(random, settings) {
-    // A full ring has one partition per node, so a join is valid only after a removal.
+    // With as many nodes as partitions, no node can join until another is removed.
     const full = { nodes: 8, placement: 'equal-partitions', partitions: 8 } as const;
     return { ...tolerantClusterSettings(random, settings), ...(random.chance(0.25) ? full : {}) };
   },
@@ -156,7 +156,7 @@ const deadContact: Scenario = {
   },
 };
 
-/** Every round trip takes several gossip intervals, while claimants fail and wiped nodes compete for votes. */
+/** Round trips take several gossip intervals. Meanwhile the claimant may fail, and wiped nodes start elections. */
 const slowLinks: Scenario = {
   configure(random) {
     const minMs = random.integer(150, 500);
@@ -206,8 +206,8 @@ const longAbsence: Scenario = {
     const removed = start + requestUs;
     const deleted = removed + 3 * suspectUs;
     const purged = deleted + 2 * requestUs + usFromMs(settings.tombstoneGraceMs) + 6 * suspectUs;
-    // Let the absent node expire only if the settings tolerate a disk loss, because its data is then discarded.
-    // Otherwise (N = 2), replace all other nodes, so that new owners must inherit the purge records.
+    // If the absent node's purge records are evicted, it must discard its data, so allow that only if a disk loss is
+    // tolerated. Otherwise (N = 2), replace all other nodes, to test that new owners inherit the purge records.
     const mayExpire = toleratedDiskLosses(settings, true) > 0;
     const absence = [
       ...keys.flatMap((key, i) => [
@@ -218,8 +218,8 @@ const longAbsence: Scenario = {
       stepAt(removed, { kind: 'Kill', node: absent }),
     ];
     if (settings.tombstoneReap === 'grace-only') {
-      // With `grace-only`, the absent node stays a member. The others restart and forget their purges, and it then
-      // resurrects the deleted values on them.
+      // With `grace-only`, the absent node stays a member. The others restart and forget which keys they purged. The
+      // absent node then returns and resurrects the deleted values.
       const restarts = others.flatMap((node) => [
         stepAt(purged, { kind: 'Kill', node }),
         stepAt(purged, { kind: 'Start', node }),
@@ -251,9 +251,7 @@ const nearlyFullDisk: Scenario = {
   },
 };
 
-/**
- * In `cp`, a coordinator is paused and replaced mid-write, and a replica is then wiped and forgets that ring change.
- */
+/** In `cp`, a coordinator is paused and replaced mid-write. A replica is then wiped and forgets that ring change. */
 const forgottenRing: Scenario = {
   configure: (random, { suspectAfterMs }) => ({
     ...{ consistency: 'cp', conflicts: 'siblings', replication: 'peer-to-peer' },

@@ -12,7 +12,7 @@ export interface LogContents {
   records: Uint8Array[];
   /** The number of trailing bytes that belong to an incomplete record. */
   tornBytes: number;
-  /** Set if a record that was written completely is now unreadable: the kind of corruption and its offset. */
+  /** The kind and offset of the corruption, if a completely written record is unreadable. */
   damage?: { readonly fault: Reason; readonly offset: number };
 }
 
@@ -85,7 +85,7 @@ function isAllZeroFrom(bytes: Uint8Array, from: number): boolean {
   return offset >= bytes.length;
 }
 
-// Whether a valid fragment starts at or after `from`. Called only for a torn tail, which lies within one block.
+// Called only for a torn tail. The scan is short, because that tail lies within one block.
 function containsValidFragment(bytes: Uint8Array, from: number): boolean {
   for (let offset = from; offset + LOG_HEADER_BYTES <= bytes.length; offset++) {
     const type = bytes[offset + LOG_HEADER_BYTES - 1] ?? 0;

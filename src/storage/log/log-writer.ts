@@ -15,10 +15,9 @@ import { crc32c, maskedCrc } from '../format/crc32c';
 const CRC_OF_TYPE = Array.from({ length: 1 + RECORD_LAST }, (_, type) => crc32c(Uint8Array.of(type)));
 
 export class LogWriter {
-  /** Starts at `size`, the length of the file so far. */
+  /** `size` is the current length of the file. */
   constructor(private size = 0) {}
 
-  /** The length of the file after all records so far. */
   get bytes(): number {
     return this.size;
   }

@@ -17,7 +17,6 @@ export interface WriteBatch {
   entries: readonly BatchEntry[];
 }
 
-/** Reusable encoding buffer; the log writer copies from it. */
 const scratch = new ByteWriter();
 
 /** Encodes a batch into a shared buffer. The result is valid until the next call. */

@@ -7,7 +7,6 @@ export interface Keyed {
   readonly key: Uint8Array;
 }
 
-/** Segments with fewer items than this use insertion sort. */
 const INSERTION_SORT_THRESHOLD = 12;
 
 /** Items in [from, to) whose keys share their first `depth` bytes. */
@@ -17,7 +16,7 @@ interface Segment {
   readonly depth: number;
 }
 
-/** The sort pauses (yields) each time it has examined this many keys, so that it can run incrementally. */
+/** The sort yields after examining this many keys, so that it can run incrementally. */
 const STEP_KEYS = 4_096;
 
 /** Sorts in place in byte order, yielding periodically. REQUIRES: keys are unique. */

@@ -7,12 +7,11 @@ import { countWhile } from '../../base/collections';
 import { bloomHash } from '../sstable/bloom-filter';
 import { sortByKey } from './key-sort';
 
-/** One version of a key. */
 export interface MemtableEntry {
   readonly sequence: number;
   /** The value; `undefined` for a tombstone. */
   readonly value: Uint8Array | undefined;
-  /** The next older version that is kept. */
+  /** The previous version, if a snapshot may still need it. */
   readonly older: MemtableEntry | undefined;
 }
 
@@ -26,13 +25,13 @@ interface Slot {
   readonly key: Uint8Array;
   readonly hash: number;
   newest: MemtableEntry;
-  /** True if the key has been written since the last sort, so that the slot is in the `unordered` list. */
+  /** True while the slot is in the `unordered` list, which holds the keys written since the last sort. */
   isUnordered: boolean;
   /** The next slot of the same bucket. */
   next: Slot | undefined;
 }
 
-/** Per-entry overhead, so that empty values also fill a memtable. */
+/** Added to each entry's size, so that even empty values fill the memtable. */
 const ENTRY_OVERHEAD_BYTES = 8;
 
 const INITIAL_BUCKETS = 64;
@@ -41,16 +40,13 @@ export class Memtable {
   /** Hash buckets; their number is always a power of two. */
   private buckets: (Slot | undefined)[] = emptyBuckets(INITIAL_BUCKETS);
   private slots = 0;
-  /** All keys in byte order as of the last sort. Immutable, because views share it. */
+  /** All keys in byte order as of the last sort. Never mutated, because each MemtableView shares it. */
   private ordered: readonly MemtableKey[] = [];
   /** Slots written since the last sort. */
   private unordered: Slot[] = [];
   private written = 0;
 
-  /**
-   * Total bytes written. Overwritten versions count too, so that the memtable size limit also limits the size of its
-   * commit log.
-   */
+  /** Total bytes written, including overwritten versions, so that the memtable's limit also bounds its commit log. */
   get bytes(): number {
     return this.written;
   }
@@ -67,9 +63,7 @@ export class Memtable {
     return entry;
   }
 
-  /**
-   * Adds the newest version of a key without copying `key` or `value`. Keeps older versions that a snapshot can see.
-   */
+  /** Adds a key's newest version without copying `key` or `value`. Keeps older versions that a snapshot can see. */
   put(sequence: number, key: Uint8Array, value: Uint8Array | undefined, newestSnapshot: number): void {
     this.written += key.length + (value?.length ?? 0) + ENTRY_OVERHEAD_BYTES;
     const hash = bloomHash(key);
@@ -97,7 +91,7 @@ export class Memtable {
     if (this.unordered.length === 0) return;
     const written = this.unordered.map(({ key, newest }) => ({ key, newest }));
     yield* sortByKey(written);
-    if (this.unordered.length === 0) return; // a call to `view` finished the sort meanwhile
+    if (this.unordered.length === 0) return; // a call to `view` completed the sort while this generator was paused
     this.ordered = mergeSorted(this.ordered, written);
     for (const slot of this.unordered) slot.isUnordered = false;
     this.unordered = [];
@@ -132,7 +126,6 @@ export class Memtable {
   }
 }
 
-/** A memtable at one moment. */
 export class MemtableView {
   constructor(private readonly keys: readonly MemtableKey[]) {}
 

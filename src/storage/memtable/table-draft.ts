@@ -1,5 +1,5 @@
 // Builds an SSTable from a full memtable incrementally. Sorting and encoding 4 MiB takes as long as twenty disk
-// transactions, so the work is done in pieces while waiting for commits. The result does not depend on how it is split.
+// transactions, so the work is done in pieces while waiting for commits. The pieces do not affect the output.
 import { assert } from '../../base/assert';
 import type { Compression } from '../format/compression';
 import { TABLE_CHUNK_BYTES } from '../format/constants';

@@ -49,8 +49,8 @@ export class CommitQueue {
   }
 
   /**
-   * Tests whether `bytes` would fit, by writing and deleting a scratch file in one transaction. The file's bytes are
-   * random, because some backends compress.
+   * Tests whether the disk has room for `bytes` by writing and deleting a scratch file in one transaction. The file's
+   * bytes are random, because some backends compress.
    */
   checkSpace(bytes: number): MaybePromise<void> {
     const random = randomStream(1, 'scratch file');
@@ -65,7 +65,7 @@ export class CommitQueue {
     });
   }
 
-  /** Runs the steps while no transaction is in flight. Commits wait until they finish. */
+  /** Runs `run` when no transaction is in flight. New commits wait until it finishes. */
   runExclusive<T>(run: () => Steps<T>): MaybePromise<T> {
     return runSteps(this.runWhenIdle(run));
   }
@@ -127,8 +127,7 @@ export class CommitQueue {
   }
 }
 
-// Combines writes rejected by a full disk with those staged since. Newer meta values, such as the mark, replace older
-// ones.
+// Merges the writes that a full disk rejected with newer ones. A newer PutMeta replaces an older one of the same name.
 function combineWrites(refused: readonly DiskWrite[], staged: readonly DiskWrite[]): DiskWrite[] {
   const metaKeys = new Set(staged.map((write) => (write.kind === 'PutMeta' ? write.name : undefined)));
   return [...refused.filter((write) => write.kind !== 'PutMeta' || !metaKeys.has(write.name)), ...staged];

@@ -18,10 +18,7 @@ export interface FlushTarget {
   compression: Compression;
 }
 
-/**
- * Stages the new table, its MANIFEST record and the deletion of commit log `log`. `nextLog` is the oldest log that is
- * still needed.
- */
+/** Stages the new table, its MANIFEST record and the deletion of `log`. `nextLog` is the oldest log still needed. */
 export function flushMemtable(
   target: FlushTarget,
   draft: TableDraft,

@@ -23,11 +23,10 @@ export function tablesCoveringKey(levels: Levels, userKey: Uint8Array): TableMet
   return found;
 }
 
-/** The tables of a level that can hold keys of a range, in the order of the level. */
 export const tablesInRange = (tables: readonly TableMeta[], range: KeyRange): TableMeta[] =>
   tables.filter(({ smallest, largest }) => overlaps(range, userKeyOf(smallest), userKeyOf(largest)));
 
-/** The tables of a level that can hold keys between two user keys, both included. */
+/** Returns the tables that overlap the inclusive user key range [first, last]. */
 export const tablesBetween = (tables: readonly TableMeta[], first: Uint8Array, last: Uint8Array): TableMeta[] =>
   tables.filter(({ smallest, largest }) => compareUserKey(last, smallest) >= 0 && compareUserKey(first, largest) <= 0);
 
@@ -37,7 +36,6 @@ export const totalTableBytes = (tables: readonly TableMeta[]): number =>
 const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
-// Returns the index of the first table whose largest key is at or after `userKey`. For levels 1 and deeper, which are
-// sorted.
+// REQUIRES: the tables are in key order, as in levels 1 and deeper.
 const firstTableEndingAtOrAfter = (tables: readonly TableMeta[], userKey: Uint8Array): number =>
   countWhile(tables, ({ largest }) => compareUserKey(userKey, largest) > 0);

@@ -20,10 +20,7 @@ import type { Staging } from './staging';
 /** The `meta` key that holds the name of the live MANIFEST. */
 export const CURRENT = 'CURRENT';
 
-/**
- * The size at which the MANIFEST is rewritten. It holds a few hundred edits, which is little enough to read at every
- * start.
- */
+/** The MANIFEST is rewritten above this size (a few hundred edits), so that it is quick to read at startup. */
 const MANIFEST_LIMIT_BYTES = 32 * 1024;
 
 /** An atomic change that adds and removes tables. */
@@ -37,7 +34,7 @@ export interface VersionChange {
 export class Manifest {
   /** The live tables by level. The list is immutable; every change replaces it. */
   levels: Levels = Array.from({ length: LEVELS }, () => []);
-  /** The largest internal key of each level's last compaction. The next one starts after it. */
+  /** For each level, the largest internal key of its last compaction. The next compaction starts after that key. */
   readonly pointers = new Map<number, Uint8Array>();
   /** Logs below this number have been fully flushed to tables. */
   logNumber = 0;
@@ -92,7 +89,6 @@ export class Manifest {
     return this.nextFile++;
   }
 
-  /** Records that a file with this number exists, so that the number is not allocated again. */
   markFileNumberUsed(file: number): void {
     this.nextFile = Math.max(this.nextFile, file + 1);
   }

@@ -41,7 +41,7 @@ export interface EngineParts extends FlushTarget {
   log: OpenLog;
 }
 
-/** The snapshot sequence number meaning "none". No snapshots are open during recovery. */
+/** Passed to `Memtable.put` to mean that no snapshot is open, which is always true during recovery. */
 const NO_SNAPSHOT = 0;
 
 export interface RecoveryOptions {
@@ -127,8 +127,8 @@ export function* recover(
 
 type KnownEnd = LogEnd | 'unreadable' | undefined;
 
-// Decodes an integrity record (LOG-END or MANIFEST-SUM). If it is corrupt, reports that and continues, because the file
-// that it describes may be intact.
+// Decodes the LOG-END or MANIFEST-SUM record, which verify the log and the MANIFEST. A corrupt record is reported but
+// does not stop recovery, because the file that it describes may be intact.
 function decodeOrReport<Decoded>(
   decode: (stored: Uint8Array | undefined) => Decoded | undefined,
   stored: Uint8Array | undefined,
@@ -187,14 +187,14 @@ function* loadManifest(
   return Manifest.load(staging, file, chunks);
 }
 
-// Throws if an incomplete last MANIFEST record is corruption rather than a torn write. After a torn write the record
-// never committed, so the files that it would have deleted must still exist.
+// Throws if the MANIFEST's incomplete last record is due to corruption rather than a torn write. A torn record never
+// committed, so the files that it would have deleted must still exist.
 function checkTornManifest(manifest: Manifest, { wal, sst }: Files): void {
   const isComplete = (files: readonly StoredFile[], file: number): boolean =>
     files.some((stored) => stored.file === file && stored.chunks === stored.nextChunk);
   const known = new Set(manifest.tables.map(({ table }) => table));
-  // A missing log is acceptable, since it may have been empty. But a table that the MANIFEST does not list means that
-  // the log was flushed and deleted, so the record had committed.
+  // The log may be missing because it was empty. But if the disk also has an unlisted table, the log was flushed to
+  // that table, so the incomplete record had committed.
   const isLogThere = isComplete(wal, manifest.logNumber) || sst.every(({ file }) => known.has(file));
   if (isLogThere && manifest.tables.every(({ table }) => isComplete(sst, table))) return;
   throw corruptionError(`MANIFEST ${manifest.file}`, 'manifest-truncated');
@@ -219,7 +219,7 @@ function removeOrphans({ staging, manifest }: EngineParts, files: Files): number
   return orphans;
 }
 
-// Replays one log into the memtable. The newest log stays open for appending if it is not torn and includes the
+// Replays one log into the memtable. The newest log stays open for appending if it is not torn and has reached the
 // MANIFEST's last sequence number. Any other log is flushed to a table and deleted.
 function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefined): Steps<void> {
   const { session, parts, onEvent } = replay;
@@ -233,7 +233,7 @@ function* replayLog(replay: Replay, stored: StoredFile, nextLog: number | undefi
   if (tornBytes > 0) probe('torn-log-tail-dropped');
   if (nextLog !== undefined) probe('several-logs-replayed');
   replay.droppedBytes += tornBytes;
-  // This log should be complete and non-empty, so a torn or empty one has lost committed data.
+  // All of this log may have been acknowledged, so a torn or empty log counts as lost data.
   if (durableBytes === Number.POSITIVE_INFINITY && (tornBytes > 0 || records.length === 0))
     replay.cutBytes += Math.max(1, tornBytes);
   replay.goodBytes.set(file, bytes.length - tornBytes);

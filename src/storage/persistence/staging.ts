@@ -7,7 +7,7 @@ import { crc32c } from '../format/crc32c';
 import { encodeLogEnd, encodeManifestSum, LOG_END, type LogEnd, MANIFEST_SUM, MARK } from '../format/integrity-records';
 import type { LogWriter } from '../log/log-writer';
 
-/** Limit on uncommitted appends, excluding compaction output. A larger transaction would overflow a disk's queue. */
+/** Limit on the log and MANIFEST bytes in one transaction. A larger transaction would overflow a disk's queue. */
 const MAX_APPENDED_BYTES = 256 * 1024 * 1024;
 
 interface GrowingFile {
@@ -18,7 +18,7 @@ interface GrowingFile {
   readonly tail: ByteWriter;
   /** The file's length, including staged bytes. */
   bytes: number;
-  /** For a MANIFEST: the CRC-32C of the bytes handed to transactions so far. */
+  /** For a MANIFEST: the CRC-32C of all bytes that `takeWrites` has returned so far. */
   crc: number;
 }
 
@@ -32,7 +32,7 @@ export class Staging {
   private staged = 0;
   /** The staged bytes that belong to logs and the MANIFEST. */
   private appended = 0;
-  /** The caller's metadata for the commit (see `Engine.commit`), written with the next non-empty transaction. */
+  /** Opaque metadata from the caller of `Engine.commit`, written with the next non-empty transaction. */
   mark: Uint8Array | undefined;
 
   /** Size of the next transaction. */
@@ -87,7 +87,7 @@ export class Staging {
     this.writes.push({ kind: 'DeleteFile', store, file });
   }
 
-  /** Returns the staged writes as one transaction and starts the next. */
+  /** Returns the staged writes as one transaction and empties the buffer. */
   takeWrites(): DiskWrite[] {
     const writes = this.writes;
     let log: LogEnd | undefined;

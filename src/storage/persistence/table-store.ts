@@ -1,5 +1,4 @@
-// Provides table readers. Uncommitted tables are read from memory and all others from disk, so commit timing never
-// affects a read.
+// Provides table readers. A table is read from memory until it is committed, so reads never depend on commit timing.
 import { assert } from '../../base/assert';
 import { concatBytes } from '../../base/bytes';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
@@ -40,7 +39,6 @@ export class TableStore {
     this.uncommitted.set(table, bytes);
   }
 
-  /** Stages a table's deletion as soon as it is no longer pinned. */
   deleteWhenUnpinned(table: number): void {
     if (this.pins.has(table)) this.retired.add(table);
     else this.remove(table);
@@ -63,7 +61,6 @@ export class TableStore {
     for (const table of tables) this.uncommitted.delete(table);
   }
 
-  /** Looks a key up in one table (see TableReader.get). */
   lookUp(meta: TableMeta, key: Uint8Array, sequence?: number): MaybePromise<TableLookup> {
     return this.readers.get(meta.table)?.get(key, sequence) ?? runSteps(this.openAndLookUp(meta, key, sequence));
   }
@@ -84,10 +81,7 @@ export class TableStore {
     return reader;
   }
 
-  /**
-   * Returns a function that reads a byte range of the table: from memory until it is committed, then through
-   * `readChunks`.
-   */
+  /** Returns a reader of table bytes. It reads from memory until the table is committed, and then uses `readChunks`. */
   byteReaderFor(meta: TableMeta, readChunks: ReadChunks): ReadTableBytes {
     return (offset, length) =>
       this.uncommitted.get(meta.table)?.subarray(offset, offset + length) ??
@@ -113,9 +107,8 @@ export class TableStore {
     this.staging.deleteFile('sst', table);
   }
 
-  // Infers a table's chunk size from its chunk count; flushed tables use larger chunks than compacted ones. Missing
-  // chunks can make the guess wrong, but only if the footer is missing too, so that table is reported as corrupt
-  // anyway.
+  // Infers a table's chunk size from its chunk count; flushed tables use larger chunks than compacted ones. The guess
+  // is wrong only if the final chunks are missing. The footer is then missing too, so the table is reported as corrupt.
   private chunkBytesOf({ table, bytes }: TableMeta): number {
     const chunks = this.chunks.get(table) ?? 0;
     return chunks <= Math.ceil(bytes / FLUSHED_CHUNK_BYTES) ? FLUSHED_CHUNK_BYTES : TABLE_CHUNK_BYTES;

@@ -1,5 +1,4 @@
-// Builds a block from sorted entries. Keys are prefix-compressed, except at restart points (leveldb
-// table/block_builder.cc).
+// Builds a block of sorted entries, prefix-compressing keys between restart points (leveldb table/block_builder.cc).
 import { ByteWriter } from '../../base/byte-writer';
 
 const NO_KEY = new Uint8Array(0);

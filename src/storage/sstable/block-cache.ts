@@ -1,5 +1,5 @@
-// An LRU cache of verified blocks, bounded in bytes (leveldb util/cache.cc). Only gets use it, because a long scan
-// would evict everything else.
+// An LRU cache of verified blocks, bounded in bytes (leveldb util/cache.cc). Scans bypass it, because a long scan would
+// evict everything else.
 import type { BlockReader } from './block-reader';
 
 export class BlockCache {
@@ -36,7 +36,6 @@ export class BlockCache {
     }
   }
 
-  /** Evicts the blocks of a deleted table. */
   evictTable(table: number, blocks: number): void {
     for (let blockIndex = 0; blockIndex < blocks; blockIndex++) this.remove(cacheKey(table, blockIndex));
   }

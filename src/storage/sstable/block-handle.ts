@@ -1,5 +1,4 @@
-// A block's location in its table (leveldb table/format.h), and the trailer that holds its compression type and
-// checksum.
+// Block handles (leveldb table/format.h) and block trailers, which hold the compression type and checksum.
 
 import { ByteWriter } from '../../base/byte-writer';
 import type { ByteReader } from '../format/byte-reader';

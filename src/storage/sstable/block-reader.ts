@@ -11,7 +11,7 @@ export interface BlockEntry {
   readonly value: Uint8Array;
 }
 
-/** Shared buffer in which searches rebuild keys, so that skipped keys need no allocation. */
+/** Searches rebuild prefix-compressed keys in this shared buffer, to avoid one allocation per key. */
 let keyScratch = new Uint8Array(256);
 
 export class BlockReader {
@@ -46,8 +46,8 @@ export class BlockReader {
   }
 
   /**
-   * Finds the newest version of a user key whose sequence number is at most that of the internal key `key`. The
-   * returned `value` is a copy, or undefined for a tombstone. REQUIRES: the block holds internal keys.
+   * Finds the newest version of `key`'s user key at or below `key`'s sequence number. The returned `value` is a copy,
+   * or undefined for a tombstone. REQUIRES: `key` and the block's keys are internal keys.
    */
   findVersion(key: Uint8Array): { value: Uint8Array | undefined } | undefined {
     const reader = this.readerAt(this.findRestartPoint(key));

@@ -38,7 +38,7 @@ export function bloomMayContain(filter: Uint8Array, hash: number, start = 0, end
   const bytes = end - start - 1;
   const count = filter[end - 1] ?? 0;
   if (bytes < 1) return false;
-  if (count > 30) return true; // LevelDB reserves these counts for other filter formats
+  if (count > 30) return true; // LevelDB reserves probe counts above 30 for other filter formats
   const delta = probeDelta(hash);
   for (let i = 0, probe = hash; i < count; i++, probe = (probe + delta) >>> 0) {
     const bit = probe % (bytes * 8);

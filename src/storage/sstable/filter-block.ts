@@ -17,7 +17,7 @@ export class FilterBlockBuilder {
     while (this.offsets.length < Math.floor(offset / 2 ** FILTER_BASE_LOG)) this.closeFilter();
   }
 
-  /** Adds the user key in the first `length` bytes of `key`. */
+  /** Adds the user key, which is the first `length` bytes of `key`. */
   add(key: Uint8Array, length: number): void {
     this.hashes.push(bloomHash(key, length));
   }

@@ -45,10 +45,7 @@ export class TableBuilder {
   private readonly data = new BlockBuilder(DATA_RESTART_INTERVAL);
   private smallest: Uint8Array | undefined;
   private largest: Uint8Array | undefined;
-  /**
-   * The last finished data block, which has no index entry yet. The entry is added once the next key is known, so that
-   * a short separator key can be chosen.
-   */
+  /** The last finished data block. Its index entry waits for the next key, so that a short separator can be chosen. */
   private unindexed: BlockHandle | undefined;
   private entries = 0;
   private blocks = 0;

@@ -30,9 +30,10 @@ import { FilterBlockReader } from './filter-block';
 /** `up` is internal key order. `down` is its exact reverse, so a key's oldest version comes first. */
 export type Direction = 'up' | 'down';
 
-/** Options for reading a sorted range of entries. */
 export interface SourceOptions {
-  /** If set, reads the maximum amount from the first disk read on, instead of starting with one block. */
+  /**
+   * If set, a scan uses full read-ahead from the start. Otherwise it begins with one block and reads more each time.
+   */
   readonly ahead?: 'all' | undefined;
   /** If set, corrupt blocks and tables are skipped and reported here instead of thrown. */
   readonly onDamage?: ((error: CorruptionError) => void) | undefined;
@@ -41,7 +42,6 @@ export interface SourceOptions {
 /** Reads `length` bytes of a table at `offset`. A short read throws a LabError. */
 export type ReadTableBytes = (offset: number, length: number) => MaybePromise<Uint8Array>;
 
-/** The result of looking a key up in one table. */
 export interface TableLookup {
   probe: TableProbe;
   /** Absent when the table does not hold the key; `value: undefined` is a tombstone. */
@@ -102,7 +102,6 @@ export class TableReader {
     return reader;
   }
 
-  /** Evicts this table's blocks from the cache when it is deleted. */
   evictBlocks(): void {
     this.cache.evictTable(this.table, this.dataBlocks.length);
   }
@@ -176,7 +175,7 @@ export class TableReader {
     return blockIndex;
   }
 
-  // Whether the gap to the next block is small enough to read both together.
+  // True if the padding between this block and the next is small enough to fetch both in one disk read.
   private isAdjacentToNextBlock(blockIndex: number): boolean {
     const [block, next] = [this.dataBlocks[blockIndex]?.handle, this.dataBlocks[blockIndex + 1]?.handle];
     if (block === undefined || next === undefined) return false;
@@ -234,8 +233,7 @@ export class TableReader {
     return entries;
   }
 
-  // Returns the table's first key. If the first block is corrupt, returns undefined instead of throwing, so that the
-  // rest of the table stays readable.
+  // Returns undefined if the first block is corrupt, so that the rest of the table stays readable.
   private *firstKey(): Steps<Uint8Array | undefined> {
     try {
       return (yield* this.readBlocks(0, 0))[0]?.key;
@@ -257,8 +255,7 @@ export class TableReader {
     return block;
   }
 
-  // Reads a block for a get and caches it. The bytes are copied, because a view would keep the whole disk chunk in
-  // memory.
+  // Reads and caches a block. The bytes are copied, because a subarray would keep the whole disk chunk in memory.
   private *readBlock(blockIndex: number): Steps<BlockReader> {
     const handle = this.dataBlocks[blockIndex]?.handle;
     assert(handle, 'the block to read must be in the index');
@@ -281,7 +278,7 @@ function lookUpInBlock(block: BlockReader, target: Uint8Array, probe: TableProbe
   return { probe, entry };
 }
 
-// The entries whose user keys lie in a range.
+// Also validates every key: `typeOf` throws if a key's type byte is corrupt.
 function entriesWithin({ start, end }: KeyRange, entries: BlockEntry[]): BlockEntry[] {
   for (const { key } of entries) typeOf(key);
   const first = start ? entries.findIndex(({ key }) => compareBytes(userKeyOf(key), start) >= 0) : 0;

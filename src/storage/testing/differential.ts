@@ -11,10 +11,7 @@ import type { BatchEntry } from '../log/write-batch';
 import { filesOf, inDirectory } from './level-files';
 
 const KEYS = 5_000;
-/**
- * Half of a round's operations write to both databases, and the other half read from both. The databases are restarted
- * once in a few hundred rounds.
- */
+/** Half are writes and half are reads. Both databases are restarted every few hundred rounds. */
 const OPERATIONS_PER_ROUND = 100;
 
 type Level = ClassicLevel<Uint8Array, Uint8Array>;
@@ -80,10 +77,7 @@ export async function compareWithLevel(
   });
 }
 
-/**
- * Builds a random range. The three bits of `shape` choose whether it has a lower bound, has an upper bound, and is
- * reversed.
- */
+/** Builds a random range. The three bits of `shape` enable a lower bound, an upper bound and reverse order. */
 function rangeAt(key: () => Uint8Array, shape: number, limit: number): RangeOptions {
   return {
     ...(shape & 1 ? { gte: key() } : {}),

@@ -27,7 +27,7 @@ const MANIFEST = {
   errorIfExists: false,
 } as const;
 
-/** Converts abstract-level's range options. There, an inclusive bound overrides the exclusive one on the same side. */
+/** Converts abstract-level's range options, in which `gte` overrides `gt` and `lte` overrides `lt`. */
 const boundsOf = ({ gt, gte, lt, lte, reverse }: LevelRange): RangeOptions => ({
   ...(gte ? { gte } : { gt }),
   ...(lte ? { lte } : { lt }),

@@ -1,5 +1,4 @@
-// Copies LevelDB files between a node's disk and a directory, so that tests can corrupt them and the real LevelDB can
-// read them.
+// Copies LevelDB files between a node's disk and a directory, for corruption tests and for tests with real LevelDB.
 
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -11,7 +10,6 @@ import { type ExportedFile, exportFiles } from '../import-export/export-files';
 import { fileWrites } from '../import-export/import-files';
 import { expectSync } from './engine-helpers';
 
-/** Exports the files of a memory disk synchronously. */
 export function filesOf(disk: Disk): ExportedFile[] {
   const files = exportFiles(disk);
   if (isPromise(files)) throw new Error('this disk is not in memory');

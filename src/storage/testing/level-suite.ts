@@ -15,7 +15,7 @@ export function describeLevel(name: string, freshDisk: () => Disk): void {
       factory: (options?: Record<string, unknown>) => new EngineLevel(freshDisk(), { memtableBytes: 100 }, options),
     });
     afterAll(() => {
-      // biome-ignore lint/suspicious/noConsole: how much was checked is part of what the suite proves
+      // biome-ignore lint/suspicious/noConsole: the assertion count shows how much of the suite ran
       console.log(`abstract-level's suite, ${name}: ${counted.assertions} assertions`);
       expect(counted.assertions).toBeGreaterThan(MIN_ASSERTIONS);
     });

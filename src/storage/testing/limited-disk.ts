@@ -1,4 +1,4 @@
-// A memory disk that rejects chosen transactions as if it were full.
+// A memory disk that simulates running out of space.
 import { LabError } from '../../base/lab-error';
 import type { Disk, DiskWrite } from '../disk/disk';
 import { memoryDisk } from '../disk/memory-disk';

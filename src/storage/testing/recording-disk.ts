@@ -25,7 +25,7 @@ export function recordingDisk(disk = memoryDisk()): RecordingDisk {
   return { disk: recording, transactions };
 }
 
-/** Returns a disk with the state after these transactions. */
+/** Returns a new memory disk to which these transactions have been applied. */
 export function replayed(transactions: readonly (readonly DiskWrite[])[]): Disk {
   const disk = memoryDisk();
   const session = expectSync(disk.open());

@@ -7,7 +7,6 @@ import type { StorageEvent } from '../storage-event';
 import { expectSync, openEngineSync, put, remove, scanText } from './engine-helpers';
 import { filesOf } from './level-files';
 
-/** Opens an engine and records its events. */
 export function reopen(disk: Disk): { readonly engine: Engine; readonly events: StorageEvent[] } {
   const events: StorageEvent[] = [];
   const engine = openEngineSync(disk, { onEvent: (event) => events.push(event) });

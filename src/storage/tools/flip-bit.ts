@@ -8,8 +8,8 @@ import { fileName } from '../import-export/export-files';
 import { readLiveTableNumbers } from './inspect-disk';
 
 /**
- * Flips bit `number % 8` of the middle byte of the store's newest file. Returns the file name, or undefined if there is
- * no file. REQUIRES: no engine has the disk open.
+ * Flips bit `number % 8` of the middle byte of the newest file in `store`. Returns the file name, or undefined if there
+ * is no file. REQUIRES: no engine has the disk open.
  */
 export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Steps<string | undefined> {
   return withSession(disk, function* (session) {
@@ -20,8 +20,7 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
     const newest = (yield* wait(session.listFiles(store))).findLast(isCandidate);
     if (newest === undefined) return undefined;
     const { file, nextChunk } = newest;
-    // Pick the byte by its offset in the whole file, so that the choice does not depend on chunk boundaries, which vary
-    // with commit timing.
+    // Use an offset in the whole file, because chunk boundaries vary with commit timing.
     const chunks = yield* wait(session.readChunks(store, file, 0, nextChunk - 1));
     let offset = middleOffsetOf(concatBytes(chunks), store);
     let chunk = 0;
@@ -30,8 +29,7 @@ export function flipBitOnDisk(disk: Disk, store: FileStore, number: number): Ste
     if (value === undefined) return undefined;
     value[offset] = (value[offset] ?? 0) ^ (1 << (number & 7));
     const flipped: DiskWrite = { kind: 'PutChunk', store, file, chunk, value };
-    // Count the flip by appending one byte to the disk's commit mark, so that a replay can tell that the flip reached
-    // the disk.
+    // Append one byte to the commit metadata (MARK), so that a replay can detect that this flip was already written.
     const mark = yield* wait(session.readMeta(MARK));
     const markWrites: DiskWrite[] = mark?.length
       ? [{ kind: 'PutMeta', name: MARK, value: concatBytes([mark, new Uint8Array(1)]) }]

@@ -1,5 +1,4 @@
-// Reads a disk that no engine has open, through a brief session of its own. Nothing is written, so recovery's clean-up
-// is left to the next engine.
+// Inspects a disk that no engine has open. Recovery runs in memory only, so the disk is not changed.
 import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 import { type Disk, type DiskSession, withSession } from '../disk/disk';
 import { openRange } from '../engine/range-path';
@@ -9,14 +8,11 @@ import { prefixBounds } from '../format/key-range';
 import type { KeyValue } from '../iterators/engine-iterator';
 import { type EngineParts, recover } from '../persistence/recovery';
 
-/**
- * Recovery options for inspection. No memtable limit or cache is needed, because nothing is written and the disk is
- * read once.
- */
+/** No memtable limit or cache is needed, because inspection writes nothing and reads the disk once. */
 const RECOVERY = { memtableLimitBytes: Number.POSITIVE_INFINITY, cacheBytes: 0, compression: 'none' } as const;
 
 export interface DiskInspection {
-  /** The last mark passed to `commit`, if any. */
+  /** The last metadata passed to `Engine.commit`, if any. */
   readonly mark: Uint8Array | undefined;
   /** All entries with the prefix, in byte order; undefined if corruption prevents reading them. */
   readonly entries: readonly KeyValue[] | undefined;

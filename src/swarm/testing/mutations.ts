@@ -14,7 +14,7 @@ export interface Mutation {
   readonly from: string;
   readonly to: string;
   readonly kind: 'expression' | 'statement';
-  /** Setting overrides under which the bug shows. */
+  /** The setting overrides needed to expose the bug. */
   readonly config?: SettingsInput;
   /** Set if the bug needs per-request quorums or datacenters. */
   readonly quorums?: boolean;
@@ -512,9 +512,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
 ];
 
-/**
- * Returns the file's source with all its mutations. Each is active only while `globalThis.ringsideMutation` names it.
- */
+/** Inserts all of the file's mutations. Each is active only while `globalThis.ringsideMutation` names it. */
 export function withMutations(file: string, source: string): string {
   return MUTATIONS.filter((one) => one.file === file).reduce((code, { name, from, to, kind }) => {
     if (code.split(from).length !== 2) throw new Error(`broken mutation: «${name}» does not fit ${file} any more`);

@@ -1,5 +1,5 @@
-// Runs a swarm plan through a conductor, in process or in Web Workers, skipping commands that are invalid when they are
-// due. Writes carry no context, because the two executors return contexts at different times.
+// Runs a swarm plan through a conductor, skipping commands that are invalid when they are due. Writes carry no context,
+// because in-process nodes and Web Worker nodes return contexts at different times.
 import { labTime } from '../../base/ids';
 import type { CallArguments, ConductorPort } from '../../lab/conductor-client/conductor-port';
 import { isMembershipError, isQuorumError, type Plan } from '../plan';

@@ -1,5 +1,4 @@
-// Vector clock comparisons for observers of the trace. They deliberately share no code with the protocol, so that a bug
-// there cannot mask itself.
+// Vector clock helpers for trace consumers. They share no code with the protocol, so that its bugs cannot hide.
 import type { Clock, Dot } from './event';
 
 /** Returns the clock's counter for the actor, or 0 if it has no entry. */

@@ -2,9 +2,8 @@
 import type { LabEvent } from './event';
 
 /**
- * Event classes and their labels, in filter order. `request`, `version` and `handoff` cover the read and write paths;
- * `repair` anti-entropy and tombstones; `failure` the failure detector; `ring` membership changes and range transfers;
- * `fault` injected faults and node lifecycle; `storage` the engine; `network` individual messages; `gossip` heartbeats.
+ * Event classes and their labels, in the order that the filter lists them. `failure` is for the failure detector, while
+ * `fault` is for injected faults and node lifecycle. `repair` includes tombstone purging.
  */
 export const EVENT_CLASSES = {
   request: 'requests',
@@ -23,10 +22,7 @@ export type EventClass = keyof typeof EVENT_CLASSES;
 
 export const EVENT_CLASS_NAMES = Object.keys(EVENT_CLASSES) as readonly EventClass[];
 
-/**
- * `noise` is routine background activity, `warning` is a fault or its consequence, and `error` needs the user's
- * attention.
- */
+/** `noise` is background activity, `warning` is a fault or its effect, and `error` needs the user's attention. */
 export type Severity = 'noise' | 'plain' | 'warning' | 'error';
 
 type Entry = readonly [EventClass, Severity];
@@ -144,10 +140,7 @@ export const EVENT_KINDS = Object.keys(CLASSES) as readonly LabEvent['kind'][];
 
 export const classOf = (event: LabEvent): EventClass => CLASSES[event.kind][0];
 
-/**
- * Returns the severity of the event's kind, except that an unsuccessful request is a warning and an anti-entropy round
- * without differences is noise.
- */
+/** Returns the severity of the event's kind, with two exceptions that depend on the event's outcome. */
 export function severityOf(event: LabEvent): Severity {
   if (event.kind === 'RequestAnswered' && event.outcome !== 'ok') return 'warning';
   if (event.kind === 'AntiEntropyEnded' && event.outcome === 'agreed') return 'noise';

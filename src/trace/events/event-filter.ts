@@ -5,12 +5,12 @@ export interface EventFilter {
   /** Inclusive time range in µs. */
   readonly from?: number;
   readonly to?: number;
-  /** Matches events emitted by this node and lab events about it. */
+  /** Matches events that this node emitted or whose `subject` is this node. */
   readonly node?: string;
   readonly kind?: string;
 }
 
-/** Whether the event has the filter's node and kind. */
+/** Ignores the filter's time range. */
 export const matchesFilter = (event: LabEvent, { node, kind }: EventFilter): boolean =>
   (kind === undefined || event.kind === kind) &&
   (node === undefined || event.node === node || ('subject' in event && event.subject === node));

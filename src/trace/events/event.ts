@@ -16,7 +16,7 @@ export type { Clock, Dot } from '../../protocol/versions/clock';
 export type { StoreCause } from '../../protocol/versions/version-events';
 export type { SiblingSummary } from '../../protocol/versions/version-set';
 
-/** The `node` field of events that come from the lab itself (its conductor) rather than from a node. */
+/** The `node` of events that the lab itself emits, such as injected faults. */
 export const LAB: typeof LabName = 'lab';
 
 export type EventOf<Kind extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: Kind }>;

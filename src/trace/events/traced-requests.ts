@@ -1,4 +1,4 @@
-// Extracts all requests from a trace. The `requests` view keeps only the most recent ones.
+// Extracts all requests from a trace, unlike the `requests` projection, which keeps only the most recent ones.
 import type { RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
 import { type EventOf, LAB, type LabEvent } from './event';

@@ -1,4 +1,4 @@
-// Snapshots of the view state along the trace, so that seeking replays from the nearest one instead of from the start.
+// Periodic snapshots of the cluster view, so that seeking in the trace replays events only from the nearest snapshot.
 import type { LabEvent } from '../events/event';
 import { applyEvent, copyState, countStateEntries, type FoldState, initialState } from '../projections/cluster-fold';
 
@@ -12,7 +12,7 @@ export interface CheckpointLimits {
   /** Initial number of events between checkpoints. */
   readonly spacing: number;
   readonly count: number;
-  /** Limit on the total number of view entries stored in all checkpoints. It bounds memory when views are large. */
+  /** Bounds memory use: the maximum number of map and array entries in all checkpoints together. */
   readonly weight: number;
   /** Spacing and maximum number of the extra, closely spaced checkpoints that speed up stepping backwards. */
   readonly trailSpacing: number;
@@ -44,7 +44,7 @@ export class Checkpoints {
     return this.kept.findLast(({ checkpoint }) => checkpoint.index <= index)?.checkpoint ?? this.base;
   }
 
-  /** Stores a checkpoint if one is due at `index`. Cursors call this after every event. */
+  /** Stores a checkpoint if one is due at `index`. Called after every applied event. */
   saveIfDue(index: number, state: FoldState): void {
     if (index % this.spacing !== 0 || index <= (this.kept.at(-1)?.checkpoint.index ?? this.base.index)) return;
     const weight = countStateEntries(state);

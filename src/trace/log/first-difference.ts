@@ -21,10 +21,7 @@ export class Comparison {
     this.#other = other;
   }
 
-  /**
-   * Returns the first difference, or undefined if the traces match so far. Each call resumes where the last one
-   * stopped.
-   */
+  /** Returns undefined if the traces match so far. Each call resumes where the last one stopped. */
   firstDifference(): Difference | undefined {
     while (this.#found === undefined) {
       const [one, other] = [this.#one.eventAt(this.#same), this.#other.eventAt(this.#same)];

@@ -1,5 +1,5 @@
 // Builds the timeline's data incrementally from the trace: an arrow per message, a span per request and a bar per
-// fault. It retains more history than the views, which keep only the last few thousand messages.
+// fault. It retains more history than ClusterView, which keeps only the last few thousand messages.
 import { countWhile } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { EventOf, LabEvent, MessageKind } from '../events/event';
@@ -22,10 +22,7 @@ export interface Span {
   readonly request: RequestId;
   readonly op: 'put' | 'get' | 'delete';
   readonly key: string;
-  /**
-   * The timeline lane in which the request is drawn: its coordinator's, or its entry node's until a coordinator is
-   * chosen. It is 'lab' if no node accepted the request.
-   */
+  /** The lane to draw in: the coordinator, or the entry node until one is chosen; 'lab' if no node accepted it. */
   node: NodeId | 'lab';
   readonly from: LabTime;
   to: LabTime | undefined;
@@ -69,19 +66,15 @@ export class TimelineTracks {
   readonly cuts: CutBar[] = [];
   /** Times of page reloads, which abort everything in flight. */
   readonly reloads: LabTime[] = [];
-  /** The longest message latency, which bounds how far before a time window a visible arrow can start. */
+  /** The longest message latency. A search for the arrows in a time window must look back this far. */
   longestFlightUs = 0;
-  /** The longest duration of a finished request. */
   private longestRequestUs = 0;
   private readonly inFlight = new Map<MessageId, Arrow>();
   private readonly running = new Map<RequestId, Span>();
   private readonly down = new Map<NodeId, Downtime>();
   /** Whether anti-entropy is enabled. Without it, a node with an empty disk is not rebuilt. */
   private hasAntiEntropy = false;
-  /**
-   * Ongoing pauses. They are tracked apart from `down`, because a paused node can also be rebuilding or have a full
-   * disk.
-   */
+  /** Ongoing pauses. Kept apart from `down`, because a paused node can also be rebuilding or have a full disk. */
   private readonly pauses = new Map<NodeId, Downtime>();
   /** Nodes whose replaced disks are not yet rebuilt. */
   private readonly replaced = new Set<NodeId>();
@@ -124,7 +117,7 @@ export class TimelineTracks {
     if (trace.beginsAt > this.prunedUntil) this.pruneUntil(trace.beginsAt);
   }
 
-  /** Drops arrows and spans that ended before the retained trace. Faults are few, so they are kept. */
+  /** Drops arrows and spans that ended before `time`. Fault bars are few, so they are kept. */
   private pruneUntil(time: number): void {
     this.prunedUntil = time;
     this.arrows.splice(
@@ -210,10 +203,7 @@ export class TimelineTracks {
     }
   }
 
-  /**
-   * Ends all open messages, requests and faults at a page reload. The new session then reports which nodes are running
-   * and which links are still cut.
-   */
+  /** Ends all open arrows, spans and bars at a page reload. The next session reports ongoing faults again. */
   private endSession(at: LabTime): void {
     pushWithLimit(this.reloads, at, MAX_OTHER_ITEMS);
     for (const arrow of this.inFlight.values()) {
@@ -269,8 +259,7 @@ export class TimelineTracks {
   ): void {
     const known = this.running.get(event.request);
     if (known === undefined) {
-      // If no node accepted the request, its first event is the lab's response. All other events without a running span
-      // belong to requests that have already finished.
+      // A request that no node accepted starts with the lab's response. Any other event here is for a finished request.
       if (event.kind === 'RequestReceived' || (event.kind === 'RequestAnswered' && event.node === 'lab'))
         this.beginSpan(event);
       return;
@@ -361,7 +350,7 @@ export class TimelineTracks {
   }
 }
 
-/** Drops the oldest quarter at the limit, to amortise the cost of eviction. */
+/** Appends an item. Above the limit, drops the oldest quarter at once, to amortise the cost of eviction. */
 function pushWithLimit<Item>(list: Item[], item: Item, limit: number): void {
   list.push(item);
   if (list.length > limit) list.splice(0, Math.ceil(limit / 4));

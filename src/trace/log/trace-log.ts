@@ -10,15 +10,12 @@ import { pushBounded } from '../views/bounded';
 import type { ClusterView } from '../views/views';
 import { CHECKPOINT_LIMITS, type Checkpoint, type CheckpointLimits, Checkpoints } from './checkpoints';
 
-/** At this limit the oldest quarter of the events is folded into the base checkpoint and dropped. */
+/** Above this limit, the oldest quarter of the events is applied to the base checkpoint and then dropped. */
 export const MAX_EVENTS = 400_000;
 
 export interface TraceLimits {
   readonly events: number;
-  /**
-   * How many events may wait to be applied to the view. Beyond this backlog, events are applied as they arrive, so that
-   * the next call for a view does not have to replay many.
-   */
+  /** Events are applied to the view lazily until this many are pending, and eagerly after that, to keep reads fast. */
   readonly unfolded: number;
   readonly checkpoints: CheckpointLimits;
 }
@@ -32,7 +29,6 @@ export const TRACE_LIMITS: TraceLimits = { events: MAX_EVENTS, unfolded: 5_000, 
  */
 export class TraceLog {
   private earlier: TraceLog | undefined;
-  /** The retained events, in trace order. */
   private kept: LabEvent[] = [];
   /** Index of `kept[0]` among all events of the session. */
   private first = 0;
@@ -41,10 +37,7 @@ export class TraceLog {
   /** Separate cursors for the present and for history, so that seeking does not disturb the live view. */
   private live: Cursor;
   private readonly past: Cursor;
-  /**
-   * A spare cursor that applies new events ahead of time, so that the view that callers hold does not change. The next
-   * `latest` call makes it the live cursor.
-   */
+  /** Applies a backlog of events without changing the view that callers hold. `latest` swaps it with `live`. */
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
 
@@ -60,10 +53,7 @@ export class TraceLog {
     return this.first + this.kept.length;
   }
 
-  /**
-   * Index of the oldest retained event; negative if earlier sessions are attached. `atIndex(firstIndex)` is the
-   * earliest view.
-   */
+  /** Index of the oldest retained event; negative if earlier sessions are attached. */
   get firstIndex(): number {
     return this.first - this.countEarlierEvents();
   }
@@ -140,18 +130,14 @@ export class TraceLog {
     return this.atIndex(this.indexAfter(time));
   }
 
-  /**
-   * Returns the view after the first `count` events, valid until the next `at` or `atIndex` call. The live view is
-   * unaffected.
-   */
+  /** Returns the view after the first `count` events. It is valid until the next `at` or `atIndex` call. */
   atIndex(count: number): ClusterView {
     if (count <= 0 && this.earlier !== undefined) return this.earlier.atIndex(count + this.earlier.length);
     return this.past.viewAt(Math.min(Math.max(count, this.first), this.length));
   }
 
   /**
-   * Returns the current view. Repeated calls return the same object until an event is appended; the next call after
-   * that may modify the old view, so do not keep it.
+   * Returns the current view: the same object until an event is appended. Do not keep it; later calls may mutate it.
    */
   latest(): ClusterView {
     if (this.lookahead.position > this.live.position) [this.live, this.lookahead] = [this.lookahead, this.live];
@@ -174,7 +160,6 @@ export class TraceLog {
     return this.earlier === undefined ? 0 : this.earlier.length - this.earlier.firstIndex;
   }
 
-  /** Drops earlier sessions, oldest first, until the total number of events is within the limit. */
   private dropSessionsOverLimit(): void {
     while (this.earlier !== undefined && this.countEarlierEvents() + this.kept.length > this.limits.events) {
       if (!this.earlier.dropOldestSession()) this.earlier = undefined;
@@ -210,10 +195,7 @@ class Cursor {
   private state: FoldState;
   /** A new object after every move, so that consumers can detect changes with `===`. */
   private view: ClusterView;
-  /**
-   * Closely spaced checkpoints after the nearest entry of `checkpoints`, in ascending order. They make repeated
-   * backward steps cheap.
-   */
+  /** Extra checkpoints after the nearest shared one, in ascending order. They make stepping backwards cheap. */
   private trail: Checkpoint[] = [];
 
   constructor(
@@ -231,10 +213,7 @@ class Cursor {
     return this.index;
   }
 
-  /**
-   * Returns the view after the first `target` events, valid until the next call. REQUIRES: `target` is within the
-   * retained trace.
-   */
+  /** Returns the view after `target` events, valid until the next call. REQUIRES: `target` is in the retained trace. */
   viewAt(target: number): ClusterView {
     if (target !== this.index) {
       this.moveTo(target);

@@ -5,7 +5,7 @@ import type { ClientContextView, RequestsView, RequestView } from '../views/view
 
 export type ClientContexts = Map<string, ClientContextView>;
 
-/** Equals the number of client contexts that the conductor remembers, so that this view evicts the same entries. */
+/** Matches the conductor's limit on remembered client contexts, so that both evict the same entries. */
 const MAX_CONTEXTS = 100_000;
 
 /** Records a client's response. Failed requests are ignored. */
@@ -23,5 +23,5 @@ export function lastResponseOf({ known }: RequestsView, client: string, key: str
   return shown?.context.length === 0 ? undefined : shown;
 }
 
-/** This key is unambiguous because client names cannot contain line breaks. */
+/** The result is unambiguous, because client names cannot contain line breaks. */
 const contextKey = (client: string, key: string): string => `${client}\n${key}`;

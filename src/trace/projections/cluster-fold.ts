@@ -19,7 +19,7 @@ import { type SuspicionsState, suspicionsProjection } from './suspicions';
 import { type TransfersState, transfersProjection } from './transfers';
 import { type VersionsState, versionsProjection } from './versions';
 
-/** A ClusterView whose containers may be changed. */
+/** A ClusterView with mutable maps and arrays. */
 export interface FoldState {
   readonly cluster: ClusterState;
   readonly nodes: NodesState;

@@ -12,10 +12,7 @@ export interface ClusterState {
   numbers: ReadonlyMap<NodeId, number>;
 }
 
-/**
- * The number of easily distinguished node colours. Each node gets a number that selects its colour, and a departed
- * node's number is reused only after this many have been assigned.
- */
+/** The number of distinct node colours. A departed node's colour is reused only after all have been assigned. */
 export const DISTINCT_NUMBERS = 12;
 
 export const clusterProjection: Projection<ClusterState> = {

@@ -1,5 +1,4 @@
-// Converts events to annotations on a key's history: merges, last-write-wins losses, clock truncations, purges and
-// resurrections.
+// Converts version events, such as merges and tombstone purges, to annotations on a key's history.
 
 import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';

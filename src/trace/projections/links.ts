@@ -49,7 +49,6 @@ export const linksProjection: Projection<LinksState> = {
   },
 };
 
-/** Returns the key of a directed link, such as `n1>n2`. */
 const linkKey = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 
 const sameLink = (a: LinkSettings, b: LinkSettings): boolean =>

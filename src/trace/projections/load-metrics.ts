@@ -1,4 +1,4 @@
-// Computes load metrics, in total and per node, for the whole load or its last second.
+// Computes the load generator's metrics, in total and per node, for a whole load or its last second.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
 import type { LabEvent } from '../events/event';
@@ -12,7 +12,7 @@ export interface LoadFigures {
   readonly requests: number;
   readonly ok: number;
   readonly refused: number;
-  /** Writes that may have taken effect. */
+  /** Writes with an unknown outcome, which may have taken effect. */
   readonly unknown: number;
   /** Requests whose entry node went down before responding. */
   readonly lost: number;

@@ -82,7 +82,7 @@ export function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
   };
 }
 
-/** Counts a read as fresh or stale, unless it was already evicted from the `requests` view. */
+/** Skips a read that has already been evicted from the `requests` view. */
 function countFreshOrStaleRead(
   { reads }: LoadsState,
   { request, node }: EventOf<'RequestAnswered'>,

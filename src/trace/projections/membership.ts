@@ -6,7 +6,7 @@ import type { MemberStatusView } from '../views/views';
 import type { Projection } from './projection';
 import { nodesRemovedBy } from './ring';
 
-/** Limit on the rows and columns of the matrix. Larger clusters keep the nodes seen first. */
+/** Limit on the observers tracked, and on the peers per observer. The nodes seen first are kept. */
 export const MAX_OBSERVERS = 512;
 
 export type MembershipState = Map<NodeId, ReadonlyMap<NodeId, MemberStatusView>>;
@@ -29,7 +29,7 @@ export const membershipProjection: Projection<MembershipState> = {
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
       for (const removed of nodesRemovedBy(event.changes)) forgetSubject(state, event.node, removed);
-      // A join that had started can be put back in the queue. Its new node is not a member until the join restarts.
+      // A join in progress can be put back in the queue. The joining node is not a member until the join resumes.
       for (const change of event.queue)
         if (change.kind !== 'remove') forgetSubject(state, event.node, change.member.id);
       return;
@@ -44,7 +44,6 @@ function removeNode(state: MembershipState, node: NodeId): void {
   for (const observer of state.keys()) forgetSubject(state, observer, node);
 }
 
-/** Removes a former member from an observer's table. */
 function forgetSubject(state: MembershipState, observer: NodeId, subject: NodeId): void {
   const row = state.get(observer);
   if (row?.has(subject) !== true) return;

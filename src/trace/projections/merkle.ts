@@ -6,7 +6,7 @@ import { setBounded } from '../views/bounded';
 import type { MerkleRoundView } from '../views/views';
 import type { Projection } from './projection';
 
-/** Beyond this limit the least recently active pairs are evicted. */
+/** Limit on the (node, peer, range) entries in `latest`. The least recently active entry is evicted. */
 const MAX_PAIRS = 1000;
 export const MAX_DIFFERED = 100;
 const MAX_NAMED_KEYS = 200;
@@ -68,7 +68,7 @@ export const merkleProjection: Projection<MerkleState> = {
 /** Returns the map key `node peer range`, which is unambiguous because no part contains a space. */
 export const pairKey = (node: NodeId, peer: NodeId, range: string): string => `${node} ${peer} ${range}`;
 
-// Reinserts the pair at the end of the map, so that the least recently active pair is evicted first.
+// Records a new round. It is inserted at the end of `latest`, so that the least recently active pair is evicted first.
 function beginRound(state: MerkleState, event: EventOf<'AntiEntropyStarted'>, node: NodeId): void {
   const { round, peer, range, keys, buckets, at } = event;
   const view: MerkleRoundView = {

@@ -26,7 +26,7 @@ export const messagesProjection: Projection<MessagesState> = {
         state.inFlight.clear();
         return;
       case 'MessageSent':
-        // The lab sends no messages: a sender is always a node.
+        // This test only narrows the type: the sender is always a node.
         if (event.node !== 'lab') setBounded(state.inFlight, event.id, messageViewOf(event, event.node), MAX_IN_FLIGHT);
         return;
       case 'MessageDelivered':

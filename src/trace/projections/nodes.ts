@@ -176,7 +176,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
   }
 }
 
-// When a key is evicted from the `versions` view, subtracts it from its holders' counts.
+// If this event evicts a key from the `versions` view, decrements the key count of each node that held it.
 function subtractEvictedKey(state: NodesState, event: LabEvent, whole: ClusterView): void {
   for (const [node, holder] of keyEvictedBy(whole.versions, event)?.holders ?? []) {
     if (holder.hasValue) updateNode(state, node, event.at, { keys: keyCountOf(state, node) - 1, hasMoreKeys: true });
@@ -208,8 +208,8 @@ const initialNode = (node: NodeId, at: NodeView['since']): NodeView => ({
   rebuilding: undefined,
 });
 
-// Returns the fields to reset when a node stops. The full-disk and data-loss flags are cleared, because the node
-// reports them again on restart. 'disk-replaced' is kept, because it is reported only once.
+// The node reports a full disk or lost data again on restart, so those flags are cleared. 'disk-replaced' is reported
+// only once, so it is kept.
 function fieldsResetOnStop(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
   const rebuilding = state.get(node)?.rebuilding;
   return {

@@ -79,8 +79,8 @@ function markLastWriteWinsLosers({ recent }: RequestsState, { key, winner, loser
   }
 }
 
-// Returns a new request view if the event starts a request: RequestReceived, or the lab's response when no node could
-// accept the request. A late response to an evicted request has an id older than all retained ones and is ignored.
+// Returns a new view if the event starts a request: RequestReceived, or the lab's response when no node could accept
+// the request. Late responses to evicted requests are recognised by their old ids and ignored.
 function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | undefined {
   if (event.kind === 'RequestReceived') {
     if (state.recent.has(event.request)) return undefined;
@@ -163,10 +163,7 @@ function requestIdOf(event: LabEvent): RequestId | undefined {
   }
 }
 
-/**
- * True if the event reports a replica's result to a former coordinator, which may keep working after another has taken
- * over.
- */
+/** True for a replica result seen by a former coordinator, which may keep working after another has taken over. */
 const isFromAbandonedCoordinator = ({ coordinator, via }: RequestView, { kind, node }: LabEvent): boolean =>
   (kind === 'ReplicaAnswered' || kind === 'ReplicaTimedOut' || kind === 'ReplicaRefused') &&
   coordinator !== undefined &&

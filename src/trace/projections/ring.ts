@@ -1,4 +1,4 @@
-// Projects ring membership, the change in progress and its data movement, based on the ring versions that nodes adopt.
+// Projects the ring's members, the membership change in progress and the data that this change moves.
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
@@ -119,10 +119,7 @@ function markLeaving(state: RingState, node: NodeId | undefined): void {
     state.leaving = [...state.leaving, node];
 }
 
-/**
- * Returns the nodes that the changes remove or replace. Names are never reused, so a running node with one of these
- * names is still leaving and has not rejoined.
- */
+/** Returns the nodes that the changes remove or replace. Node names are never reused, so none of them can rejoin. */
 export const nodesRemovedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
   new Set(changes.flatMap((change) => leavingNodeOf(change) ?? []));
 

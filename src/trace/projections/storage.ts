@@ -72,7 +72,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
   switch (event.kind) {
     case 'LogAppended': {
       const { logBytes, memtableBytes, memtableLimitBytes } = event;
-      // A metrics-only load omits most append events, so the log may have grown by more than this record's size.
+      // Untraced load requests emit few LogAppended events, so the log may have grown by more than this record.
       const grown = Math.max(event.bytes, logBytes - view.logBytes);
       const written = { ...view.written, logBytes: view.written.logBytes + grown };
       return {
@@ -193,8 +193,8 @@ function applyRecovery(view: StorageView, event: Extract<LabEvent, { kind: 'Engi
   const { records: logRecords, logBytes, memtableBytes, memtableLimitBytes } = event;
   const known = new Map(view.tables.map((table) => [table.table, table.entries]));
   const tables = event.tables.slice(0, MAX_TABLES).map((table) => ({ ...table, entries: known.get(table.table) }));
-  // Add the log data from before the trace to `written.logBytes`. Flushing that data counts towards `flushBytes`, so
-  // the two totals must include the same data.
+  // Count log data that predates the trace in `written.logBytes`. It will be counted in `flushBytes` when it is
+  // flushed, and the two totals must cover the same data.
   const { flushBytes } = view.written;
   const written = view.written.logBytes > 0 ? view.written : { ...view.written, logBytes: logBytes + flushBytes };
   return {
